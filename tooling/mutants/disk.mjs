@@ -66,7 +66,7 @@ export const disk = [
     name: 'a truncation is not written',
     fast: true,
     file: 'disk/durable-log.ts',
-    find: 'if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops);',
+    find: 'if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops, salvage);',
     replace: '',
     only: ['partitions', 'handovers', 'bursts'],
   },
@@ -91,9 +91,9 @@ export const disk = [
   {
     name: 'a truncation is written after the entries that follow it',
     file: 'disk/durable-log.ts',
-    find: "if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops);\n    for (const block of write.blocks) ops.push({ type: 'set', key: logKey(block.firstIndex), value: block.bytes });",
+    find: 'if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops, salvage);\n    for (const block of write.blocks) ops.push(setBlock(block));',
     replace:
-      "for (const block of write.blocks) ops.push({ type: 'set', key: logKey(block.firstIndex), value: block.bytes });\n    if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops);",
+      'for (const block of write.blocks) ops.push(setBlock(block));\n    if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops, salvage);',
   },
   {
     name: 'a compaction removes a block of which a part is still wanted',

@@ -4,11 +4,14 @@ import type { BatchOp, KeyValue, Storage } from '../contracts/storage.js';
 import { EntryBlock } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
 import { hardStateKey, indexIn, logEnd, logKey, logStart, logStartKey, logTailKey, snapshotKey } from './keys.js';
-import { readOne } from './log-inspection.js';
+import { type EntryRange, readOne } from './log-inspection.js';
 import { corruptRecord, isDamage, setRecord } from './record.js';
 import type { StoredSnapshot } from './snapshot-store.js';
 
 const pageRecords = 64;
+
+/** Gives the entries of a damaged record from elsewhere; null when they cannot be had. */
+export type Salvage = (range: EntryRange) => Promise<readonly EntryBlock[] | null>;
 
 /**
  * Term, vote, log and the pointer to the snapshot, as records of a storage. One `write` is one atomic, synced batch;
@@ -31,14 +34,14 @@ export class DurableLog {
   }
 
   /** Makes one write durable. Rejects when the disk's state is unknown; the caller must not write again then. */
-  async write(write: LogWrite, installed: StoredSnapshot | null): Promise<void> {
+  async write(write: LogWrite, installed: StoredSnapshot | null, salvage?: Salvage): Promise<void> {
     const ops: BatchOp[] = [];
     const changesEnd = write.install !== null || write.truncateFrom !== null || write.blocks.length > 0;
     if (changesEnd) this.replaceDistrusted(ops);
     if (write.hardState !== null) ops.push(setRecord(hardStateKey, write.hardState));
     if (write.install !== null) ops.push(...installOps(write.install, installed!));
-    if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops);
-    for (const block of write.blocks) ops.push({ type: 'set', key: logKey(block.firstIndex), value: block.bytes });
+    if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops, salvage);
+    for (const block of write.blocks) ops.push(setBlock(block));
     if (changesEnd) ops.push(setRecord(logTailKey, write.end));
     if (write.compactTo !== null) await this.compact(write.compactTo, write.end.index, ops);
     await this.storage.batch(ops, { sync: this.sync && (write.hardState !== null || changesEnd) });
@@ -120,14 +123,20 @@ export class DurableLog {
     this.distrusted = Number.POSITIVE_INFINITY;
   }
 
-  private async truncate(from: number, ops: BatchOp[]): Promise<void> {
+  private async truncate(from: number, ops: BatchOp[], salvage: Salvage | undefined): Promise<void> {
     ops.push({ type: 'deleteRange', start: logKey(from), end: logEnd });
     // A record that goes as a whole may be damaged.
     const last = await readOne(this.storage, logStart, logKey(from + 1), true);
     if (last === undefined || indexIn(last.key) >= from) return;
-    const cut = await this.blockAt(from);
-    if (cut === undefined) return;
-    ops.push({ type: 'set', key: logKey(cut.firstIndex), value: cut.slice(cut.firstIndex, from - 1).bytes });
+    try {
+      const cut = await this.blockAt(from);
+      if (cut !== undefined) ops.push(setBlock(cut.slice(cut.firstIndex, from - 1)));
+    } catch (error) {
+      const range = { first: indexIn(last.key), last: from - 1 };
+      const kept = isDamage(error) && salvage !== undefined ? await salvage(range) : null;
+      if (kept === null) throw error;
+      ops.push(...rewriteOps(range, kept));
+    }
   }
 
   /** Removes whole records, by their keys alone: they may be damaged. */
@@ -137,6 +146,15 @@ export class DurableLog {
     ops.push({ type: 'deleteRange', start: logStart, end: kept?.key ?? logKey(first) });
     ops.push(setRecord(logStartKey, to));
   }
+}
+
+function setBlock({ firstIndex, bytes }: EntryBlock): BatchOp {
+  return { type: 'set', key: logKey(firstIndex), value: bytes };
+}
+
+/** Puts `blocks` in the place of the records that begin within the range. */
+export function rewriteOps({ first, last }: EntryRange, blocks: readonly EntryBlock[]): BatchOp[] {
+  return [{ type: 'deleteRange', start: logKey(first), end: logKey(last + 1) }, ...blocks.map(setBlock)];
 }
 
 function installOps({ index, term }: SnapshotMetadata, snapshot: StoredSnapshot): BatchOp[] {

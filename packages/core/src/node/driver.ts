@@ -5,7 +5,7 @@ import type { Speaker } from '../consensus/speaker.js';
 import type { Clock, Timer } from '../contracts/clock.js';
 import type { ConsensusMessage } from '../contracts/messages.js';
 import type { Transport } from '../contracts/transport.js';
-import type { DurableLog } from '../disk/durable-log.js';
+import type { DurableLog, Salvage } from '../disk/durable-log.js';
 import type { StoredSnapshot } from '../disk/snapshot-store.js';
 import { RaftError } from '../errors.js';
 
@@ -15,6 +15,7 @@ export interface DriverHooks {
   feed(time: Time): void;
   /** The snapshot whose bytes are on the disk, and which `write` makes the latest. */
   installing(write: LogWrite): StoredSnapshot | null;
+  readonly salvage: Salvage;
   /** The write is durable, after this many milliseconds. */
   written(write: LogWrite, durationMs: number): void;
   carryOut(effects: Effects): void;
@@ -129,7 +130,7 @@ export class Driver {
 
   private persist(write: LogWrite, installing: StoredSnapshot | null): void {
     const startedAt = this.clock.now();
-    this.writing = this.durable.write(write, installing).then(
+    this.writing = this.durable.write(write, installing, this.hooks.salvage).then(
       () => {
         this.writing = null;
         const isDone = this.changed(() => {

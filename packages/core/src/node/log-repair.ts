@@ -1,8 +1,7 @@
 import type { Replica } from '../consensus/replica.js';
 import type { Logger } from '../contracts/logger.js';
-import type { BatchOp, Storage } from '../contracts/storage.js';
-import type { DurableLog } from '../disk/durable-log.js';
-import { logKey } from '../disk/keys.js';
+import type { Storage } from '../contracts/storage.js';
+import { type DurableLog, rewriteOps } from '../disk/durable-log.js';
 import { type EntryRange, inspectLog } from '../disk/log-inspection.js';
 import { corruptRecord, isDamage } from '../disk/record.js';
 import type { EntryBlock } from '../log/entry-block.js';
@@ -52,6 +51,16 @@ export class LogRepair {
     const work = this.working.then(() => this.makeGoodNow(from));
     this.working = work.catch(() => {});
     return work;
+  }
+
+  /** The entries that a truncation keeps of a damaged record. Votes and acknowledgements wait for that write. */
+  async salvage({ first, last }: EntryRange): Promise<readonly EntryBlock[] | null> {
+    const { replica, options } = this.parts;
+    options.logger.error({ first, last }, 'a record of the log is damaged; what stays of it is written again');
+    const start = Math.max(first, replica.log.firstIndex);
+    const blocks = this.fromMemory(start, last) ?? (await this.fromOthers(start, last));
+    // After a further truncation these would be the entries of another log than the one that is being written.
+    return replica.writes.durableIndex >= last ? blocks : null;
   }
 
   async stop(): Promise<void> {
@@ -114,8 +123,6 @@ export class LogRepair {
     const { replica, options } = this.parts;
     const isWanted = blocks.every(({ firstIndex, term }) => replica.log.matches(firstIndex, term));
     if (!isWanted || replica.log.start.index >= first) return;
-    const ops: BatchOp[] = [{ type: 'deleteRange', start: logKey(first), end: logKey(last + 1) }];
-    for (const block of blocks) ops.push({ type: 'set', key: logKey(block.firstIndex), value: block.bytes });
-    await options.storage.batch(ops, { sync: true });
+    await options.storage.batch(rewriteOps({ first, last }, blocks), { sync: true });
   }
 }

@@ -4,7 +4,7 @@ import { Replica } from '../consensus/replica.js';
 import { speakerFrom } from '../consensus/speaker.js';
 import type { ConsensusMessage, Message } from '../contracts/messages.js';
 import type { Sender } from '../contracts/transport.js';
-import { DurableLog } from '../disk/durable-log.js';
+import { DurableLog, type Salvage } from '../disk/durable-log.js';
 import type { Identity, Life } from '../disk/identity.js';
 import { foundedKey } from '../disk/keys.js';
 import { SnapshotStore, type StoredSnapshot } from '../disk/snapshot-store.js';
@@ -382,6 +382,8 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
   installing(write: LogWrite): StoredSnapshot | null {
     return this.snapshots.installing(write);
   }
+
+  readonly salvage: Salvage = (range) => this.upkeep.log.salvage(range);
 
   written(write: LogWrite, durationMs: number): void {
     this.observing.written(write, durationMs);

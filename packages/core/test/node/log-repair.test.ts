@@ -105,3 +105,18 @@ it('entries that were replaced while others were asked for them do not come back
   await repair.makeGood(2);
   expect(await entries()).not.toContain('2 of term 1');
 });
+
+it('a truncation gets nothing for a damaged record whose entries were replaced meanwhile', async () => {
+  const { repair, replica } = await nodeWith([block(1, 1, 1), block(2, 1, 2)], []);
+  expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);
+  replica.log.truncateFrom(3);
+  replica.log.append(block(3, 2, 1));
+  replica.writes.durableIndex = 2;
+  expect(await repair.salvage({ first: 2, last: 3 })).toBeNull();
+});
+
+it('what a truncation keeps of a damaged record comes from the others when it is not in memory', async () => {
+  const theirs = [block(1, 1, 1), block(2, 1, 2), block(4, 2, 1)];
+  const { repair } = await nodeWith(theirs, [], [(await nodeWith(theirs)).answer]);
+  expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);
+});
