@@ -26,7 +26,6 @@ export async function run({ root, args, log }) {
   });
   const wanted = Number(values.seeds);
   const cli = join(root, 'packages', 'testing', 'dist', 'simulator', 'cli.js');
-  const chunk = 250;
   let from = Number(values.from);
   const total = { seeds: 0, rejected: 0, steps: 0, violations: 0, liveness_failures: 0 };
   /** @type {Record<string, number>} */
@@ -35,11 +34,10 @@ export async function run({ root, args, log }) {
   const seedsWith = {};
   /** @type {unknown[]} */
   const failing = [];
-  /** @type {number[]} */
-  const speeds = [];
+  let cpuSeconds = 0;
   // In the place of those that do not count, others are run.
-  while (total.seeds < wanted && total.rejected <= wanted) {
-    const count = Math.min(chunk, wanted - total.seeds);
+  while (total.seeds < wanted && total.rejected + failing.length <= wanted) {
+    const count = wanted - total.seeds;
     const figures = await json(root, [cli, '--seeds', String(count), '--from', String(from), '--json']);
     from += count;
     for (const name of /** @type {(keyof typeof total)[]} */ (Object.keys(total))) total[name] += figures[name];
@@ -48,8 +46,7 @@ export async function run({ root, args, log }) {
       seedsWith[name] = (seedsWith[name] ?? 0) + share * figures.seeds;
     }
     failing.push(...figures.failing);
-    for (const { seed, invariant } of figures.failing) log(`seed ${seed} breaks "${invariant}"`);
-    speeds.push(figures.steps_per_second);
+    cpuSeconds += figures.steps / figures.steps_per_second;
     log(`${total.seeds} of ${wanted} seeds, ${total.rejected} rejected, ${failing.length} failing`);
   }
   const share = Object.fromEntries(
@@ -59,7 +56,7 @@ export async function run({ root, args, log }) {
     ]),
   );
   const rare = commonly.filter((name) => (share[name] ?? 0) <= 0.5);
-  const steps_per_second = Math.round(speeds.reduce((sum, speed) => sum + speed, 0) / Math.max(1, speeds.length));
+  const steps_per_second = Math.round(total.steps / cpuSeconds);
   const audit = values.mutants
     ? await json(root, [join(root, 'tooling', 'mutants', 'run.mjs'), '--json'])
     : { mutants: 0, killed: 0, survivors: [], verdicts: [] };

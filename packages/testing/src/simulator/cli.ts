@@ -87,21 +87,24 @@ async function many(): Promise<boolean> {
   const until = values.minutes === undefined ? Number.POSITIVE_INFINITY : Date.now() + Number(values.minutes) * 60_000;
   const count = Number(values.seeds ?? (values.minutes === undefined ? 100 : 1e9));
   const reports: SeedReport[] = [];
+  // Beside the figures, a run of hours tells at once what it finds.
+  const tell = values.json ? (text: string) => process.stderr.write(`${text}\n`) : say;
   let given = 0;
   await runPool({
     workers: numberOf(values.workers) ?? availableParallelism(),
+    // A new process compiles for dozens of seeds before it runs at full speed.
+    seedsPerProcess: 1_000,
     next: () => {
       if (given >= count || Date.now() > until) return undefined;
       return { seed: from + given++, plan, countAssertions: true };
     },
     onReport: (report) => {
       reports.push(report);
-      if (values.json) return;
       const { seed, violation, rejected, steps, traceHash } = report;
-      if (violation !== null) say(`seed ${seed}: ${violation.invariant}: ${violation.message}`);
-      else if (rejected !== null) say(`seed ${seed}: does not count, ${rejected}`);
+      if (violation !== null) tell(`seed ${seed}: ${violation.invariant}: ${violation.message}`);
+      else if (rejected !== null) tell(`seed ${seed}: does not count, ${rejected}`);
       else if (reports.length % 100 === 0)
-        say(`${reports.length} seeds; seed ${seed}: ${steps} steps, trace ${traceHash}`);
+        tell(`${reports.length} seeds; seed ${seed}: ${steps} steps, trace ${traceHash}`);
     },
   });
   const summary = summarise(reports);

@@ -25,11 +25,10 @@ export interface PoolOptions {
    * Default 90,000: seeds take some seconds.
    */
   readonly longestRunMs?: number;
+  /** A process is replaced after so many seeds, so that the engines that it has loaded do not add up. Default 50. */
+  readonly seedsPerProcess?: number;
   readonly env?: NodeJS.ProcessEnv;
 }
-
-/** A process is replaced after so many seeds, so that what they leave behind does not add up. */
-const seedsPerProcess = 50;
 
 const workerFile = fileURLToPath(new URL('./worker.js', import.meta.url));
 
@@ -50,6 +49,7 @@ function runProcess({
   onReport,
   onEndless,
   longestRunMs = 90_000,
+  seedsPerProcess = 50,
   env = process.env,
 }: PoolOptions): Promise<boolean> {
   return new Promise((resolve, reject) => {

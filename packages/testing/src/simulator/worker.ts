@@ -7,6 +7,9 @@ import { runSeed } from './run-seed.js';
 const usual = await loadEngine();
 const wire = await loadWire();
 
+// Most errors of a run are expected, and their stacks are costly. The replay of a seed has them.
+Error.stackTraceLimit = 0;
+
 async function work({ seed, plan, countAssertions, engine: url }: WorkOrder): Promise<void> {
   const engine = url === undefined ? usual : await loadEngine(url);
   const before = process.cpuUsage();
