@@ -39,6 +39,8 @@ function refusalOf(replica: Replica, leadership: Leadership, target: MembershipT
   // Before an entry of its own term is committed, a leader does not know which change is the last one.
   if (replica.commit < leadership.firstIndex) return 'notReady';
   if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';
+  // A leader that the last change has left out is about to go: the next change is for its successor.
+  if (!replica.isVoter(replica.id)) return 'notLeader';
   if (leadership.isHandingOver) return 'transferring';
   if (target.voters.length === 0) return 'noVoters';
   const active = target.voters.filter((id) => isActive(replica, leadership, id)).length;

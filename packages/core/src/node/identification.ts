@@ -83,7 +83,9 @@ export class Identification {
     const isStranger = memberOf(replica.configuration, from.id) === undefined;
     if (!this.admission.granted || isStranger) this.admission.spokenTo(from.id);
     if (isStranger && this.admission.isForeign(from.id)) return null;
-    if (isStranger && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
+    // A leader that removes itself leads on outside the configuration, until it has handed over (thesis 4.2.2).
+    const isFollowed = from.id === replica.leader && message.term === replica.term;
+    if (isStranger && !isFollowed && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
     return this.admission.granted && !replica.repairing ? speaker : null;
   }
 }

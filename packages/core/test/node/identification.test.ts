@@ -43,3 +43,15 @@ it('a node without a log does not hear the candidate of a recovered cluster befo
     identification.hear({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
   expect([3, laterGeneration(2, () => 0)].map(hears)).toEqual([true, false]);
 });
+
+/** Found by the simulator: its last entries were dropped, so that it could hand over to nobody. */
+it('a leader is still heard, in its term, once the entry that removes it is appended', () => {
+  const configuration = votersOnly([{ ...addressOf('a'), incarnation: 'a' }]);
+  const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
+  const replica = { id: 'a', term: 2, leader: 'z', configuration, log, admitted: true, others: () => [] };
+  const identification = identificationOf(replica);
+  replica.admitted = true;
+  const hears = (id: string, term: number): boolean =>
+    identification.hear({ id, incarnation: `${id}.1.x` }, heartbeat({ term })) !== null;
+  expect([hears('z', 2), hears('z', 3), hears('y', 2)]).toEqual([true, false, false]);
+});

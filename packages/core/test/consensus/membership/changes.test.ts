@@ -92,6 +92,12 @@ describe('a leader that removes itself while callers write', () => {
     const { solo, acknowledge } = leaving();
     expect(solo.replica.role).toBe('leader');
     expect(solo.propose('too late')).toEqual({ accepted: false, reason: 'transferring' });
+    // Whoever asks for the next change at once is sent on to the successor.
+    const { replica } = solo;
+    expect(replica.changeMembership(replica.configuration, replica.time)).toEqual({
+      accepted: false,
+      reason: 'notLeader',
+    });
     expect(acknowledge('c')).toEqual(['c']);
     expect(solo.replica.role).toBe('follower');
   });
