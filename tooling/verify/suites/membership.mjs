@@ -1,8 +1,8 @@
 /**
- * Every change of the membership and of leadership while callers write, with real processes, TCP and SQLite, and the
- * default timing of elections.
+ * Every change of the membership and of leadership while callers write, with the default timing of elections: in the
+ * simulator, and with real processes, TCP and SQLite.
  *
- *   npm run verify -- membership [--rounds N]
+ *   npm run verify -- membership [--seeds N] [--rounds N]
  *
  * Passes when during each change there was always an acknowledged write within one election timeout, and every write that
  * was acknowledged was done exactly once on every member.
@@ -12,6 +12,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import * as engine from '@raft/core';
+import { runAvailability } from '@raft/testing/simulator';
+import * as wire from '@raft/wire';
 import { until } from '../../bench/lib/until.mjs';
 import { WorkerProcess } from '../../bench/lib/worker-process.mjs';
 import { freePorts } from '../../services/ports.mjs';
@@ -29,7 +32,34 @@ const witness = 'n1';
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({ args, options: { rounds: { type: 'string', default: '10' } } });
+  const { values } = parseArgs({
+    args,
+    options: { seeds: { type: 'string', default: '100' }, rounds: { type: 'string', default: '10' } },
+  });
+  const simulator = await simulate(Number(values.seeds));
+  log(`${simulator.seeds} seeds, ${simulator.failing.length} failing`);
+  const processes = await runProcesses(root, Number(values.rounds), log);
+  return { passed: simulator.failing.length === 0 && processes.passed, simulator, processes };
+}
+
+/** @param {number} seeds */
+async function simulate(seeds) {
+  /** @type {Record<string, number>} */
+  const longestGapMs = {};
+  const failing = [];
+  let acknowledged = 0;
+  for (let seed = 1; seed <= seeds; seed++) {
+    const result = await runAvailability(seed, { engine, wire });
+    acknowledged += result.acknowledged;
+    for (const [name, gap] of Object.entries(result.gapsMs))
+      longestGapMs[name] = Math.max(gap, longestGapMs[name] ?? 0);
+    if (result.violation !== null) failing.push({ seed, ...result.violation });
+  }
+  return { seeds, longestGapMs, acknowledged, failing };
+}
+
+/** @param {string} root @param {number} rounds @param {(line: string) => void} log */
+async function runProcesses(root, rounds, log) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-membership-'));
   const cluster = new Cluster(root, folder);
   /** @type {Record<string, number[]>} */
@@ -37,7 +67,7 @@ export async function run({ root, args, log }) {
   try {
     await cluster.found(3);
     await cluster.member(witness).call('beginWrites', writers);
-    for (let round = 1; round <= Number(values.rounds); round++) {
+    for (let round = 1; round <= rounds; round++) {
       for (const [name, change] of Object.entries(changes)) {
         await cluster.member(witness).call('gap');
         await change(cluster);
@@ -46,7 +76,7 @@ export async function run({ root, args, log }) {
         const gap = await cluster.member(witness).call('gap');
         gaps[name] = [...(gaps[name] ?? []), Math.round(gap)];
       }
-      log(`round ${round} of ${values.rounds}`);
+      log(`round ${round} of ${rounds}`);
     }
     const acknowledged = await cluster.member(witness).call('endWrites');
     const totals = await Promise.all(cluster.ids.map((id) => cluster.member(id).call('total')));

@@ -1,3 +1,4 @@
+export { type AvailabilityResult, runAvailability } from './availability/run-availability.js';
 export type { EngineModule, WireCodec } from './engine/core.js';
 export { type Coverage, type CoverageName, coverageNames, emptyCoverage } from './engine/coverage.js';
 export { type FormationOptions, type FormationResult, runFormation } from './formation/run-formation.js';

@@ -1,0 +1,24 @@
+import * as engine from '@raft/core';
+import { expect, it } from 'vitest';
+import { changes } from '../../src/simulator/availability/changes.js';
+import { runAvailability } from '../../src/simulator/index.js';
+
+/** A small part of `npm run verify -- membership`. */
+it.each([1, 2])(
+  'writes go on during every change of the membership and of leadership, in seed %i',
+  { timeout: 60_000 },
+  async (seed) => {
+    const { violation, gapsMs, acknowledged } = await runAvailability(seed, { engine });
+    expect(violation).toBeNull();
+    expect(Object.keys(gapsMs).sort()).toEqual(Object.keys(changes).sort());
+    expect(acknowledged).toBeGreaterThan(1_000);
+  },
+);
+
+it('a leader that leaves without handing over is found out', { timeout: 60_000 }, async () => {
+  const RaftNode = new Proxy(engine.RaftNode, {
+    construct: (Node, [options]) => new Node({ ...options, stepDownOnRemove: false }),
+  });
+  const { violation } = await runAvailability(2, { engine: { ...engine, RaftNode } });
+  expect(violation?.invariant).toBe('available');
+});
