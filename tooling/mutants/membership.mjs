@@ -208,7 +208,7 @@ export const membership = [
   {
     name: 'a change of the membership is done as soon as it is appended',
     file: 'node/membership.ts',
-    find: '() => this.isSettled() && replica.committedConfigurationIndex >= index,',
+    find: '() => this.isSettled() && replica.committedConfigurationIndex >= index && !isLeaving(),',
     replace: '() => true,',
   },
   {

@@ -168,12 +168,14 @@ export class Membership {
       else refused = outcome.reason;
     });
     if (refused !== null) throw refused === 'notLeader' ? this.parts.notLeader() : refusal(refused);
+    // The caller may switch a removed node off at once: a leader has handed over by then.
+    const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);
     await this.until(
-      () => this.isSettled() && replica.committedConfigurationIndex >= index,
+      () => this.isSettled() && replica.committedConfigurationIndex >= index && !isLeaving(),
       timeoutMs,
       options,
       () => {
-        const message = 'the change was appended and is not committed yet; it may still be';
+        const message = 'the change was appended and is not complete yet; it may still be';
         return new TimeoutError(message, { indeterminate: true });
       },
     );

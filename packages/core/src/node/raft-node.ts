@@ -249,7 +249,10 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return this.change('addNode', { member, ...expected(options) }, options);
   }
 
-  /** Removes a member, from any node, also the leader itself. Removing one that is not a member does nothing. */
+  /**
+   * Removes a member, from any node, also the leader itself. Once it resolves the member may be switched off: a leader has
+   * handed over. Removing one that is not a member does nothing.
+   */
   removeNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
     return this.change('removeNode', { id, ...expected(options) }, options);
   }

@@ -1,0 +1,24 @@
+import { expect, it, vi } from 'vitest';
+import { after } from '../node/support/clock.js';
+import { TestCluster } from '../node/support/cluster.js';
+
+/** Whoever switched the leader off as soon as its removal had resolved left the others to wait for an election. */
+it('the removal of a leader resolves when it has handed over, also where entries follow the change', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  const { network } = cluster;
+  const leader = await cluster.leader();
+  await leader.apply({ add: 1 });
+  const deliver = network.deliver.bind(network);
+  vi.spyOn(network, 'deliver').mockImplementation((...message) => {
+    void after(5).then(() => deliver(...message));
+    return null;
+  });
+  const writes = Promise.allSettled(
+    Array.from({ length: 20 }, (_, ms) => after(ms).then(() => leader.apply({ add: 1 }))),
+  );
+
+  await leader.removeNode(leader.nodeId);
+
+  expect(leader.isLeader).toBe(false);
+  await writes;
+});
