@@ -6,7 +6,8 @@ import type { DiskOp } from './image.js';
 import { nameOf } from './names.js';
 import { blockOf, sameBlock } from './records.js';
 
-const never = new Promise<never>(() => {});
+// One promise for all would keep everything that ever waited for it, and so every seed, in memory.
+const never = (): Promise<never> => new Promise(() => {});
 const logPrefix = 'l'.charCodeAt(0);
 
 /** The storage that one run of a node opens over the disk of its host. Dead with the run: nothing settles any more. */
@@ -22,7 +23,7 @@ export class VirtualStorage implements Storage {
   ) {}
 
   open(): Promise<void> {
-    if (this.run.dead) return never;
+    if (this.run.dead) return never();
     const { disk } = this.host;
     if (disk.locked) return this.refuse('RAFT_STORAGE_UNAVAILABLE', 'the store is open already');
     disk.locked = true;
@@ -31,7 +32,7 @@ export class VirtualStorage implements Storage {
   }
 
   close(): Promise<void> {
-    if (this.run.dead || !this.isOpen) return this.run.dead ? never : Promise.resolve();
+    if (this.run.dead || !this.isOpen) return this.run.dead ? never() : Promise.resolve();
     this.isOpen = false;
     return this.later(() => {
       this.host.disk.locked = false;
@@ -63,11 +64,11 @@ export class VirtualStorage implements Storage {
 
   batch(ops: readonly BatchOp[], options?: WriteOptions): Promise<void> {
     const { host, run } = this;
-    if (run.dead) return never;
+    if (run.dead) return never();
     if (!this.isOpen) return this.refuse('RAFT_STORAGE_UNAVAILABLE', 'the store is not open');
     if (this.poisoned) return this.refuse('RAFT_STORAGE_FAILED', 'an earlier write failed');
     host.crashPoint('beforeWrite');
-    if (run.dead) return never;
+    if (run.dead) return never();
     const sync = options?.sync === true;
     const { behaviour, world } = host;
     if (world.now < behaviour.fullUntil || strikes(behaviour, 'full')) {
@@ -99,10 +100,10 @@ export class VirtualStorage implements Storage {
 
   private read<T>(value: () => T): Promise<T> {
     const { host, run } = this;
-    if (run.dead) return never;
+    if (run.dead) return never();
     if (!this.isOpen) return this.refuse('RAFT_STORAGE_UNAVAILABLE', 'the store is not open');
     host.crashPoint('read');
-    if (run.dead) return never;
+    if (run.dead) return never();
     if (strikes(host.behaviour, 'readError')) {
       host.world.coverage.readErrors++;
       run.excuse('a read failed');
@@ -116,7 +117,7 @@ export class VirtualStorage implements Storage {
   private later<T>(complete: () => T): Promise<T> {
     const { host, run } = this;
     const { world, behaviour } = host;
-    if (run.dead) return never;
+    if (run.dead) return never();
     const delay = latency(behaviour, world.streams.disk);
     const at = behaviour.outOfOrder ? world.now + delay : Math.max(this.lastCompletion, world.now + delay);
     this.lastCompletion = Math.max(this.lastCompletion, at);
