@@ -1,6 +1,13 @@
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const reads = [
   {
+    name: 'a lease is not shortened by the drift of clocks',
+    file: 'consensus/lease.ts',
+    find: 'stickinessMs / (1 + maxClockDrift)',
+    replace: 'stickinessMs',
+    only: ['retimings'],
+  },
+  {
     name: 'a lease is counted from the answer, not from the question',
     file: 'consensus/lease.ts',
     find: 'progress.leaseUntil = Math.max(progress.leaseUntil, start + length);',

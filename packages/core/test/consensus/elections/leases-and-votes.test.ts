@@ -37,7 +37,10 @@ describe('what a node has promised a leader', () => {
 });
 
 describe('a lease', () => {
-  it('lasts from when its round began, however late the answer is', () => {
+  it.each([
+    ['as long as the leader wants', 10_000, defaultOptions.leaderLeaseTimeoutMs],
+    ['as long as the follower promises, less the drift of 1 %', 808, 800],
+  ])('lasts from when its round began, however late the answer is, %s', (_, stickinessMs, lengthMs) => {
     const solo = new Solo();
     solo.lead('b');
     const { term, log } = solo.replica;
@@ -47,8 +50,8 @@ describe('a lease', () => {
     solo.tick();
     const { round } = solo.replica.leadership!;
     solo.now += 500;
-    solo.receive('b', { type: 'heartbeatResponse', term, round, stickinessMs: 10_000 });
-    expect(solo.replica.leaseUntil).toBe(begun + defaultOptions.leaderLeaseTimeoutMs);
+    solo.receive('b', { type: 'heartbeatResponse', term, round, stickinessMs });
+    expect(solo.replica.leaseUntil).toBeCloseTo(begun + lengthMs);
   });
 });
 

@@ -3,6 +3,9 @@ import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../host.js';
 import type { Run } from '../run.js';
 
+/** By so much a follower's clock may be faster, and end its promise earlier: the default of `maxClockDrift`. */
+const maxClockDrift = 0.01;
+
 /** What one leadership has shown on the wire. */
 interface Rounds {
   readonly run: Run;
@@ -37,7 +40,8 @@ export class ReadIndexWatch {
       if (rounds?.term !== message.term) return;
       rounds.answered.set(from, Math.max(message.round, rounds.answered.get(from) ?? 0));
       if (message.type === 'appendResponse') return;
-      const until = (rounds.begun.get(message.round) ?? Number.NEGATIVE_INFINITY) + message.stickinessMs;
+      const promisedMs = message.stickinessMs / (1 + maxClockDrift);
+      const until = (rounds.begun.get(message.round) ?? Number.NEGATIVE_INFINITY) + promisedMs;
       rounds.promised.set(from, Math.max(until, rounds.promised.get(from) ?? Number.NEGATIVE_INFINITY));
     }
   }
