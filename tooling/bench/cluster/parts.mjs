@@ -1,3 +1,4 @@
+import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -46,6 +47,7 @@ export const storages = {
   sqlite: (root, place) => sqlite(root, place),
   'sqlite/better-sqlite3': (root, place) => sqlite(root, place, 'better-sqlite3'),
   'sqlite/sqlite3': (root, place) => sqlite(root, place, 'sqlite3'),
+  ...(isBuiltin('node:sqlite') && { 'sqlite/node': (root, place) => sqlite(root, place, 'node:sqlite') }),
   level: (root, place) => level(root, place, 'leveldb'),
   rocksdb: (root, place) => level(root, place, 'rocksdb'),
   async lmdb(root, { folder }) {
@@ -63,7 +65,7 @@ export const storages = {
 /**
  * @param {string} root
  * @param {Place} place
- * @param {'better-sqlite3' | 'sqlite3'} [driver] by default the fastest there is
+ * @param {'better-sqlite3' | 'sqlite3' | 'node:sqlite'} [driver] by default the fastest there is
  */
 async function sqlite(root, { folder }, driver) {
   /** @type {typeof import('@raft/storage-sqlite')} */

@@ -1,4 +1,4 @@
-import { allocationTable, rateCharts, rateTable, sizeCharts } from '../report/comparison.mjs';
+import { allocationTable, rateCharts, rateTable, sizeCharts, sizeTable } from '../report/comparison.mjs';
 import { compare } from './compare.mjs';
 import { allocatedBytes, profile } from './profiling.mjs';
 
@@ -55,10 +55,15 @@ export async function measureSubjects(context, defaults, start) {
 export function resultOf(suite, groups) {
   const rows = groups.flatMap((group) => group.rows);
   const allocations = groups.flatMap((group) => group.allocations);
+  const bySize = sizeCharts(rows, suite);
   return {
     data: { rows, allocations },
-    charts: [...rateCharts(rows, suite), ...sizeCharts(rows, suite)],
-    tables: [rateTable(rows), ...(allocations.length === 0 ? [] : [allocationTable(allocations)])],
+    charts: [...rateCharts(rows, suite), ...bySize],
+    tables: [
+      rateTable(rows),
+      ...bySize.map(sizeTable),
+      ...(allocations.length === 0 ? [] : [allocationTable(allocations)]),
+    ],
     profiles: groups.flatMap((group) => group.profiles),
   };
 }

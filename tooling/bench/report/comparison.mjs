@@ -101,3 +101,16 @@ export function sizeCharts(rows, suite) {
     },
   ];
 }
+
+/**
+ * The figures of one of `sizeCharts`.
+ * @param {import('./chart.mjs').Chart} chart
+ * @returns {import('./table.mjs').Table}
+ */
+export function sizeTable({ title, x, series }) {
+  return {
+    title,
+    head: ['subject', ...x.map((bytes) => `${bytes} B`)],
+    rows: series.map(({ name, values }) => [name, ...values.map(short)]),
+  };
+}
