@@ -49,8 +49,16 @@ export function isDamage(error: unknown): error is RaftError {
 }
 
 export function corruptRecord(storage: Storage, record: string, cause?: unknown): RaftError {
+  return damage(storage, record, 'Restore the data from a backup, or wipe it and re-add the node', cause);
+}
+
+/** A running node can have this entry from nowhere. Only in a new life may it take back that it holds it. */
+export function lostEntry(storage: Storage, index: number): RaftError {
+  return damage(storage, `log entry ${index}`, 'Start the node again: a leader then sends it what it lacks');
+}
+
+function damage(storage: Storage, record: string, next: string, cause?: unknown): RaftError {
   const store = storage.name ?? "this node's storage";
-  const what = `${store}: the record '${record}' is damaged or missing`;
-  const next = 'Nothing was dropped or changed. Restore the data from a backup, or wipe it and re-add the node';
+  const what = `${store}: the record '${record}' is damaged or missing. Nothing was dropped or changed`;
   return new RaftError('RAFT_STORAGE_CORRUPT', `${what}. ${next}`, { cause, details: { store, record } });
 }

@@ -3,10 +3,10 @@ import type { Logger } from '../contracts/logger.js';
 import type { Storage } from '../contracts/storage.js';
 import { type DurableLog, rewriteOps } from '../disk/durable-log.js';
 import { type EntryRange, inspectLog } from '../disk/log-inspection.js';
-import { corruptRecord, isDamage } from '../disk/record.js';
+import { isDamage, lostEntry } from '../disk/record.js';
 import type { EntryBlock } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
-import { cutAt, type OthersEntries } from './others-entries.js';
+import { cutAt, type NoEntries, type OthersEntries } from './others-entries.js';
 
 export interface LogRepairParts {
   readonly replica: Replica;
@@ -22,6 +22,7 @@ export interface LogRepairParts {
  */
 export class LogRepair {
   private working: Promise<void> = Promise.resolve();
+  private stopped = false;
 
   constructor(
     private readonly parts: LogRepairParts,
@@ -59,11 +60,13 @@ export class LogRepair {
     options.logger.error({ first, last }, 'a record of the log is damaged; what stays of it is written again');
     const start = Math.max(first, replica.log.firstIndex);
     const blocks = this.fromMemory(start, last) ?? (await this.fromOthers(start, last));
+    if (typeof blocks === 'string') return null;
     // After a further truncation these would be the entries of another log than the one that is being written.
     return replica.writes.durableIndex >= last ? blocks : null;
   }
 
   async stop(): Promise<void> {
+    this.stopped = true;
     await this.working;
   }
 
@@ -83,7 +86,7 @@ export class LogRepair {
   }
 
   private async makeGoodNow(from: number): Promise<void> {
-    const { replica, options, cover } = this.parts;
+    const { replica, options } = this.parts;
     const { log, writes, unwantedTo } = replica;
     replica.repairing = true;
     try {
@@ -93,11 +96,20 @@ export class LogRepair {
       if (damaged === null) return;
       const { first, last } = damaged;
       options.logger.error({ first, last }, 'a record of the log is damaged; it is written again');
-      const blocks = this.fromMemory(first, last) ?? (await this.fromOthers(first, last));
-      if (blocks !== null) await this.write({ first, last }, blocks);
-      else if (!(await cover(last))) throw corruptRecord(options.storage, `log entry ${first}`);
+      await this.replace(damaged);
     } finally {
       replica.repairing = false;
+    }
+  }
+
+  /** A node that reaches nobody loses nothing by waiting: it asks until somebody answers. */
+  private async replace({ first, last }: EntryRange): Promise<void> {
+    const { options, cover } = this.parts;
+    for (;;) {
+      const blocks = this.fromMemory(first, last) ?? (await this.fromOthers(first, last));
+      if (typeof blocks !== 'string') return this.write({ first, last }, blocks);
+      if (await cover(last)) return;
+      if (blocks === 'missing' || this.stopped) throw lostEntry(options.storage, first);
     }
   }
 
@@ -106,13 +118,13 @@ export class LogRepair {
     return held === undefined ? null : cutAt(held, last);
   }
 
-  private async fromOthers(first: number, last: number): Promise<readonly EntryBlock[] | null> {
+  private async fromOthers(first: number, last: number): Promise<readonly EntryBlock[] | NoEntries> {
     const { log } = this.parts.replica;
     const positionOf = (index: number): LogPosition => ({ index, term: log.termAt(index) ?? 0 });
     const blocks: EntryBlock[] = [];
     for (let after = first - 1; after < last; after = blocks.at(-1)!.lastIndex) {
       const answer = await this.others.ask(positionOf(after), positionOf(last));
-      if (answer.length === 0) return null;
+      if (typeof answer === 'string') return answer;
       blocks.push(...answer);
     }
     return blocks;

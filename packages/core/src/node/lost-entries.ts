@@ -45,7 +45,7 @@ export class LostEntries {
     while (!log.isWhole && replica.leader === null) {
       const end = { index: log.lastIndex, term: log.lastTerm };
       const blocks = await this.others.ask(end, log.promised!);
-      if (blocks.length === 0) return;
+      if (typeof blocks === 'string') return;
       driver.input(() => replica.regain(end, blocks));
     }
   }

@@ -14,6 +14,9 @@ interface Question {
   readonly upTo: LogPosition;
 }
 
+/** `unanswered`: all others are silent. `missing`: nobody who answers has them. */
+export type NoEntries = 'unanswered' | 'missing';
+
 export interface OthersEntriesParts {
   readonly replica: Replica;
   readonly durable: DurableLog;
@@ -29,14 +32,17 @@ export class OthersEntries {
     parts.peerCalls.on('entries', (_, question: Question) => this.answer(question));
   }
 
-  /** The first entries after `after`, from a log that goes on to `upTo`; none when nobody who answers has them. */
-  ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[]> {
+  /** The first entries after `after`, at least one, from a log that goes on to `upTo`. */
+  ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
     const { replica, peerCalls, clock, options } = this.parts;
     return new Promise((resolve) => {
-      const timer = clock.setTimer(() => resolve([]), options.electionTimeoutMinMs);
-      for (const peer of replica.others()) {
+      const peers = replica.others();
+      let why: NoEntries = peers.length > 0 ? 'unanswered' : 'missing';
+      const timer = clock.setTimer(() => resolve(why), options.electionTimeoutMinMs);
+      for (const peer of peers) {
         peerCalls.ask(peer, 'entries', { after, upTo }, (answer: readonly string[]) => {
           const blocks = answer.map((text) => EntryBlock.decode(Buffer.from(text, 'base64')));
+          why = 'missing';
           if (blocks[0]?.firstIndex !== after.index + 1) return;
           timer.cancel();
           resolve(blocks);

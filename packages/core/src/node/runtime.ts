@@ -152,7 +152,8 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       emitter,
       latest: state.snapshot,
       onStale: () => {
-        if (replica.leadership !== null) this.duties.barrier(options.electionTimeoutMaxMs).catch(() => {});
+        // Without a leader this fails, and the next one appends an entry anyway.
+        this.duties.calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
       },
       onFailure,
     });

@@ -84,6 +84,50 @@ describe('a log record that is damaged while its node runs', () => {
   });
 });
 
+describe('a damaged record whose entries are neither in memory nor applied', () => {
+  /** Starts a node again, cut off from the others, and lets its scrubber find damage. */
+  async function damagedAlone(cluster: TestCluster, id: string): Promise<Uint8Array> {
+    cluster.network.isolate(id);
+    await cluster.node(id).stop({ graceful: false });
+    await cluster.start(id);
+    const damaged = await damage(cluster.storages.get(id)!, 'l');
+    await after(70_000);
+    expect(cluster.node(id).state).toBe('running');
+    return damaged;
+  }
+
+  it('is asked for until the others can be reached', async () => {
+    await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
+    await written(cluster, 20);
+    const { nodeId } = await cluster.follower();
+    const damaged = await damagedAlone(cluster, nodeId);
+    cluster.network.heal();
+    expect((await cluster.node(nodeId).read('total')).value).toBe(20);
+    expect(await isGone(cluster.storages.get(nodeId)!, damaged)).toBe(true);
+  });
+
+  it('does not keep its node from stopping', async () => {
+    await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
+    await written(cluster, 20);
+    await damagedAlone(cluster, 'a');
+    await cluster.node('a').stop();
+    expect(cluster.node('a').state).toBe('stopped');
+  });
+
+  it('is replaced after a restart when the others have only a snapshot, and the error says so', async () => {
+    await using cluster = await TestCluster.start(three, { logCacheBytes: 0, ...compacting });
+    await written(cluster, 10);
+    const { nodeId } = await cluster.follower();
+    await damagedAlone(cluster, nodeId);
+    await written(cluster, 50);
+    cluster.network.heal();
+    await until(() => cluster.node(nodeId).state === 'failed');
+    await expect(cluster.node(nodeId).read('total')).rejects.toThrow(/Start the node again/);
+    await cluster.node(nodeId).stop();
+    expect((await (await cluster.start(nodeId)).read('total')).value).toBe(60);
+  });
+});
+
 it('a record that is damaged after it was read once is found the next time', async () => {
   await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
   await written(cluster, 20);
@@ -157,16 +201,16 @@ describe('a snapshot that is damaged while its node runs', () => {
     expect((await cluster.node(late).read('total')).value).toBe(56);
   });
 
-  it('is replaced when the scrubber finds it', async () => {
+  it('is replaced when the scrubber finds it, also where nobody writes', async () => {
     await using cluster = await TestCluster.start(three, compacting);
     await written(cluster, 50);
     const follower = await cluster.follower();
-    await until(() => follower.stats().firstLogIndex > 20);
+    await follower.read('total');
+    await after(1_000);
+    await follower.snapshot();
     const storage = cluster.storages.get(follower.nodeId)!;
     const damaged = await damage(storage, 'd');
     await after(130_000);
-    await written(cluster, 1);
-    await after(1_000);
     expect(await isGone(storage, damaged)).toBe(true);
   });
 });
