@@ -197,14 +197,18 @@ export class NotLeaderError extends RaftError {
   readonly leaderAddress: string | null;
 
   constructor(details: NotLeaderDetails) {
-    const where = details.leaderId === null ? 'no leader is known yet' : `${details.leaderId} does; ask it`;
-    super('RAFT_NOT_LEADER', `node ${details.nodeId} does not lead: ${where}`, { details: { ...details } });
+    super('RAFT_NOT_LEADER', `node ${details.nodeId} does not lead: ${whoLeads(details)}`, { details: { ...details } });
     this.name = 'NotLeaderError';
     this.nodeId = details.nodeId;
     this.leaderId = details.leaderId;
     this.leaderAddress = details.leaderAddress;
     fix(this);
   }
+}
+
+function whoLeads({ nodeId, leaderId }: NotLeaderDetails): string {
+  if (leaderId === null) return 'no leader is known yet';
+  return leaderId === nodeId ? 'it is handing over; ask again' : `${leaderId} does; ask it`;
 }
 
 interface NoQuorumDetails {

@@ -227,3 +227,8 @@ describe('a rejected command', () => {
     expect(new CommandRejected('just so').reason).toBe('just so');
   });
 });
+
+it('a leader that is handing over does not send the caller to itself', () => {
+  const { message } = new NotLeaderError({ nodeId: 'a', leaderId: 'a', leaderAddress: 'a:1' });
+  expect(message).toBe('node a does not lead: it is handing over; ask again');
+});
