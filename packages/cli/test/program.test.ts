@@ -158,7 +158,7 @@ it('a terminal shows colours and how far long work is, unless it is asked for no
   const steps = shown.text.split('\u001b[K');
   expect([shown.code, steps]).toEqual([0, ['', expect.stringMatching(/^[\d.]+ MiB$/), `${backup} is whole\n`]]);
   expect((await inPipe(['backup', backup])).text).toBe(`${backup} is whole\n`);
-  expect((await inTerminal(['members'], {})).text).toContain('\u001b[32mactive\u001b[0m');
+  expect((await inTerminal(['members'], { NO_COLOR: undefined })).text).toContain('\u001b[32mactive\u001b[0m');
   expect((await inTerminal(['members'])).text).not.toContain('\u001b');
 }, 120_000);
 
