@@ -97,8 +97,8 @@ export const calls = [
   {
     name: 'calls are left alone when the node stops',
     file: 'node/calls.ts',
-    find: 'for (let call = queue.head; call !== null; call = queue.head) this.reject(call, call.stopError(why));',
-    replace: 'void why;',
+    find: 'for (let call = queue.head; call !== null; call = queue.head) this.reject(call, errorOf(call));',
+    replace: 'void errorOf;',
     only: ['stops', 'partitions', 'handovers', 'bursts'],
   },
   {

@@ -31,6 +31,10 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     return true;
   }
 
+  override get errorKey(): string {
+    return this.proposed ? 'proposed command' : 'waiting command';
+  }
+
   override release(): void {
     this.data = nothing;
   }

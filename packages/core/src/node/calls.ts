@@ -21,6 +21,11 @@ export abstract class Call<T> {
     return false;
   }
 
+  /** Calls that end together and have the same key are told the same, by one error. */
+  get errorKey(): string | object {
+    return this;
+  }
+
   /** When the call was opened, by the monotonic clock; only known until it settles. */
   get openedAt(): number | undefined {
     return this.queue === null ? undefined : this.deadline - this.queue.timeoutMs;
@@ -59,6 +64,16 @@ interface TimeoutQueue {
 
 /** Calls that time out in a row before other work, heartbeats among it, gets its turn: some milliseconds. */
 const expiredPerTurn = 500;
+
+/** `errorOf` for calls that end together, once for each `errorKey`: an error costs far more than a call, and is immutable. */
+function shared(errorOf: (call: AnyCall) => unknown): (call: AnyCall) => unknown {
+  const errors = new Map<string | object, unknown>();
+  return (call) => {
+    const key = call.errorKey;
+    if (!errors.has(key)) errors.set(key, errorOf(call));
+    return errors.get(key);
+  };
+}
 
 /**
  * All calls that are pending on a node. Opening and settling cost the same however many there are: calls with equal
@@ -111,9 +126,10 @@ export class Calls {
 
   /** Settles everything that is still pending. */
   rejectAll(why: RaftError): void {
+    const errorOf = shared((call) => call.stopError(why));
     for (const queue of this.queues.values()) {
       queue.timer?.cancel();
-      for (let call = queue.head; call !== null; call = queue.head) this.reject(call, call.stopError(why));
+      for (let call = queue.head; call !== null; call = queue.head) this.reject(call, errorOf(call));
     }
     this.queues.clear();
   }
@@ -124,7 +140,8 @@ export class Calls {
     if (waiting === undefined) {
       const calls = new Set<AnyCall>();
       const onAbort = (): void => {
-        for (const one of calls) this.reject(one, one.abortError(signal.reason));
+        const errorOf = shared((one) => one.abortError(signal.reason));
+        for (const one of calls) this.reject(one, errorOf(one));
       };
       signal.addEventListener('abort', onAbort, { once: true });
       waiting = { calls, stop: () => signal.removeEventListener('abort', onAbort) };
@@ -189,9 +206,10 @@ export class Calls {
   private arm(queue: TimeoutQueue, delayMs: number): void {
     queue.timer = this.clock.setTimer(() => {
       const now = this.clock.now();
+      const errorOf = shared((call) => call.timeoutError());
       let left = expiredPerTurn;
       for (let call = queue.head; call !== null && call.deadline <= now && left-- > 0; call = queue.head) {
-        this.reject(call, call.timeoutError());
+        this.reject(call, errorOf(call));
       }
       if (queue.head !== null) this.arm(queue, Math.max(0, queue.head.deadline - now));
       else if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);

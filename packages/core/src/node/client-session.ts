@@ -4,7 +4,7 @@ import { sequenceLimit } from '../sessions/request.js';
 import { Window } from '../sessions/window.js';
 import type { ApplyOptions, ApplyResult } from './api.js';
 import { timeoutOf } from './calls.js';
-import { neverProposed } from './refusals.js';
+import { neverProposed, overloaded } from './refusals.js';
 import { checkedId, type SessionCalls } from './session-calls.js';
 
 export interface SessionOptions {
@@ -27,6 +27,9 @@ export class ClientSession<C, R> {
   private opening: Promise<void> | null = null;
   /** Why it could not be opened. */
   private refusal: unknown = null;
+  /** Commands that wait for it to open. */
+  private waiting = 0;
+  private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
 
   constructor(
     private readonly calls: SessionCalls<C, R>,
@@ -43,9 +46,18 @@ export class ClientSession<C, R> {
    */
   async apply(command: C, options: ApplyOptions = {}): Promise<ApplyResult<R>> {
     if (this.window !== null) return this.applyIn(this.window, command, options);
-    const { applyTimeoutMs, clock } = this.calls.parts.options;
-    const deadline = clock.now() + timeoutOf(options, applyTimeoutMs);
-    await this.opened(deadline - clock.now(), options);
+    const { applyTimeoutMs, clock, maxPendingProposals, heartbeatIntervalMs } = this.calls.parts.options;
+    const timeoutMs = timeoutOf(options, applyTimeoutMs);
+    const deadline = clock.now() + timeoutMs;
+    if (this.waiting >= maxPendingProposals) {
+      throw overloaded(`${this.waiting} commands wait for their session to open`, heartbeatIntervalMs);
+    }
+    this.waiting++;
+    try {
+      await this.opened(timeoutMs, options);
+    } finally {
+      this.waiting--;
+    }
     return this.applyIn(this.window!, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
   }
 
@@ -65,8 +77,7 @@ export class ClientSession<C, R> {
 
   /** Everybody who comes before it is open shares one opening, and waits until a deadline of their own. */
   private opened(timeoutMs: number, options: ApplyOptions): Promise<void> {
-    const { running, knowsLeader } = this.calls.parts;
-    const { watches, driver } = running();
+    const { watches, driver } = this.calls.parts.running();
     if (this.opening === null) this.refusal = null;
     const isOpen = (): boolean => {
       if (this.window !== null) return true;
@@ -74,7 +85,7 @@ export class ClientSession<C, R> {
       this.opening ??= this.open().then(driver.wake);
       return false;
     };
-    return watches.until(isOpen, () => neverProposed(knowsLeader()), timeoutMs, options);
+    return watches.until(isOpen, this.late, timeoutMs, options);
   }
 
   /** Never rejects: those who wait find out by looking, and try again while they have time. */

@@ -46,6 +46,10 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
     return true;
   }
 
+  override get errorKey(): string {
+    return `read ${this.stage} ${this.options.consistency} ${this.options.maxStalenessMs}`;
+  }
+
   reached(index: number): void {
     if (this.stage === 'index') this.consistencies.whenApplied(this, index);
     else this.consistencies.ask(this);

@@ -47,6 +47,11 @@ export class LoggedCalls<R> {
     this.all.splice(at, 0, batch);
   }
 
+  /** Lets go of the batches that nobody waits for any more. */
+  sweep(): void {
+    this.all = this.all.filter(({ calls }) => calls.some(({ settled }) => !settled));
+  }
+
   /** Lets go of the batches whose time has come, and returns their calls. */
   giveUp(now: number): readonly ApplyCall<R>[] {
     const isOver = ({ giveUpAt }: Batch<R>): boolean => giveUpAt <= now;
@@ -91,8 +96,9 @@ export class LoggedCalls<R> {
   }
 
   /** Those of its calls that were not settled: entries of still older terms may have taken their places. */
-  private overwritten({ firstIndex, term, calls }: Batch<R>, by: number): void {
-    for (const [i, call] of calls.entries()) if (!call.settled) this.lose(call, overwritten(firstIndex + i, term, by));
+  private overwritten({ term, calls }: Batch<R>, by: number): void {
+    const error = overwritten(term, by);
+    for (const call of calls) if (!call.settled) this.lose(call, error);
   }
 
   /** A snapshot took the place of the entries up to `index`: what became of them cannot be told. */
@@ -111,8 +117,8 @@ export class LoggedCalls<R> {
   }
 }
 
-function overwritten(index: number, proposedIn: number, committedIn: number): RaftError {
-  const what = `the command of term ${proposedIn} at index ${index} was replaced by an entry of term ${committedIn}`;
+function overwritten(proposedIn: number, committedIn: number): RaftError {
+  const what = `the command of term ${proposedIn} was replaced by an entry of term ${committedIn}`;
   const message = `${what}: it did not happen and never will, try again`;
   return new LeadershipLostError(message, { indeterminate: false, retryable: true });
 }

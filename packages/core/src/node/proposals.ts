@@ -117,12 +117,13 @@ export class Proposals<R> {
     return this.queue.all.length + this.underWay >= maxPendingProposals;
   }
 
-  /** Lets go of calls that have settled by their deadline: those that wait, and those whose leader has never answered. */
+  /** Lets go of calls that have settled by their deadline, however far their commands have come. */
   private sweep(): void {
     const now = this.clock.now();
     if (now < this.sweepAt) return;
     this.sweepAt = now + this.limits.heartbeatIntervalMs;
     this.queue.sweep();
+    this.logged.sweep();
     for (const [id, { calls }] of this.forwarded) if (calls.every(({ settled }) => settled)) this.forwarded.delete(id);
   }
 

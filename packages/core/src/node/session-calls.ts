@@ -42,7 +42,15 @@ const noCommand = new Uint8Array(0);
 
 type Options<C, R> = Pick<
   ResolvedOptions<C, R, unknown, unknown>,
-  'codec' | 'resultCodec' | 'maxCommandBytes' | 'applyTimeoutMs' | 'sessionTtlMs' | 'clock' | 'random'
+  | 'codec'
+  | 'resultCodec'
+  | 'maxCommandBytes'
+  | 'maxPendingProposals'
+  | 'heartbeatIntervalMs'
+  | 'applyTimeoutMs'
+  | 'sessionTtlMs'
+  | 'clock'
+  | 'random'
 >;
 
 export interface SessionCallsParts<C, R> {

@@ -13,6 +13,10 @@ class Watch extends Call<void> {
     super(resolve, reject);
   }
 
+  override get errorKey(): object {
+    return this.late;
+  }
+
   override timeoutError(): RaftError {
     return this.late();
   }

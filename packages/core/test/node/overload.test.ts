@@ -39,6 +39,24 @@ describe('without a quorum', () => {
     expect((await leader.apply({ add: 1 })).value).toBe(1);
   }, 120_000);
 
+  it('commands in the log whose callers have given up take no room from others', async () => {
+    await using cluster = await TestCluster.start(abc, { maxPendingProposals: 10 });
+    const leader = await cluster.leader();
+    cluster.network.isolate(leader.nodeId);
+    expect(await outcomes(many(10, () => leader.apply({ add: 1 }, { timeoutMs: 5 })))).toEqual({ RAFT_TIMEOUT: 10 });
+    cluster.network.heal();
+    expect((await leader.apply({ add: 1 })).value).toBe(11);
+  });
+
+  it('a session that is not open yet lets no more commands wait than its node does', async () => {
+    await using cluster = new TestCluster(abc, { maxPendingProposals: 10 });
+    const session = (await cluster.start('a')).session();
+    for (let round = 0; round < 2; round++) {
+      const calls = many(12, () => session.apply({ add: 1 }, { timeoutMs: 100 }));
+      expect(await outcomes(calls)).toEqual({ RAFT_ELECTION_TIMEOUT: 10, RAFT_OVERLOADED: 2 });
+    }
+  });
+
   it('a call for this node alone is refused at once, however many wait for a leader', async () => {
     await using cluster = new TestCluster(abc);
     const node = await cluster.start('a');
