@@ -3,12 +3,14 @@
  * asked for more than it can do. Prints one object of figures, stops everything in the middle of work, and ends by itself
  * when nothing is left open.
  *
- *   node --expose-gc cluster.mjs CALLS
+ *   node --expose-gc cluster.mjs CALLS leaderless|leader|follower
+ *
+ * The last word is what the third node believes itself to be when the calls come.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RaftError, RaftNode } from '@raft/core';
+import { isIndeterminate, RaftError, RaftNode } from '@raft/core';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { tcpTransport } from '@raft/transport-tcp';
 import { freePorts } from '../../services/ports.mjs';
@@ -37,7 +39,11 @@ class Sum {
 }
 
 const calls = Number(process.argv[2]);
+const role = process.argv[3];
 const timeoutMs = 5_000;
+/** Making the calls takes a while, after which the node is still to believe in its leader. */
+const timing =
+  role === 'leaderless' ? {} : { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 4_000, loopStallTimeoutMs: 3_000 };
 const folder = mkdtempSync(join(tmpdir(), 'overload-'));
 const peers = (await freePorts(3)).map((port, i) => ({ id: `n${i + 1}`, address: '127.0.0.1', port }));
 
@@ -46,8 +52,9 @@ function start(i) {
   const { id, port } = /** @type {import('@raft/core').PeerAddress} */ (peers[i]);
   const storage = sqliteStorage({ path: join(folder, `${id}.db`) });
   const transport = tcpTransport({ host: '127.0.0.1', port });
+  const parts = { stateMachine: new Sum(), storage, transport };
   /** @type {Node} */
-  const node = new RaftNode({ nodeId: id, clusterId: 'overload', peers, stateMachine: new Sum(), storage, transport });
+  const node = new RaftNode({ nodeId: id, clusterId: 'overload', peers, ...parts, ...timing });
   return node.start().then(() => node);
 }
 
@@ -67,47 +74,60 @@ function heapMiB() {
   return Math.round(process.memoryUsage().heapUsed / 2 ** 20);
 }
 
+/**
+ * Makes all calls at once, and measures each against its own deadline. It keeps none of them: what stays in memory is the
+ * node's.
+ * @param {Node} node
+ * @returns {Promise<{ settled: Record<string, number>, indeterminate: number, latestAfterDeadlineMs: number }>}
+ */
+function flood(node) {
+  return new Promise((resolve) => {
+    /** @type {Record<string, number>} */
+    const settled = {};
+    let latestMs = Number.NEGATIVE_INFINITY;
+    let pending = calls;
+    let indeterminate = 0;
+    for (let i = 0; i < calls; i++) {
+      const call = node.apply(1, { timeoutMs });
+      const deadline = performance.now() + timeoutMs;
+      /** @param {unknown} outcome */
+      const count = (outcome) => {
+        const code = outcome instanceof RaftError ? outcome.code : 'untyped';
+        settled[code] = (settled[code] ?? 0) + 1;
+        if (isIndeterminate(outcome)) indeterminate++;
+        latestMs = Math.max(latestMs, performance.now() - deadline);
+        if (--pending === 0) resolve({ settled, indeterminate, latestAfterDeadlineMs: Math.round(latestMs) });
+      };
+      call.then(count, count);
+    }
+  });
+}
+
 /** @param {Node} node */
 async function withoutQuorum(node) {
   const heapBeforeMiB = heapMiB();
   const begun = performance.now();
-  let lastSettled = 0;
-  const pending = Array.from({ length: calls }, () =>
-    node.apply(1, { timeoutMs }).finally(() => {
-      lastSettled = performance.now();
-    }),
-  );
+  const settling = flood(node);
   const made = performance.now();
-  const codes = codesOf(pending);
-  const refusedBegun = performance.now();
   const refused = await codesOf([node.apply(1)]);
-  const refusedMs = performance.now() - refusedBegun;
+  const refusedMs = Math.round(performance.now() - made);
   const heapWaitingMiB = heapMiB();
-  const settled = await codes;
-  const heapAfterMiB = heapMiB();
-  return {
-    calls,
-    settled,
-    refused,
-    refusedMs: Math.round(refusedMs),
-    latestAfterDeadlineMs: Math.round(lastSettled - made - timeoutMs),
-    makingMs: Math.round(made - begun),
-    heapBeforeMiB,
-    heapWaitingMiB,
-    heapAfterMiB,
-  };
+  const outcome = await settling;
+  const heap = { heapBeforeMiB, heapWaitingMiB, heapAfterMiB: heapMiB() };
+  return { calls, ...outcome, refused, refusedMs, makingMs: Math.round(made - begun), ...heap };
 }
 
 const nodes = await Promise.all([0, 1, 2].map(start));
-const [first, ...others] = /** @type {[Node, Node, Node]} */ (nodes);
-await first.apply(1);
+await Promise.all(nodes.map((node) => node.barrier()));
+const first = /** @type {Node} */ (nodes.find((node) => node.isLeader === (role === 'leader')));
+const others = nodes.filter((node) => node !== first);
 await Promise.all(others.map((node) => node.stop({ graceful: false })));
-while (first.leader !== null) await new Promise((resolve) => setTimeout(resolve, 20));
+while (role === 'leaderless' && first.leader !== null) await new Promise((resolve) => setTimeout(resolve, 20));
 const overload = await withoutQuorum(first);
 
 const returned = performance.now();
-const again = await Promise.all([1, 2].map(start));
-const { value } = await first.apply(1);
+const again = await Promise.all(others.map((node) => start(nodes.indexOf(node))));
+const { value: applied } = await first.session().apply(0);
 const recoveredMs = Math.round(performance.now() - returned);
 
 // Everything at once, and stop in the middle of it.
@@ -122,4 +142,4 @@ const settling = codesOf(busy.map((call) => Promise.resolve(call)));
 await Promise.all([first, ...again].map((node, i) => node.stop({ graceful: i === 0 })));
 const stopped = await settling;
 rmSync(folder, { recursive: true });
-process.stdout.write(`${JSON.stringify({ ...overload, value, recoveredMs, stopped })}\n`);
+process.stdout.write(`${JSON.stringify({ ...overload, applied, recoveredMs, stopped })}\n`);

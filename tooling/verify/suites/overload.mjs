@@ -3,9 +3,10 @@
  *
  *   node tooling/verify/run.mjs overload [--calls N]
  *
- * Passes when every call settled soon after its deadline with an error that says that nothing happened, one more was
- * refused at once, memory stayed bounded, the cluster worked as soon as the others were back, stopping in the middle of
- * everything settled everything, and the process then ended by itself: no timer, socket or handle was left.
+ * Once each on a node that knows that it has no leader, and on a leader and a follower that have not noticed yet. Passes when
+ * every call settled at its deadline with a typed error, no more commands were applied than errors had left open, one more
+ * call was refused at once, memory stayed bounded, the cluster worked as soon as the others were back, stopping in the middle
+ * of everything settled everything, and the process then ended by itself: no timer, socket or handle was left.
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -14,32 +15,44 @@ import { parseArgs } from 'node:util';
 /** A process with nothing left to do ends within a moment; with a forgotten handle, never. */
 const endsWithinMs = 10_000;
 
+/** How late any timer may be in a process that collects its garbage, on a machine that is shared. */
+const timerSlackMs = 100;
+
 /** @param {{ root: string, args: string[] }} context */
 export async function run({ root, args }) {
   const { values } = parseArgs({ args, options: { calls: { type: 'string', default: '100000' } } });
-  const figures = await measure(join(root, 'tooling', 'verify', 'overload', 'cluster.mjs'), values.calls);
-  const { calls, settled, refused, value, latestAfterDeadlineMs, heapBeforeMiB, heapWaitingMiB, endedByItself } =
-    figures;
-  const checks = {
-    allSettled: settled.RAFT_ELECTION_TIMEOUT === calls,
-    oneMoreRefused: refused.RAFT_OVERLOADED === 1,
-    soonAfterTheirDeadline: latestAfterDeadlineMs < 10_000,
+  const program = join(root, 'tooling', 'verify', 'overload', 'cluster.mjs');
+  const runs = [];
+  for (const role of ['leaderless', 'leader', 'follower']) {
+    const figures = await measure(program, [values.calls, role]);
+    runs.push({ role, checks: check(role, figures), ...figures });
+  }
+  return { passed: runs.every(({ checks }) => Object.values(checks).every(Boolean)), runs };
+}
+
+/** @param {string} role @param {any} figures */
+function check(role, figures) {
+  const { calls, settled, indeterminate } = figures;
+  return {
+    allTyped: settled.untyped === undefined,
+    proposedOnlyToALeader: role === 'leaderless' ? settled.RAFT_ELECTION_TIMEOUT === calls : indeterminate > 0,
+    oneMoreRefused: figures.refused.RAFT_OVERLOADED === 1,
+    atTheirDeadline: figures.latestAfterDeadlineMs < timerSlackMs,
     // About a kilobyte for each call and its promise.
-    memoryBounded: heapWaitingMiB - heapBeforeMiB < 100 + calls / 500,
-    nothingHappened: value === 2,
-    endedByItself,
+    memoryBounded: figures.heapWaitingMiB - figures.heapBeforeMiB < 100 + calls / 500,
+    nothingElseHappened: figures.applied <= indeterminate,
+    endedByItself: figures.endedByItself,
   };
-  return { passed: Object.values(checks).every(Boolean), checks, ...figures };
 }
 
 /**
  * @param {string} program
- * @param {string} calls
+ * @param {string[]} args
  * @returns {Promise<any>}
  */
-function measure(program, calls) {
+function measure(program, args) {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, ['--expose-gc', program, calls], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, ['--expose-gc', program, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
     let text = '';
     let endedByItself = true;
     /** @type {NodeJS.Timeout | undefined} */
