@@ -7,7 +7,7 @@
  * What each subject does once before its first window under a load, until either is reached. A write of a single client
  * passes through all code once: that takes thousands of them before it is compiled.
  */
-export const warmUp = Object.freeze({ operations: 10_000, ms: 5_000 });
+export const warmUp = Object.freeze({ operations: 10_000, ms: 30_000 });
 
 /** What a window has at least, unless it would take longer than that: with few clients it is longer than was asked for. */
 export const leastWindow = Object.freeze({ operations: 2_000, ms: 3_000 });
