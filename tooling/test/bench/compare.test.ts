@@ -40,7 +40,10 @@ test('a subject that answers nothing is an error that says why', async () => {
   );
 });
 
-test('every subject is warm before the first window, and windows are as long as the slowest needs', async () => {
+test.each([
+  [1, warmUp.operations, leastWindow.operations],
+  [0.1, warmUp.ms, leastWindow.ms],
+])('a subject with %d operations a ms warms up for %i ms, and all windows take %i', async (slow, warmMs, neededMs) => {
   const windows: Record<string, number[]> = { fast: [], slow: [] };
   // Operations in a millisecond.
   const steady = (name: 'fast' | 'slow', rate: number): Subject => ({
@@ -51,13 +54,12 @@ test('every subject is warm before the first window, and windows are as long as 
       return { operations: rate * durationMs, failures: 0, failure: undefined, durationMs, latencyMicros };
     },
   });
-  const subjects = [steady('fast', 100), steady('slow', 1)];
+  const subjects = [steady('fast', 100), steady('slow', slow)];
   await compare(subjects, [{ clients: 1, bytes: 8 }], { rounds: 1, windowMs: 600, log: () => undefined });
-  const neededMs = leastWindow.operations;
   // The last two are the measured window and what leads into it.
   const beforeThat = ([...all]: number[] = []) => all.slice(0, -2).reduce((sum, ms) => sum + ms, 0);
   expect(100 * beforeThat(windows.fast)).toBeGreaterThanOrEqual(warmUp.operations);
-  expect(beforeThat(windows.slow)).toBe(warmUp.ms);
+  expect(beforeThat(windows.slow)).toBe(warmMs);
   expect([windows.fast?.at(-1), windows.slow?.at(-1)]).toEqual([neededMs, neededMs]);
 });
 
