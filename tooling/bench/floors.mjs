@@ -45,7 +45,7 @@ export const floors = [
   },
   { ...cost('metrics', 'high'), what: 'CPU per write with all metrics over that without, at the most', most: 1.05 },
   { ...cost('tracing off', 'low'), what: 'CPU per write with tracing off over that without, at the least', most: 1 },
-  { suite: 'soak', what: 'growth of the memory of the leader', figure: ({ growth }) => growth, most: 1.1 },
+  { suite: 'soak', what: 'growth of the memory of any member', figure: ({ growth }) => growth, most: 1.1 },
 ];
 
 /**

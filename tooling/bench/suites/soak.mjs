@@ -39,36 +39,38 @@ export async function run({
   } finally {
     await cluster.stop();
   }
-  const { growth, table } = summarise(moments, load.clients);
-  return { data: { moments, growth }, tables: [table], charts: [chartOf(moments)] };
+  const data = { moments, growth: growthOf(moments) };
+  return { data, tables: [tableOf(moments, load.clients)], charts: [chartOf(moments)] };
 }
 
-/**
- * The growth compares the last fifth with the second: the first fills caches that are meant to be full.
- * @param {readonly Moment[]} moments
- * @param {number} clients
- */
-function summarise(moments, clients) {
-  const fifths = Array.from({ length: 5 }, (_, fifth) => {
+/** The medians of each fifth. @param {readonly Moment[]} moments */
+function fifthsOf(moments) {
+  const members = moments[0]?.residentBytes ?? [];
+  return Array.from({ length: 5 }, (_, fifth) => {
     const some = moments.slice((fifth * moments.length) / 5, ((fifth + 1) * moments.length) / 5);
     return {
       rate: median(some.map(({ operationsPerSecond }) => operationsPerSecond)),
-      leader: median(some.map(({ residentBytes: [leader = 0] }) => leader)),
-      followers: median(some.flatMap(({ residentBytes: [, ...followers] }) => followers)),
+      bytes: members.map((_, member) => median(some.map(({ residentBytes }) => residentBytes[member] ?? Number.NaN))),
     };
   });
-  const growth = (fifths[4]?.leader ?? Number.NaN) / (fifths[1]?.leader ?? Number.NaN);
-  const table = {
+}
+
+/**
+ * The last fifth by the second, of the member that grew most. The first fills caches that are meant to be full.
+ * @param {readonly Moment[]} moments
+ */
+export function growthOf(moments) {
+  const [, second = [], , , last = []] = fifthsOf(moments).map(({ bytes }) => bytes);
+  return Math.max(...last.map((bytes, member) => bytes / (second[member] ?? Number.NaN)));
+}
+
+/** @param {readonly Moment[]} moments @param {number} clients */
+function tableOf(moments, clients) {
+  return {
     title: `Resident memory over ${whole(moments.at(-1)?.seconds ?? 0)} seconds with ${clients} clients; medians of each fifth`,
-    head: ['fifth', 'ops/s', 'leader MiB', 'follower MiB'],
-    rows: fifths.map(({ rate, leader, followers }, index) => [
-      String(index + 1),
-      whole(rate),
-      mebibytes(leader),
-      mebibytes(followers),
-    ]),
+    head: ['fifth', 'ops/s', 'leader MiB', 'follower 1 MiB', 'follower 2 MiB'],
+    rows: fifthsOf(moments).map(({ rate, bytes }, index) => [String(index + 1), whole(rate), ...bytes.map(mebibytes)]),
   };
-  return { growth, table };
 }
 
 /** @param {readonly Moment[]} moments @returns {import('../report/chart.mjs').Chart} */
