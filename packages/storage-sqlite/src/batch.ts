@@ -1,45 +1,39 @@
 import type { BatchOp } from '@raft/core';
-import { planSql, type SqlStep, type SqlValue } from '@raft/core/storage';
+import { type MaybePromise, planSql, type SqlStep } from '@raft/core/storage';
 import { type Statements, sql } from './statements.js';
-import { type Steps, step } from './steps.js';
+import { perform, type Steps } from './steps.js';
 
-const textOf = (statements: Statements, { type, rows }: SqlStep): string =>
-  type === 'upsert' ? statements.upsertOf(rows) : sql[type];
-
-function* run(statements: Statements, text: string, params: readonly SqlValue[] = []): Steps<void> {
-  const statement = yield* statements.prepared(text);
-  yield* step(statement.run(params));
+function run(statements: Statements, { type, rows, params }: SqlStep): MaybePromise<void> {
+  return statements.run(type === 'upsert' ? statements.upsertOf(rows) : sql[type], params);
 }
 
 /** Takes an unfinished transaction back. Throws when it cannot be known that none is left. */
-function* rollBack(statements: Statements): Steps<void> {
+function* rollBack(statements: Statements): Steps {
   try {
-    yield* run(statements, sql.rollback);
+    yield statements.run(sql.rollback);
   } catch {
     // SQLite has taken it back by itself (a full disk): then a new one can begin, and only then.
-    yield* run(statements, sql.begin);
-    yield* run(statements, sql.rollback);
+    yield statements.run(sql.begin);
+    yield statements.run(sql.rollback);
+  }
+}
+
+function* transaction(statements: Statements, planned: readonly SqlStep[]): Steps {
+  yield statements.run(sql.begin);
+  try {
+    for (const part of planned) yield run(statements, part);
+    yield statements.run(sql.commit);
+  } catch (error) {
+    yield* rollBack(statements);
+    throw error;
   }
 }
 
 /**
  * Applies the steps in order, all or none. What one statement does is a transaction by itself: the common batch, records
  * appended to the log, is a single call into SQLite.
- *
- * SQLite writes and syncs nothing for a transaction that leaves everything as it was. With `mustReachDisk` it does, for
- * the sake of what was written before.
  */
-export function* applyBatch(statements: Statements, ops: readonly BatchOp[], mustReachDisk: boolean): Steps<void> {
-  const planned = planSql(ops).map((part) => ({ text: textOf(statements, part), params: part.params }));
-  if (mustReachDisk) planned.push({ text: sql.touch, params: [] });
-  const [only] = planned;
-  if (only !== undefined && planned.length === 1) return yield* run(statements, only.text, only.params);
-  yield* run(statements, sql.begin);
-  try {
-    for (const { text, params } of planned) yield* run(statements, text, params);
-    yield* run(statements, sql.commit);
-  } catch (error) {
-    yield* rollBack(statements);
-    throw error;
-  }
+export function applyBatch(statements: Statements, ops: readonly BatchOp[]): MaybePromise<void> {
+  const planned = planSql(ops);
+  return planned.length === 1 ? run(statements, planned[0]!) : perform(transaction(statements, planned));
 }

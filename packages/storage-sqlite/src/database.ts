@@ -3,6 +3,7 @@ import { type StoreErrors, syncDirectory } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow } from './driver.js';
 import type { SqliteSettings } from './options.js';
 import { createTable, sql } from './statements.js';
+import { WriteAheadLog } from './write-ahead-log.js';
 
 /** `RAFT` in ASCII, in the header of the file: `file raft.db` and this package know by it what they have before them. */
 const applicationId = 0x52_41_46_54;
@@ -28,11 +29,12 @@ async function pragma(connection: SqliteConnection, name: string): Promise<unkno
  * process is gone: the kernel releases it. With a single connection there is no shared memory file, no lock call per
  * transaction, and no place for the races that several connections had (sqlite.org/wal.html#walresetbug).
  */
-function connectionPragmas({ sync, pageCacheBytes, mmapBytes, walCheckpointBytes }: SqliteSettings): string {
+function connectionPragmas({ pageCacheBytes, mmapBytes, walCheckpointBytes }: SqliteSettings): string {
   return `
     PRAGMA locking_mode = EXCLUSIVE;
     PRAGMA busy_timeout = 0;
-    PRAGMA synchronous = ${sync ? 'FULL' : 'NORMAL'};
+    -- SQLite syncs checkpoints. Commits are synced by WriteAheadLog.
+    PRAGMA synchronous = NORMAL;
     -- On macOS fsync does not reach the platter. Without effect elsewhere.
     PRAGMA fullfsync = ON;
     PRAGMA checkpoint_fullfsync = ON;
@@ -96,12 +98,17 @@ async function prepareFile(connection: SqliteConnection, { file, settings, error
   syncDirectory(dirname(file));
 }
 
+export interface Database {
+  readonly connection: SqliteConnection;
+  readonly log: WriteAheadLog;
+}
+
 /** Opens the file, locks it, creates what is missing and recovers what a dead process left. */
-export async function openConnection(options: DatabaseOptions): Promise<SqliteConnection> {
+export async function openDatabase(options: DatabaseOptions): Promise<Database> {
   const connection = await options.driver.open(options.file);
   try {
     await prepareFile(connection, options);
-    return connection;
+    return { connection, log: new WriteAheadLog(options.file) };
   } catch (error) {
     await connection.close();
     throw error;

@@ -1,8 +1,10 @@
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
+  andThen,
   type BatchSize,
   type Claim,
   claim,
+  explained,
   type KeyRange,
   type MaybePromise,
   type StorageEngine,
@@ -11,14 +13,15 @@ import {
 } from '@raft/core/storage';
 import { applyBatch } from './batch.js';
 import { Checkpointer } from './checkpointer.js';
-import { openConnection } from './database.js';
+import { type Database, openDatabase } from './database.js';
 import type { SqliteConnection } from './driver.js';
 import { pickDriver } from './drivers/pick.js';
 import { lacksTemporaryFile } from './errors.js';
 import type { SqliteSettings } from './options.js';
 import { checkStructure, get, getRange } from './reads.js';
 import { Statements, sql } from './statements.js';
-import { perform, type Steps, step } from './steps.js';
+import { perform, type Steps } from './steps.js';
+import type { WriteAheadLog } from './write-ahead-log.js';
 
 export interface EngineOptions {
   readonly settings: SqliteSettings;
@@ -27,9 +30,8 @@ export interface EngineOptions {
   readonly onCheckpointDue: () => void;
 }
 
-interface Parts {
+interface Parts extends Database {
   readonly driverName: string;
-  readonly connection: SqliteConnection;
   readonly file: Claim;
 }
 
@@ -41,20 +43,20 @@ export class SqliteEngine implements StorageEngine {
   readonly #file: Claim;
   readonly #errors: StoreErrors;
   readonly #statements: Statements;
-  /** Whether a commit waits for the disk at the moment (SQLite's synchronous=FULL; otherwise NORMAL). */
-  #flushes: boolean;
-  /** Something was committed that no later commit has synced. */
-  #hasUnsynced = false;
+  readonly #log: WriteAheadLog;
 
-  private constructor({ driverName, connection, file }: Parts, { settings, errors, onCheckpointDue }: EngineOptions) {
+  private constructor(
+    { driverName, connection, log, file }: Parts,
+    { settings, errors, onCheckpointDue }: EngineOptions,
+  ) {
     this.driverName = driverName;
     this.#connection = connection;
     this.#file = file;
     this.#errors = errors;
     this.#statements = new Statements(connection);
-    this.#flushes = settings.sync;
+    this.#log = log;
     this.checkpointer = new Checkpointer({
-      file: `${file.path}-wal`,
+      file: log.path,
       bound: settings.walCheckpointBytes,
       onDue: onCheckpointDue,
     });
@@ -65,8 +67,8 @@ export class SqliteEngine implements StorageEngine {
     const driver = await pickDriver(settings.driver);
     const file = claim(settings.path, 'file', errors);
     try {
-      const connection = await openConnection({ driver, file: file.path, settings, errors });
-      return new SqliteEngine({ driverName: driver.name, connection, file }, options);
+      const database = await openDatabase({ driver, file: file.path, settings, errors });
+      return new SqliteEngine({ ...database, driverName: driver.name, file }, options);
     } catch (error) {
       file.release();
       throw error;
@@ -74,37 +76,52 @@ export class SqliteEngine implements StorageEngine {
   }
 
   get(key: Uint8Array): MaybePromise<StoredRecord | undefined> {
-    return perform(get(this.#statements, key));
+    return get(this.#statements, key);
   }
 
   getRange(range: KeyRange, options: RangeOptions): MaybePromise<StoredRecord[]> {
-    return perform(getRange(this.#statements, range, options));
+    return getRange(this.#statements, range, options);
   }
 
   /**
-   * Without `flush` SQLite appends to the same log but leaves out the sync: a power cut then takes the end of the log,
+   * Without `flush` the batch goes into the same log, which is not synced: a power cut then takes the end of the log,
    * whole batches in order, because each frame's checksum continues the one before.
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
-    return this.#perform(this.#write(ops, flush, size));
+    const committed = explained(() => applyBatch(this.#statements, ops), this.#explainFullDisk);
+    return andThen(committed, () => {
+      this.checkpointer.wrote(size);
+      if (!flush) return;
+      // The disk is waited for where the driver does its own waiting.
+      return committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
+    });
   }
 
   /** Moves the log into the database file, without waiting for anything. */
   checkpoint(): MaybePromise<void> {
-    return this.#perform(this.#query(sql.checkpoint));
+    return explained(() => andThen(this.#statements.all(sql.checkpoint), () => {}), this.#explainFullDisk);
   }
 
   /** Writes the database anew without its free pages, then empties the log. */
   compact(): MaybePromise<void> {
-    return this.#perform(this.#vacuum());
+    return explained(() => perform(this.#vacuum()), this.#explainFullDisk);
   }
 
   check(): MaybePromise<string[]> {
-    return perform(checkStructure(this.#statements));
+    return checkStructure(this.#statements);
   }
 
   async close(): Promise<void> {
     this.checkpointer.stop();
+    try {
+      // First: SQLite removes the log with the connection.
+      this.#log.close();
+    } finally {
+      await this.#disconnect();
+    }
+  }
+
+  async #disconnect(): Promise<void> {
     try {
       await this.#connection.close();
     } finally {
@@ -112,45 +129,21 @@ export class SqliteEngine implements StorageEngine {
     }
   }
 
-  *#write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): Steps<void> {
-    if (flush !== this.#flushes) {
-      yield* step(this.#connection.exec(`PRAGMA synchronous = ${flush ? 'FULL' : 'NORMAL'}`));
-      this.#flushes = flush;
-    }
-    yield* applyBatch(this.#statements, ops, flush && this.#hasUnsynced);
-    this.#hasUnsynced = !flush;
-    this.checkpointer.wrote(size);
-  }
-
-  *#vacuum(): Steps<void> {
+  *#vacuum(): Steps {
     // The copy of the whole database is too large for the memory.
-    yield* step(this.#connection.exec('PRAGMA temp_store = FILE'));
+    yield this.#connection.exec('PRAGMA temp_store = FILE');
     try {
-      yield* step(this.#connection.exec('VACUUM'));
+      yield this.#connection.exec('VACUUM');
     } catch (error) {
       if (!lacksTemporaryFile(error)) throw error;
       throw this.#errors.unavailable('no temporary file can be written, nothing was changed. Set SQLITE_TMPDIR', error);
     } finally {
-      yield* step(this.#connection.exec('PRAGMA temp_store = MEMORY'));
+      yield this.#connection.exec('PRAGMA temp_store = MEMORY');
     }
-    yield* this.#query(sql.truncateLog);
-  }
-
-  *#query(text: string): Steps<void> {
-    const statement = yield* this.#statements.prepared(text);
-    yield* step(statement.all([]));
-  }
-
-  #perform(steps: Steps<void>): MaybePromise<void> {
-    return perform(this.#explainingFullDisk(steps));
+    yield this.#statements.all(sql.truncateLog);
   }
 
   /** Where SQLite had no room, it has taken back what it began. */
-  *#explainingFullDisk(steps: Steps<void>): Steps<void> {
-    try {
-      yield* steps;
-    } catch (error) {
-      throw this.#errors.diagnose(error) === 'full' ? this.#errors.full(error) : error;
-    }
-  }
+  readonly #explainFullDisk = (error: unknown): unknown =>
+    this.#errors.diagnose(error) === 'full' ? this.#errors.full(error) : error;
 }

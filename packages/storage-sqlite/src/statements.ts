@@ -1,5 +1,5 @@
-import type { SqliteConnection, SqliteStatement } from './driver.js';
-import { type Steps, step } from './steps.js';
+import { andThen, type MaybePromise, type SqlValue } from '@raft/core/storage';
+import type { SqliteConnection, SqliteRow, SqliteStatement } from './driver.js';
 
 /*
  * Why a rowid table with a unique index on the key, and not the shorter WITHOUT ROWID: there, values live in the tree of
@@ -27,8 +27,6 @@ export const sql = Object.freeze({
   begin: 'BEGIN IMMEDIATE',
   commit: 'COMMIT',
   rollback: 'ROLLBACK',
-  /** Changes nothing, but writes: one page of the log, with a sync of all before it. */
-  touch: 'PRAGMA user_version = 1',
   delete: 'DELETE FROM kv WHERE key = ?',
   deleteRange: 'DELETE FROM kv WHERE key >= ? AND key < ?',
   get: 'SELECT sum, value FROM kv WHERE key = ?',
@@ -49,16 +47,25 @@ export class Statements {
     this.#connection = connection;
   }
 
-  *prepared(text: string): Steps<SqliteStatement> {
-    const known = this.#prepared.get(text);
-    if (known !== undefined) return known;
-    const statement = yield* step(this.#connection.prepare(text));
-    this.#prepared.set(text, statement);
-    return statement;
+  run(text: string, params: readonly SqlValue[] = []): MaybePromise<void> {
+    return andThen(this.#statement(text), (statement) => statement.run(params));
+  }
+
+  all(text: string, params: readonly SqlValue[] = []): MaybePromise<readonly SqliteRow[]> {
+    return andThen(this.#statement(text), (statement) => statement.all(params));
   }
 
   upsertOf(rows: number): string {
     this.#upserts[rows] ??= upsert(rows);
     return this.#upserts[rows];
+  }
+
+  #statement(text: string): MaybePromise<SqliteStatement> {
+    const known = this.#prepared.get(text);
+    if (known !== undefined) return known;
+    return andThen(this.#connection.prepare(text), (statement) => {
+      this.#prepared.set(text, statement);
+      return statement;
+    });
   }
 }

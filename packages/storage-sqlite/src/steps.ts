@@ -2,32 +2,18 @@ import type { MaybePromise } from '@raft/core/storage';
 
 /**
  * A sequence of calls to a driver, written once for synchronous and asynchronous ones: it yields what a call returned
- * and is resumed with the result.
+ * and is resumed when that call is done.
  */
-export type Steps<T> = Generator<unknown, T, unknown>;
-
-/** One step: the value, or what the promise resolves to. */
-export function* step<T>(value: MaybePromise<T>): Steps<T> {
-  // `perform` resumes with what was yielded, awaited.
-  return (yield value) as T;
-}
+export type Steps = Generator<unknown, void, void>;
 
 /** Runs the steps: inside this call as long as they yield plain values, later once one yields a promise. */
-export function perform<T>(steps: Steps<T>): MaybePromise<T> {
-  return advance(steps, steps.next());
-}
-
-function advance<T>(steps: Steps<T>, first: IteratorResult<unknown, T>): MaybePromise<T> {
-  let result = first;
-  while (result.done !== true) {
-    const { value } = result;
-    if (value instanceof Promise) {
-      return value.then(
-        (settled: unknown) => advance(steps, steps.next(settled)),
-        (error: unknown) => advance(steps, steps.throw(error)),
+export function perform(steps: Steps, first = steps.next()): MaybePromise<void> {
+  for (let result = first; result.done !== true; result = steps.next()) {
+    if (result.value instanceof Promise) {
+      return result.value.then(
+        () => perform(steps),
+        (error: unknown) => perform(steps, steps.throw(error)),
       );
     }
-    result = steps.next(value);
   }
-  return result.value;
 }

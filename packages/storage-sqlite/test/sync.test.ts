@@ -1,53 +1,84 @@
-import type { Logger } from '@raft/core';
-import { silentLogger } from '@raft/core';
-import { describe, expect, it } from 'vitest';
+import { fdatasync, fdatasyncSync, fstatSync, statSync } from 'node:fs';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { type Logger, silentLogger } from '@raft/core';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { openStore, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
+vi.mock('node:fs', async (original) => {
+  const fs = await original<typeof import('node:fs')>();
+  return { ...fs, fdatasync: vi.fn(fs.fdatasync), fdatasyncSync: vi.fn(fs.fdatasyncSync) };
+});
+
+beforeEach(() => void vi.resetAllMocks());
+
 const value = text('1');
 
-describe('sync', () => {
-  it('switches SQLite between syncing and not, only when it must', async () => {
-    const driver = await watchedDriver();
+describe.each([
+  { driver: 'better-sqlite3', used: vi.mocked(fdatasyncSync), unused: fdatasync },
+  { driver: 'sqlite3', used: vi.mocked(fdatasync), unused: fdatasyncSync },
+] as const)('sync with $driver', ({ driver, used, unused }) => {
+  it('is done for the writes that ask for it, and blocks only if the driver does', async () => {
     const store = await openStore({ driver });
-    driver.log.length = 0;
-    for (const sync of [true, true, false, false, true]) await store.set(text('a'), value, { sync });
-    const seen = driver.log.filter((sql) => /^(?:INSERT|PRAGMA synchronous)/.test(sql));
-    expect(seen.map((sql) => (sql.startsWith('PRAGMA') ? sql : 'INSERT'))).toEqual([
-      'INSERT',
-      'INSERT',
-      'PRAGMA synchronous = NORMAL',
-      'INSERT',
-      'INSERT',
-      'PRAGMA synchronous = FULL',
-      'INSERT',
-    ]);
+    const counts: number[] = [];
+    for (const sync of [true, true, false, false, true]) {
+      await store.set(text('a'), value, { sync });
+      counts.push(used.mock.calls.length);
+    }
+    expect(counts).toEqual([1, 2, 2, 2, 3]);
+    expect(unused).not.toHaveBeenCalled();
   });
 
-  it('of a batch that changes nothing writes all the same when something is not synced yet', async () => {
-    // SQLite would neither write nor sync for it, and what came before would be lost in a power cut.
-    const driver = await watchedDriver();
+  it('of a batch that changes nothing covers what was not synced yet', async () => {
     const store = await openStore({ driver });
     await store.set(text('a'), value);
-    driver.log.length = 0;
     await store.delete(text('not there'), { sync: true });
-    expect(driver.log.at(-2)).toBe('PRAGMA user_version = 1');
-    driver.log.length = 0;
-    await store.delete(text('not there'), { sync: true });
-    expect(driver.log).toHaveLength(1);
+    expect(used).toHaveBeenCalledOnce();
   });
 
-  it('of an empty batch writes something only when something is not synced yet', async () => {
-    const driver = await watchedDriver();
+  it('of an empty batch is done only when something is not synced yet', async () => {
     const store = await openStore({ driver });
     await store.set(text('a'), value);
-    driver.log.length = 0;
     await store.batch([]);
-    expect(driver.log).toEqual([]);
+    expect(used).not.toHaveBeenCalled();
     await store.batch([], { sync: true });
-    expect(driver.log).toEqual(['PRAGMA synchronous = FULL', 'PRAGMA user_version = 1']);
     await store.batch([], { sync: true });
-    expect(driver.log).toHaveLength(2);
+    expect(used).toHaveBeenCalledOnce();
+  });
+
+  it('reaches the log that SQLite writes, also after a checkpoint, a compaction and a reopening', async () => {
+    const store = await openStore({ driver, walCheckpointBytes: 65_536 });
+    for (const before of [
+      () => store.set(text('large'), new Uint8Array(300_000)).then(() => nextTurn()),
+      () => store.compact(),
+      () => store.close().then(() => store.open()),
+    ]) {
+      await before();
+      await store.set(text('a'), value, { sync: true });
+      expect(fstatSync(used.mock.lastCall![0]).ino).toBe(statSync(`${store.path}-wal`).ino);
+    }
+  });
+
+  it.each(['EIO', 'ENOSPC'])('that fails with %s is not tried again: no write is taken', async (code) => {
+    const store = await openStore({ driver });
+    used.mockImplementationOnce(() => {
+      throw Object.assign(new Error(code), { code });
+    });
+    const failed = { code: 'RAFT_STORAGE_FAILED' };
+    await expect(store.set(text('a'), value, { sync: true })).rejects.toMatchObject(failed);
+    await expect(store.set(text('b'), value, { sync: true })).rejects.toMatchObject(failed);
+    expect(used).toHaveBeenCalledOnce();
+  });
+});
+
+describe('sync', () => {
+  it('comes after the commit', async () => {
+    const driver = await watchedDriver();
+    const store = await openStore({ driver });
+    vi.mocked(fdatasyncSync).mockImplementationOnce(() => void driver.log.push('sync'));
+    const removals = ['a', 'b'].map((key) => ({ type: 'delete', key: text(key) }) as const);
+    await store.batch(removals, { sync: true });
+    expect(driver.log.slice(-2)).toEqual(['COMMIT', 'sync']);
   });
 
   it('can be turned off, loudly', async () => {
@@ -61,5 +92,6 @@ describe('sync', () => {
     await store.set(text('a'), value, { sync: true });
     await store.batch([], { sync: true });
     expect(driver.log).toHaveLength(1);
+    expect(fdatasyncSync).not.toHaveBeenCalled();
   });
 });

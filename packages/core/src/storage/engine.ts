@@ -1,6 +1,6 @@
 import type { BatchOp, RangeOptions } from '../contracts/storage.js';
 import type { BatchSize } from './arguments.js';
-import type { MaybePromise } from './serial-queue.js';
+import type { MaybePromise } from './maybe-promise.js';
 
 /** A record as it is stored: `sum` is the `checksum` that was written with it. */
 export interface StoredRecord {

@@ -1,10 +1,4 @@
-/** Synchronous libraries answer at once, asynchronous ones with a promise. */
-export type MaybePromise<T> = T | Promise<T>;
-
-/** Goes on with a result: at once when it is there. */
-export function andThen<T, U>(result: MaybePromise<T>, next: (value: T) => U): MaybePromise<U> {
-  return result instanceof Promise ? result.then(next) : next(result);
-}
+import type { MaybePromise } from './maybe-promise.js';
 
 /**
  * One task at a time, in the order of the calls. A task starts inside the call when nothing is under way, so that with a

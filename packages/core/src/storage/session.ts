@@ -5,26 +5,14 @@ import { checkBatch, checkKey, checkLimit, checkRange } from './arguments.js';
 import { checksum } from './checksum.js';
 import type { StorageEngine, StoredRecord } from './engine.js';
 import { hex, type StoreErrors } from './errors.js';
-import { andThen, type MaybePromise, SerialQueue } from './serial-queue.js';
+import { andThen, explained, type MaybePromise } from './maybe-promise.js';
+import { SerialQueue } from './serial-queue.js';
 
 /** Records read at once by `check`; they may be large. */
 const recordsPerPiece = 32;
 
 /** Longer than any key. */
 const aboveAllKeys = new Uint8Array(1025).fill(0xff);
-
-/** Runs `task`, and hands what it throws, now or later, to `explain`. */
-function explained<T>(task: () => MaybePromise<T>, explain: (error: unknown) => RaftError): MaybePromise<T> {
-  const fail = (error: unknown): never => {
-    throw explain(error);
-  };
-  try {
-    const result = task();
-    return result instanceof Promise ? result.catch(fail) : result;
-  } catch (error) {
-    return fail(error);
-  }
-}
 
 const isIntact = ({ key, value, sum }: StoredRecord): boolean => sum === checksum(key, value);
 
