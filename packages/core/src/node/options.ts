@@ -110,7 +110,7 @@ export interface RaftTuning {
   readonly identityRenewalMs: number;
   /**
    * Bytes of the log and the latest snapshot that are read again per second, to find what has become unreadable while the
-   * other members still have it; 0 turns this off. Default 1 MiB.
+   * other members still have it. Each read counts as at least 64 KiB; 0 turns this off. Default 1 MiB.
    */
   readonly scrubBytesPerSecond: number;
   /** `false`: writes survive a crash of the process but not of the machine. Loud. Default true. */

@@ -8,6 +8,9 @@ import type { Snapshots } from './snapshots.js';
 /** Between the end of one round and the beginning of the next. */
 const restMs = 60_000;
 
+/** What a step counts as at least. A read costs by itself: paced by their bytes alone, small records keep a node busy. */
+const minStepBytes = 64 * 1024;
+
 export interface ScrubberParts {
   readonly replica: Replica;
   readonly log: LogRepair;
@@ -27,6 +30,8 @@ export class Scrubber {
   /** The next entry to look at; after the last one, the next byte of the snapshot. */
   private entry = 0;
   private offset = 0;
+  /** The last entry of this round. The log may grow faster than it is read: what comes later is for the next one. */
+  private end = Number.POSITIVE_INFINITY;
 
   constructor(private readonly parts: ScrubberParts) {}
 
@@ -51,11 +56,12 @@ export class Scrubber {
   /** Gives the milliseconds to wait, so that the pace is kept. */
   private async step(): Promise<number> {
     const { replica, log, options } = this.parts;
-    const end = replica.writes.durableIndex;
-    const pauseFor = (bytes: number): number => (1_000 * bytes) / Math.max(1, options.scrubBytesPerSecond);
+    this.end = Math.min(this.end, replica.writes.durableIndex);
+    const pauseFor = (bytes: number): number =>
+      (1_000 * Math.max(bytes, minStepBytes)) / Math.max(1, options.scrubBytesPerSecond);
     this.entry = Math.max(this.entry, replica.log.firstIndex);
-    if (this.entry <= end) {
-      const { next, bytes, damaged } = await inspectLog(options.storage, this.entry, end);
+    if (this.entry <= this.end) {
+      const { next, bytes, damaged } = await inspectLog(options.storage, this.entry, this.end);
       if (damaged !== null) await log.makeGood(damaged.first);
       this.entry = next;
       return pauseFor(bytes);
@@ -65,6 +71,7 @@ export class Scrubber {
     if (bytes > 0) return pauseFor(bytes);
     this.entry = 0;
     this.offset = 0;
+    this.end = Number.POSITIVE_INFINITY;
     return restMs;
   }
 }

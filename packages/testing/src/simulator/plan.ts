@@ -159,7 +159,7 @@ function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 
     sessionTtlMs: rng.pick([5_000, 30_000, 3_600_000]),
     maxPendingProposals: rng.pick([8, 100_000, 100_000]),
     identityRenewalMs: rng.pick([0, 20_000, 120_000]),
-    scrubBytesPerSecond: rng.pick([0, 1_000, 100_000]),
+    scrubBytesPerSecond: rng.pick([0, 100_000, 10_000_000]),
   };
   const preVote = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnQuorum = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
