@@ -87,7 +87,8 @@ export class BlockCache {
     if (newest === undefined || this.head === blocks.length || index > newest.lastIndex) return undefined;
     if (index >= newest.firstIndex) return blocks.length - 1;
     if (index < blocks[this.head]!.firstIndex) return undefined;
-    let low = this.head;
+    // Every block has an entry, so a recent index is near the end however many blocks there are.
+    let low = Math.max(this.head, blocks.length - 1 - (newest.firstIndex - index));
     let high = blocks.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >>> 1;

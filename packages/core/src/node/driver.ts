@@ -110,8 +110,17 @@ export class Driver {
     for (const { to, message } of effects.messages) this.transport.send(to, message);
     this.write(effects.write, effects.messages.length > 0);
     for (const event of effects.events) this.hooks.event(event);
-    this.hooks.carryOut(effects);
-    if (effects.again) this.wake();
+    const appliesLater = this.acknowledgesFirst(effects);
+    this.hooks.carryOut(appliesLater ? { ...effects, applyTo: 0 } : effects);
+    if (effects.again || appliesLater) this.wake();
+  }
+
+  /**
+   * With a synchronous storage, the write that a follower has just begun is done, and its acknowledgement is not to wait for
+   * the state machine: that has the next flush. One that sends puts nothing off, so a busy follower applies, too.
+   */
+  private acknowledgesFirst({ write, messages }: Effects): boolean {
+    return write !== null && messages.length === 0 && this.replica.leadership === null;
   }
 
   /** Messages leave first: the others' disks work at the same time as this one. */
