@@ -6,12 +6,12 @@ import type { Socket } from 'node:net';
  */
 const maxSocketBytes = 256 * 1024;
 
-/** Writes frames to a socket in order, and gives the kernel those of one turn in one system call. */
+/** Writes frames to a socket in order, and gives the kernel those that were written together in one system call. */
 export class SocketWriter {
   private readonly maxSocketBytes: number;
   private readonly waiting: Buffer[] = [];
   private waitingBytes = 0;
-  private corked = false;
+  private isGathering = false;
 
   constructor(private readonly socket: Socket) {
     // A socket with less than its high water mark would never say that it has room again.
@@ -25,27 +25,20 @@ export class SocketWriter {
   }
 
   write(frame: Buffer): void {
-    const { socket } = this;
-    if (!socket.writable) return;
-    if (!this.corked) {
-      this.corked = true;
-      socket.cork();
-      process.nextTick(() => this.flush());
-    }
-    if (this.waitingBytes === 0 && socket.writableLength + frame.length <= this.maxSocketBytes) {
-      socket.write(frame);
-      return;
-    }
+    if (!this.socket.writable) return;
     this.waiting.push(frame);
     this.waitingBytes += frame.length;
+    if (this.isGathering) return;
+    this.isGathering = true;
+    // Mostly the sender has flushed by then. A microtask costs less than a tick or `queueMicrotask`.
+    void Promise.resolve().then(this.flush);
   }
 
-  flush(): void {
-    if (!this.corked) return;
-    this.corked = false;
-    this.socket.uncork();
+  readonly flush = (): void => {
+    if (!this.isGathering) return;
+    this.isGathering = false;
     this.fill();
-  }
+  };
 
   /** Ends the socket after everything that was written. */
   end(): void {
@@ -58,8 +51,14 @@ export class SocketWriter {
   private fill(maxBytes = this.maxSocketBytes): void {
     const { socket } = this;
     while (this.waitingBytes > 0 && socket.writable && socket.writableLength < maxBytes) {
+      const room = maxBytes - socket.writableLength;
+      if (this.waiting.length === 1 && this.waitingBytes <= room) {
+        this.waitingBytes = 0;
+        socket.write(this.waiting.pop()!);
+        return;
+      }
       socket.cork();
-      this.writeWaiting(maxBytes - socket.writableLength);
+      this.writeWaiting(room);
       socket.uncork();
     }
   }
