@@ -14,6 +14,9 @@ export const leastWindow = Object.freeze({ operations: 2_000, ms: 3_000 });
 
 const pieceMs = 250;
 
+/** By subject, the loads that it is warm for. Commands of another size pass through the same code. @type {WeakMap<Subject, Set<string>>} */
+const warmFor = new WeakMap();
+
 /**
  * Warms all subjects up for one load, and gives the length of its windows: the same for all of them, so that whatever else
  * the machine does meets them alike.
@@ -32,12 +35,16 @@ export async function prepare(subjects, point, windowMs) {
 /** Gives the milliseconds that an operation takes in the end. @param {Subject} subject @param {Point} point */
 async function warmedUp(subject, point) {
   const load = { ...point, bytes: subject.bytes ?? point.bytes, durationMs: pieceMs };
+  const kind = `${point.clients} clients, batches of ${point.batch}`;
+  const kinds = warmFor.get(subject) ?? new Set();
+  const isWarm = kinds.has(kind);
+  warmFor.set(subject, kinds.add(kind));
   let done = 0;
   let ms = 0;
   for (;;) {
     const { operations, durationMs } = await subject.load(load);
     done += operations;
     ms += durationMs;
-    if (done >= warmUp.operations || ms >= warmUp.ms) return durationMs / Math.max(1, operations);
+    if (isWarm || done >= warmUp.operations || ms >= warmUp.ms) return durationMs / Math.max(1, operations);
   }
 }

@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { compare } from '../../bench/lib/compare.mjs';
 import type { Subject } from '../../bench/lib/measure.mjs';
-import { leastWindow, warmUp } from '../../bench/lib/warm-up.mjs';
+import { leastWindow, prepare, warmUp } from '../../bench/lib/warm-up.mjs';
 
 const quiet = { windowMs: 1, quick: true, log: () => undefined };
 
@@ -61,6 +61,17 @@ test.each([
   expect(100 * beforeThat(windows.fast)).toBeGreaterThanOrEqual(warmUp.operations);
   expect(beforeThat(windows.slow)).toBe(warmMs);
   expect([windows.fast?.at(-1), windows.slow?.at(-1)]).toEqual([neededMs, neededMs]);
+});
+
+test('a subject warms up again for another number of clients, not for another size', async () => {
+  const steady = subject('steady', new Array(100).fill(warmUp.operations / 10));
+  const load = vi.spyOn(steady, 'load');
+  const pieces = async (clients: number, bytes: number) => {
+    load.mockClear();
+    await prepare([steady], { clients, bytes }, 1);
+    return load.mock.calls.length;
+  };
+  expect([await pieces(1, 16), await pieces(1, 256), await pieces(64, 256)]).toEqual([10, 1, 10]);
 });
 
 /** Answers `rates[round]` operations in a second of every measured window. */

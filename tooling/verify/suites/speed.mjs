@@ -2,7 +2,9 @@
  * Whether the speed is what was set out: each floor of tooling/bench/floors.mjs, as the median ratio of windows that lay
  * side by side.
  *
- *   node tooling/verify/run.mjs speed [--only cluster,core] [--rounds 5] [--seconds 2] [--soak 600]
+ *   node tooling/verify/run.mjs speed [--only cluster,core] [--rounds 5] [--seconds 2] [--soak 600] [--write]
+ *
+ * With `--write` the same measurements become the pages of docs/benchmarks.
  *
  * Takes about half an hour, ten minutes of them for the soak. On a machine that is busy with other things, whoever is woken
  * often looks worse than it is.
@@ -21,6 +23,7 @@ export async function run({ root, args, log }) {
       rounds: { type: 'string', default: '5' },
       seconds: { type: 'string', default: '2' },
       soak: { type: 'string', default: '600' },
+      write: { type: 'boolean', default: false },
     },
   });
   const suites = values.only?.split(',') ?? [...new Set(floors.map(({ suite }) => suite))];
@@ -28,7 +31,8 @@ export async function run({ root, args, log }) {
   const verdicts = [];
   for (const suite of suites) {
     const seconds = suite === 'soak' ? values.soak : values.seconds;
-    const data = await measure(root, ['--suite', suite, '--rounds', values.rounds, '--seconds', seconds]);
+    const asked = ['--suite', suite, '--rounds', values.rounds, '--seconds', seconds];
+    const data = await measure(root, values.write ? [...asked, '--write'] : asked);
     for (const verdict of judge(suite, data)) {
       verdicts.push(verdict);
       const { what, figure, bound, met } = verdict;
