@@ -41,6 +41,10 @@ export class SessionClients {
   private readonly rng: Rng;
   private stopped = false;
   private sessions = 0;
+  /** Sessions that a `ClientSession` has asked to open: that request may come late, and open them again. */
+  private readonly opened = new Set<string>();
+  /** Sessions that are known to have ended, and the last number that was given out before. */
+  private readonly ended = new Map<string, number>();
 
   constructor(
     private readonly world: World,
@@ -120,8 +124,10 @@ export class SessionClients {
   /** By number, or as the first command of a `ClientSession`, whose number is 1. */
   private apply(host: Host, { id, sequence, command, attempts }: Task, timeoutMs: number): Promise<unknown> {
     const { node } = host.run!;
-    if (sequence === 1 && attempts === 1 && this.rng.chance(0.5))
+    if (sequence === 1 && attempts === 1 && this.rng.chance(0.5)) {
+      this.opened.add(id);
       return node.session({ id }).apply(command, { timeoutMs });
+    }
     return node.apply(command, { session: { id, sequence }, timeoutMs });
   }
 
@@ -141,7 +147,10 @@ export class SessionClients {
   }
 
   /** The session was alive at some time after the attempt began. */
-  private heard({ client, id }: Task, begunAt: number): void {
+  private heard({ client, id, sequence }: Task, begunAt: number): void {
+    if (sequence > (this.ended.get(id) ?? sequence)) {
+      this.world.violate('sessions stay ended', `number ${sequence} of ${id} was carried out after it had expired`);
+    }
     if (client.id === id) client.heardAt = Math.max(client.heardAt, begunAt);
   }
 
@@ -203,7 +212,8 @@ export class SessionClients {
     if (!world.plan.faults.includes('clocks') && world.now - client.heardAt < sessionTtlMs) {
       world.violate('sessions live on', `${id} has expired ${world.now - client.heardAt} ms after it was heard of`);
     }
-    if (client.id === id) {
+    if (client.id === id && this.insists(client)) this.ended.set(id, client.sequence);
+    else if (client.id === id) {
       client.id = this.newId();
       client.sequence = 0;
       client.heardAt = Number.NEGATIVE_INFINITY;
@@ -214,6 +224,11 @@ export class SessionClients {
     }
     if (task.answer === null) recorded.indeterminate();
     task.then();
+  }
+
+  /** Every third client goes on once more in a session that has lived and ended. Nothing may come of that. */
+  private insists({ number, id, heardAt }: Client): boolean {
+    return number % 3 === 2 && Number.isFinite(heardAt) && !this.opened.has(id) && !this.ended.has(id);
   }
 
   /** Later, on whatever node. When time is up, or patience, the outcome stays unknown. */
