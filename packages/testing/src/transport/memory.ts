@@ -6,5 +6,7 @@ export function bytesInUse(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   collect();
+  // Another thread frees what the first has found, and a second one waits for that.
+  collect();
   return process.memoryUsage().arrayBuffers;
 }
