@@ -18,9 +18,10 @@ function* rollBack(statements: Statements): Steps {
   }
 }
 
-function* transaction(statements: Statements, planned: readonly SqlStep[]): Steps {
+function* transaction(statements: Statements, planned: readonly SqlStep[], first?: string): Steps {
   yield statements.run(sql.begin);
   try {
+    if (first !== undefined) yield statements.run(first);
     for (const part of planned) yield run(statements, part);
     yield statements.run(sql.commit);
   } catch (error) {
@@ -30,10 +31,15 @@ function* transaction(statements: Statements, planned: readonly SqlStep[]): Step
 }
 
 /**
- * Applies the steps in order, all or none. What one statement does is a transaction by itself: the common batch, records
- * appended to the log, is a single call into SQLite.
+ * Applies the steps in order, all or none. What one statement does is a transaction by itself: records
+ * appended to the log are mostly a single call into SQLite.
  */
 export function applyBatch(statements: Statements, ops: readonly BatchOp[]): MaybePromise<void> {
   const planned = planSql(ops);
   return planned.length === 1 ? run(statements, planned[0]!) : perform(transaction(statements, planned));
+}
+
+/** Puts the steps in the place of the change buffer, all or none. That is emptied first, so that they can use its pages. */
+export function applyMerge(statements: Statements, ops: readonly BatchOp[]): MaybePromise<void> {
+  return perform(transaction(statements, planSql(ops), sql.clearBuffer));
 }

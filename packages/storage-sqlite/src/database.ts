@@ -2,14 +2,15 @@ import { dirname } from 'node:path';
 import { type StoreErrors, syncDirectory } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow } from './driver.js';
 import type { SqliteSettings } from './options.js';
-import { createTable, sql } from './statements.js';
+import { Records } from './records.js';
+import { createTables, Statements, sql } from './statements.js';
 import { WriteAheadLog } from './write-ahead-log.js';
 
 /** `RAFT` in ASCII, in the header of the file: `file raft.db` and this package know by it what they have before them. */
 const applicationId = 0x52_41_46_54;
 
-/** Format of the file, in the header as user version. 1: the table `kv` with key, sum and value. */
-const formatVersion = 1;
+/** Format of the file, in the header as user version. 1: the table `kv` with key, sum and value. 2: also `change_buffer`. */
+const formatVersion = 2;
 
 async function query(connection: SqliteConnection, text: string): Promise<readonly SqliteRow[]> {
   const statement = await connection.prepare(text);
@@ -50,22 +51,22 @@ function connectionPragmas({ pageCacheBytes, mmapBytes, walCheckpointBytes }: Sq
     PRAGMA trusted_schema = OFF;`;
 }
 
-/** Refuses a file that is not ours before anything in it is changed. Answers whether it is new. */
-async function inspect(connection: SqliteConnection, errors: StoreErrors): Promise<{ isNew: boolean }> {
+/** Refuses a file that is not ours before anything in it is changed. Answers whether it lacks tables: it is new, or of format 1. */
+async function inspect(connection: SqliteConnection, errors: StoreErrors): Promise<{ lacksTables: boolean }> {
   const id = await pragma(connection, 'application_id');
   const version = await pragma(connection, 'user_version');
   if (id === applicationId) {
-    if (version !== formatVersion) throw errors.tooNew(Number(version));
-    return { isNew: false };
+    if (version !== 1 && version !== formatVersion) throw errors.tooNew(Number(version));
+    return { lacksTables: version === 1 };
   }
   const tables = await query(connection, 'SELECT name FROM sqlite_schema LIMIT 1');
   if (id !== 0 || tables.length > 0) throw errors.foreign('the file is a SQLite database of another application');
-  return { isNew: true };
+  return { lacksTables: true };
 }
 
 async function create(connection: SqliteConnection): Promise<void> {
   await connection.exec(`BEGIN IMMEDIATE;
-    ${createTable};
+    ${createTables};
     PRAGMA application_id = ${applicationId};
     PRAGMA user_version = ${formatVersion};
     COMMIT`);
@@ -81,10 +82,10 @@ export interface DatabaseOptions {
 
 async function prepareFile(connection: SqliteConnection, { file, settings, errors }: DatabaseOptions): Promise<void> {
   await connection.exec(connectionPragmas(settings));
-  const { isNew } = await inspect(connection, errors);
+  const { lacksTables } = await inspect(connection, errors);
   const mode = await pragma(connection, 'journal_mode = WAL');
   if (mode !== 'wal') throw errors.refused(`the driver cannot switch SQLite to write-ahead logging (it says ${mode})`);
-  if (isNew) await create(connection);
+  if (lacksTables) await create(connection);
   /*
    * What the log holds may have been written, but not synced, by a process that died: it would be read now, acted upon,
    * and lost with the next power cut. Moving it into the database file syncs both. It also rewrites what an earlier,
@@ -100,6 +101,8 @@ async function prepareFile(connection: SqliteConnection, { file, settings, error
 
 export interface Database {
   readonly connection: SqliteConnection;
+  readonly statements: Statements;
+  readonly records: Records;
   readonly log: WriteAheadLog;
 }
 
@@ -108,7 +111,10 @@ export async function openDatabase(options: DatabaseOptions): Promise<Database> 
   const connection = await options.driver.open(options.file);
   try {
     await prepareFile(connection, options);
-    return { connection, log: new WriteAheadLog(options.file) };
+    const statements = new Statements(connection);
+    const records = new Records(statements);
+    await records.recover(options.errors);
+    return { connection, statements, records, log: new WriteAheadLog(options.file) };
   } catch (error) {
     await connection.close();
     throw error;

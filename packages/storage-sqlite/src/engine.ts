@@ -11,15 +11,15 @@ import {
   type StoredRecord,
   type StoreErrors,
 } from '@raft/core/storage';
-import { applyBatch } from './batch.js';
 import { Checkpointer } from './checkpointer.js';
 import { type Database, openDatabase } from './database.js';
 import type { SqliteConnection } from './driver.js';
 import { pickDriver } from './drivers/pick.js';
 import { lacksTemporaryFile } from './errors.js';
 import type { SqliteSettings } from './options.js';
-import { checkStructure, get, getRange } from './reads.js';
-import { Statements, sql } from './statements.js';
+import { checkStructure } from './reads.js';
+import type { Records } from './records.js';
+import { type Statements, sql } from './statements.js';
 import { perform, type Steps } from './steps.js';
 import type { WriteAheadLog } from './write-ahead-log.js';
 
@@ -43,17 +43,19 @@ export class SqliteEngine implements StorageEngine {
   readonly #file: Claim;
   readonly #errors: StoreErrors;
   readonly #statements: Statements;
+  readonly #records: Records;
   readonly #log: WriteAheadLog;
 
   private constructor(
-    { driverName, connection, log, file }: Parts,
+    { driverName, connection, statements, records, log, file }: Parts,
     { settings, errors, onCheckpointDue }: EngineOptions,
   ) {
     this.driverName = driverName;
     this.#connection = connection;
     this.#file = file;
     this.#errors = errors;
-    this.#statements = new Statements(connection);
+    this.#statements = statements;
+    this.#records = records;
     this.#log = log;
     this.checkpointer = new Checkpointer({
       file: log.path,
@@ -76,11 +78,11 @@ export class SqliteEngine implements StorageEngine {
   }
 
   get(key: Uint8Array): MaybePromise<StoredRecord | undefined> {
-    return get(this.#statements, key);
+    return this.#records.get(key);
   }
 
   getRange(range: KeyRange, options: RangeOptions): MaybePromise<StoredRecord[]> {
-    return getRange(this.#statements, range, options);
+    return this.#records.getRange(range, options);
   }
 
   /**
@@ -88,13 +90,18 @@ export class SqliteEngine implements StorageEngine {
    * whole batches in order, because each frame's checksum continues the one before.
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
-    const committed = explained(() => applyBatch(this.#statements, ops), this.#explainFullDisk);
+    const committed = explained(() => this.#records.write(ops, size), this.#explainFullDisk);
     return andThen(committed, () => {
       this.checkpointer.wrote(size);
       if (!flush) return;
       // The disk is waited for where the driver does its own waiting.
       return committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
     });
+  }
+
+  /** Empties the change buffer. Needs no sync: the records are the same before and after. */
+  merge(): MaybePromise<void> {
+    return explained(() => this.#records.merge(), this.#explainFullDisk);
   }
 
   /** Moves the log into the database file, without waiting for anything. */
@@ -130,6 +137,7 @@ export class SqliteEngine implements StorageEngine {
   }
 
   *#vacuum(): Steps {
+    yield this.#records.merge();
     // The copy of the whole database is too large for the memory.
     yield this.#connection.exec('PRAGMA temp_store = FILE');
     try {

@@ -1,3 +1,4 @@
+import { isUint8Array } from 'node:util/types';
 import type { RangeOptions } from '@raft/core';
 import { andThen, type KeyRange, type MaybePromise, type StoredRecord } from '@raft/core/storage';
 import type { SqliteRow } from './driver.js';
@@ -20,6 +21,12 @@ export function getRange(
 ): MaybePromise<StoredRecord[]> {
   const found = statements.all(reverse ? sql.descending : sql.ascending, [start, end, limit]);
   return andThen(found, (rows) => rows.map(recordOf));
+}
+
+/** The rows of the change buffer, oldest first. One that damage has given another type has no bytes. */
+export async function bufferedBatches(statements: Statements): Promise<Buffer[]> {
+  const rows = await statements.all(sql.buffered);
+  return rows.map(({ batch }) => Buffer.from(isUint8Array(batch) ? batch : []));
 }
 
 /** What SQLite finds wrong with its pages and indexes, in its own words. */

@@ -10,10 +10,14 @@ import type { SqliteConnection, SqliteRow, SqliteStatement } from './driver.js';
  *
  * STRICT and NOT NULL: a driver that binds anything else than bytes fails instead of storing something else.
  */
-export const createTable = `CREATE TABLE kv (
+export const createTables = `CREATE TABLE IF NOT EXISTS kv (
   key BLOB NOT NULL PRIMARY KEY,
   sum INTEGER NOT NULL,
   value BLOB NOT NULL
+) STRICT;
+CREATE TABLE IF NOT EXISTS change_buffer (
+  position INTEGER PRIMARY KEY,
+  batch BLOB NOT NULL
 ) STRICT`;
 
 /** An update in place keeps its rowid, so that a record that is written again and again leaves the index alone. */
@@ -32,6 +36,9 @@ export const sql = Object.freeze({
   get: 'SELECT sum, value FROM kv WHERE key = ?',
   ascending: 'SELECT key, sum, value FROM kv WHERE key >= ? AND key < ? ORDER BY key LIMIT ?',
   descending: 'SELECT key, sum, value FROM kv WHERE key >= ? AND key < ? ORDER BY key DESC LIMIT ?',
+  buffer: 'INSERT INTO change_buffer (batch) VALUES (?)',
+  buffered: 'SELECT batch FROM change_buffer ORDER BY position',
+  clearBuffer: 'DELETE FROM change_buffer',
   checkpoint: 'PRAGMA wal_checkpoint(PASSIVE)',
   truncateLog: 'PRAGMA wal_checkpoint(TRUNCATE)',
   integrity: 'PRAGMA integrity_check',

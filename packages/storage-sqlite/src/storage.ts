@@ -39,6 +39,11 @@ class SqliteStore extends BaseStorage<SqliteEngine> implements SqliteStorage {
     return written;
   }
 
+  override close(): Promise<void> {
+    this.#merge();
+    return super.close();
+  }
+
   protected openEngine(): Promise<SqliteEngine> {
     return SqliteEngine.open({
       settings: this.#settings,
@@ -47,11 +52,21 @@ class SqliteStore extends BaseStorage<SqliteEngine> implements SqliteStorage {
     });
   }
 
+  /** Before the log goes into the database file: there, damage is to cost one record, which a node can have from others. */
+  #merge(): void {
+    this.session
+      ?.write((engine) => engine.merge())
+      .catch((error: unknown) => {
+        this.errors.warn(this.logger, 'the change buffer was not merged; its records stay where they are', error);
+      });
+  }
+
   /** Not a failure of any write: what was committed is safe in the log. */
   #checkpoint(): void {
     const { engine } = this;
     if (engine === undefined) return;
     engine.checkpointer.started();
+    this.#merge();
     this.whileOpen((session) => session.write(() => engine.checkpoint())).catch((error: unknown) => {
       const message = 'a checkpoint failed; the write-ahead log grows until one succeeds';
       this.errors.warn(this.logger, message, error);

@@ -55,7 +55,7 @@ describe('the driver', () => {
     driver.log.length = 0;
     const sets = Array.from(
       { length: 128 },
-      (_, n) => ({ type: 'set', key: text(`k${n}`), value: text('v') }) as const,
+      (_, n) => ({ type: 'set', key: text(`k${n}`), value: text('too much to buffer') }) as const,
     );
     await store.batch(sets, { sync: true });
     expect(driver.log).toHaveLength(1);

@@ -124,7 +124,7 @@ describe('a read that fails', () => {
   it('says so, and does not stop the writes', async () => {
     const { driver, store } = await watchedStore();
     failNext(driver, 'before', 'SELECT', sqliteError('SQLITE_IOERR_READ'));
-    await expect(store.get(text('a'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_FAILED' });
+    await expect(store.get(text('b'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_FAILED' });
     await store.set(text('a'), text('new'));
     expect(await store.get(text('a'))).toEqual(Buffer.from('new'));
   });

@@ -67,11 +67,11 @@ describe('the file', () => {
     const store = await openStore();
     await store.close();
     const database = new Database(store.path);
-    database.pragma('user_version = 2');
+    database.pragma('user_version = 3');
     database.close();
     await expect(store.open()).rejects.toMatchObject({
       code: 'RAFT_UNSUPPORTED_VERSION',
-      message: expect.stringContaining('format 2'),
+      message: expect.stringContaining('format 3'),
     });
   });
 
@@ -109,7 +109,7 @@ describe('the file', () => {
     // What a dead process left in the log may be unsynced: acting on it before it is synced could lose what was promised.
     const driver = await watchedDriver();
     await openStore({ driver });
-    expect(driver.log.at(-1)).toBe('PRAGMA wal_checkpoint(TRUNCATE)');
+    expect(driver.log.slice(-2)).toEqual(['PRAGMA wal_checkpoint(TRUNCATE)', expect.stringContaining('change_buffer')]);
   });
 
   it('says what it is in its header', async () => {
