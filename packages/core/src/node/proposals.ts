@@ -227,8 +227,9 @@ export class Proposals<R> {
     }
     const refusal = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
     if (refusal.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, Number(refusal.details.maxCommandBytes), calls);
-    else if (refusal.code === 'RAFT_NOT_LEADER') this.requeue(calls);
-    else this.refuse(calls, refusal);
+    else if (refusal.code !== 'RAFT_NOT_LEADER') this.refuse(calls, refusal);
+    // The refusal of a former leader is no reason to spare the present one.
+    else this.requeue(calls, forwarded.term < currentTerm ? 0 : this.limits.heartbeatIntervalMs);
   }
 
   /** The leader takes only smaller commands than this node: the others of the batch are sent again. */
@@ -269,11 +270,11 @@ export class Proposals<R> {
   }
 
   /** Definitely not in any log: try again, a little later. */
-  private requeue(calls: readonly ApplyCall<R>[]): void {
+  private requeue(calls: readonly ApplyCall<R>[], pauseMs = this.limits.heartbeatIntervalMs): void {
     for (const call of calls) call.proposed = call.uncertain;
     this.queue.putBack(calls);
-    this.holdUntil = this.clock.now() + this.limits.heartbeatIntervalMs;
-    this.clock.setTimer(this.wake, this.limits.heartbeatIntervalMs);
+    this.holdUntil = this.clock.now() + pauseMs;
+    this.clock.setTimer(this.wake, pauseMs);
   }
 
   /**
