@@ -37,7 +37,11 @@ export class SocketConnection implements Connection {
       (frame) => this.events?.onFrame(frame),
       (error) => socket.destroy(error),
     );
-    socket.on('data', (chunk: Buffer) => this.pump.push(chunk));
+    socket.on('data', (chunk: Buffer) => {
+      this.pump.push(chunk);
+      // Asks for more now. Left to itself, the stream does that in a tick of its own, before the frames can be answered.
+      socket.read(0);
+    });
     socket.on('error', (error) => {
       this.cause = error;
     });

@@ -5,7 +5,7 @@ import { EntryBlock } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
 import { hardStateKey, indexIn, logEnd, logKey, logStart, logStartKey, logTailKey, snapshotKey } from './keys.js';
 import { type EntryRange, readOne } from './log-inspection.js';
-import { corruptRecord, isDamage, setRecord } from './record.js';
+import { corruptRecord, encodePosition, isDamage, setRecord } from './record.js';
 import type { StoredSnapshot } from './snapshot-store.js';
 
 const pageRecords = 64;
@@ -42,7 +42,7 @@ export class DurableLog {
     if (write.install !== null) ops.push(...installOps(write.install, installed!));
     if (write.truncateFrom !== null) await this.truncate(write.truncateFrom, ops, salvage);
     for (const block of write.blocks) ops.push(setBlock(block));
-    if (changesEnd) ops.push(setRecord(logTailKey, write.end));
+    if (changesEnd) ops.push({ type: 'set', key: logTailKey, value: encodePosition(write.end) });
     if (write.compactTo !== null) await this.compact(write.compactTo, write.end.index, ops);
     await this.storage.batch(ops, { sync: this.sync && (write.hardState !== null || changesEnd) });
   }

@@ -1,3 +1,5 @@
+import { Buffer } from 'node:buffer';
+
 /*
  * The records of a node, by key:
  *   c              what the health check writes and removes again

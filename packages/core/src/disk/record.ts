@@ -1,6 +1,8 @@
+import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import { RaftError } from '../errors.js';
+import type { LogPosition } from '../log/terms.js';
 
 /** Bytes behind their CRC-32, so that what a disk changed is never believed. */
 export function frame(payload: Uint8Array): Buffer {
@@ -19,6 +21,25 @@ export function unframe(record: Uint8Array): Buffer | null {
 
 export function encodeRecord(value: unknown): Buffer {
   return frame(Buffer.from(JSON.stringify(value)));
+}
+
+/** Room for the checksum, and for two safe integers: JSON allows blanks before a number. */
+const blankPosition = Buffer.from(`sum:{"index":${' '.repeat(16)},"term":${' '.repeat(16)}}`);
+const indexEnd = blankPosition.indexOf(',');
+
+/** A record for `decodeRecord`, made without a string: every write of the log has one. */
+export function encodePosition({ index, term }: LogPosition): Buffer {
+  const record = Buffer.allocUnsafe(blankPosition.length);
+  record.set(blankPosition);
+  writeDigits(record, index, indexEnd);
+  writeDigits(record, term, record.length - 1);
+  record.writeUInt32LE(crc32(record.subarray(4)), 0);
+  return record;
+}
+
+function writeDigits(record: Buffer, value: number, end: number): void {
+  record[end - 1] = 0x30 + (value % 10);
+  if (value >= 10) writeDigits(record, Math.floor(value / 10), end - 1);
 }
 
 /** The step of a batch that writes a record. */

@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import { RaftError } from '../errors.js';
 
@@ -132,7 +133,7 @@ export class EntryBlock {
    * Throws `RAFT_STORAGE_CORRUPT` when the checksum or the structure is wrong.
    */
   static decode(bytes: Uint8Array): EntryBlock {
-    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     if (buffer.length < blockHeaderBytes) throw corrupt(`it has ${buffer.length} bytes, fewer than its header`);
     if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is not known; version ${version} is`);
     if (crc32(buffer.subarray(4)) !== buffer.readUInt32LE(0)) throw corrupt('its checksum does not match');

@@ -53,7 +53,7 @@ export class LeadershipTasks {
   add(task: LeadershipTask): () => void {
     this.tasks.add(task);
     if (this.running !== null) this.run(task, this.running);
-    else this.look(this.parts.clock.now());
+    else this.look();
     return () => this.remove(task);
   }
 
@@ -63,9 +63,10 @@ export class LeadershipTasks {
   }
 
   /** Called after every turn: begins when the lease begins, and ends with leadership. */
-  look(now: number): void {
+  look(): void {
     if (this.tasks.size === 0 && this.running === null) return;
-    const { replica } = this.parts;
+    const { replica, clock } = this.parts;
+    const now = clock.now();
     const holds = replica.leadership !== null && now < replica.leaseUntil;
     if (this.running !== null && (!holds || this.running.term !== replica.term)) this.end();
     if (this.running === null && holds && now >= this.restsUntil) this.begin(now);

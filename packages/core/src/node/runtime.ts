@@ -403,7 +403,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     const { replica, upkeep, driver } = this;
     this.observing.carriedOut(effects);
     this.watches.look();
-    this.duties.tasks.look(driver.time().now);
+    this.duties.tasks.look();
     this.committedTo(replica.commit);
     if (replica.installing === null) this.applier.applyTo(effects.applyTo);
     for (const { id, index } of effects.reads) this.reads.answered(id, index);

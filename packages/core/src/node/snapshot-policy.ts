@@ -9,7 +9,9 @@ export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning)
   const { log } = replica;
   const lastIndex = log.snapshot?.index ?? 0;
   if (applied - lastIndex < tuning.snapshotThreshold) return false;
-  return log.sizes.bytesAfter(lastIndex) >= Math.max(tuning.snapshotMinBytes, log.snapshot?.size ?? 0);
+  const leastBytes = Math.max(tuning.snapshotMinBytes, log.snapshot?.size ?? 0);
+  // The first comparison spares most writes the search.
+  return log.sizes.bytes >= leastBytes && log.sizes.bytesAfter(lastIndex) >= leastBytes;
 }
 
 /**

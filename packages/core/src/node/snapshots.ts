@@ -212,8 +212,8 @@ export class Snapshots {
   /** Takes a snapshot when the log has grown enough, or when the last one is old enough. */
   consider(applied: number): void {
     const { options, clock, replica } = this.parts;
-    if (this.snapshotter.busy || clock.now() < this.retryAt) return;
     if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options)) return;
+    if (this.snapshotter.busy || clock.now() < this.retryAt) return;
     // A failure was reported by the snapshotter.
     this.snapshotter.take().catch(() => {});
   }

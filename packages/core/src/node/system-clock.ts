@@ -1,3 +1,5 @@
+// The global of the same name is behind a getter.
+import { performance } from 'node:perf_hooks';
 import type { Clock, Random } from '../contracts/clock.js';
 
 /** Node takes a longer delay for none at all. */

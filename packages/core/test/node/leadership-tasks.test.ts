@@ -21,7 +21,7 @@ it.each([true, false])(
       return new Promise((resolve) => (end = resolve));
     });
     replica.term = 2;
-    tasks.look(clock.now());
+    tasks.look();
     if (!stays) remove();
     end();
     await after(1);

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import { decodeRecord, encodePosition } from '../../src/disk/record.js';
+
+it.each([0, 9, 10, 1_000_203, 2 ** 32, Number.MAX_SAFE_INTEGER])(
+  'a position with %d is read as it was written',
+  (index) => {
+    const position = { index, term: Number.MAX_SAFE_INTEGER - index };
+    expect(decodeRecord(encodePosition(position))).toEqual(position);
+  },
+);
