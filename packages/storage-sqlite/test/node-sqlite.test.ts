@@ -1,5 +1,4 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { bundle } from '../../../tooling/vitest/bundle.mjs';
 
@@ -16,9 +15,12 @@ describe('sqliteStorage on node:sqlite', () => {
         bundle(new URL('./child.ts', import.meta.url)),
       ]);
       try {
-        // Fails, with what was printed, unless all tests pass. skipIf: there is one.
-        const { stdout } = await promisify(execFile)(newerNode!, [program.file, child.file], { timeout: 60_000 });
-        expect(stdout).toMatch(/fail 0\b/);
+        const args = ['--test-reporter=tap', program.file, child.file];
+        // skipIf: there is one.
+        const { stdout, stderr, status } = spawnSync(newerNode!, args, { timeout: 60_000, encoding: 'utf8' });
+        expect(stdout.match(/not ok .*/g) ?? []).toEqual([]);
+        expect(status, stderr).toBe(0);
+        expect(stdout).toMatch(/^# pass [1-9]/m);
       } finally {
         program.remove();
         child.remove();

@@ -15,13 +15,19 @@ interface NodeSqlite {
   readonly DatabaseSync: new (path: string) => NodeDatabase;
 }
 
+/** No bytes, at an address. */
+const emptyBlob = new Uint8Array(new ArrayBuffer(1), 0, 0);
+
+/** `node:sqlite` hands SQLite the address of an array. An empty one may have none, and is then bound as NULL. */
+const bindable = (value: SqlValue): SqlValue => (typeof value !== 'number' && value.length === 0 ? emptyBlob : value);
+
 function prepare(database: NodeDatabase, sql: string): SqliteStatement {
   const statement = database.prepare(sql);
   return {
     run: (params) => {
-      statement.run(...params);
+      statement.run(...params.map(bindable));
     },
-    all: (params) => statement.all(...params),
+    all: (params) => statement.all(...params.map(bindable)),
   };
 }
 

@@ -99,3 +99,8 @@ export function randomNumbers(seed: number): () => number {
     return (mixed ^ (mixed >>> 14)) >>> 0;
   };
 }
+
+/** An empty array as `TextEncoder` makes it. Native code sees a null pointer, which some libraries take for no value at all. */
+export function unbacked(): Uint8Array {
+  return new Uint8Array(new ArrayBuffer(0));
+}

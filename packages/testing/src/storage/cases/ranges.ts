@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Storage } from '@raft/core';
-import { bytes, type DefineCase, everything, keysOf, numbered, set, shown } from '../fixture.js';
+import { bytes, type DefineCase, everything, keysOf, numbered, set, shown, unbacked } from '../fixture.js';
 
 async function fill(store: Storage): Promise<void> {
   await store.batch(['a', 'b', 'c', 'd', 'e'].map((key, n) => set(bytes(key), bytes(String(n + 1)))));
@@ -21,6 +21,13 @@ export function rangeCases(test: DefineCase): void {
   test('an empty start is below every key', async ({ store }) => {
     await fill(store);
     assert.deepEqual(shown(await store.getRange(new Uint8Array(0), bytes('b'))), ['a=1']);
+  });
+
+  test('an empty start needs no memory behind it, to read or to remove', async ({ store }) => {
+    await fill(store);
+    await store.batch([{ type: 'deleteRange', start: unbacked(), end: bytes('b') }]);
+    assert.equal(await store.get(bytes('a')), undefined);
+    assert.deepEqual(shown(await store.getRange(unbacked(), bytes('c'))), ['b=2']);
   });
 
   test('an empty range gives nothing', async ({ store }) => {

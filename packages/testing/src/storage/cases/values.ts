@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { assertSameBytes, bytes, contents, type DefineCase, numbered, randomNumbers, set } from '../fixture.js';
+import {
+  assertSameBytes,
+  bytes,
+  contents,
+  type DefineCase,
+  numbered,
+  randomNumbers,
+  set,
+  unbacked,
+} from '../fixture.js';
 
 /** Values are any bytes of any length. */
 export function valueCases(test: DefineCase): void {
@@ -23,6 +32,12 @@ export function valueCases(test: DefineCase): void {
     await store.batch([set(bytes('a'), new Uint8Array(0)), set(bytes('b'), new Uint8Array(0))]);
     assertSameBytes(await store.get(bytes('a')), new Uint8Array(0), 'a');
     assert.deepEqual(await contents(store), ['a=', 'b=']);
+  });
+
+  test('an empty value needs no memory behind it', async ({ store }) => {
+    // Beside a large value, because a store may pack small ones together.
+    await store.batch([set(bytes('a'), unbacked()), set(bytes('b'), new Uint8Array(65_536))]);
+    assertSameBytes(await store.get(bytes('a')), new Uint8Array(0), 'a');
   });
 
   test('all byte values survive', async ({ store }) => {
