@@ -85,6 +85,9 @@ export class EntryBlock {
   readonly wallTime: number;
   /** Whether an entry has a trace. */
   readonly traced: boolean;
+  /** Where the last search for an entry ended. A block is applied in parts, and each begins where the one before ends. */
+  #passed = 0;
+  #offset = blockHeaderBytes;
 
   private constructor(bytes: Buffer) {
     this.bytes = bytes;
@@ -180,10 +183,7 @@ export class EntryBlock {
   /** The bytes of the entries from `from` to `to`, however they were cut into blocks. */
   payload(from: number, to: number): Buffer {
     const start = this.offsetOf(from);
-    if (to === this.lastIndex) return this.bytes.subarray(start);
-    let end = start;
-    for (let index = from; index <= to; index++) end = this.entryEnd(end);
-    return this.bytes.subarray(start, end);
+    return this.bytes.subarray(start, to === this.lastIndex ? this.byteLength : this.offsetOf(to + 1));
   }
 
   /** Whether an entry of `type` is in the block: cheaper than decoding it. */
@@ -228,9 +228,13 @@ export class EntryBlock {
   }
 
   private offsetOf(index: number): number {
-    let offset = blockHeaderBytes;
-    for (let i = this.firstIndex; i < index; i++) offset = this.entryEnd(offset);
-    return offset;
+    const before = index - this.firstIndex;
+    if (before < this.#passed) {
+      this.#passed = 0;
+      this.#offset = blockHeaderBytes;
+    }
+    for (; this.#passed < before; this.#passed++) this.#offset = this.entryEnd(this.#offset);
+    return this.#offset;
   }
 
   private entryEnd(offset: number): number {

@@ -54,6 +54,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   private readonly lifecycle: Lifecycle<C, R, Q, A>;
   private readonly sessionCalls: SessionCalls<C, R>;
   private consistencies: Consistencies | null = null;
+  private readonly knowsLeader = (): boolean => this.leader !== null;
 
   /**
    * Founds a cluster of one in an empty storage; the others are added. Not needed where `peers` says who founds it. Once:
@@ -113,7 +114,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     this.sessionCalls = new SessionCalls({
       options: this.options,
       running: () => this.lifecycle.running(),
-      knowsLeader: () => this.leader !== null,
+      knowsLeader: this.knowsLeader,
     });
   }
 
@@ -152,15 +153,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       const timeoutMs = timeoutOf(options, this.options.applyTimeoutMs);
       const data = encodeCommand(command, this.options);
       const { term, forward = true } = options ?? {};
-      const call = new ApplyCall<R>(
-        data,
-        traceField(options),
-        term,
-        forward,
-        () => this.leader !== null,
-        resolve,
-        reject,
-      );
+      const call = new ApplyCall<R>(data, traceField(options), term, forward, this.knowsLeader, resolve, reject);
       runtime.proposals.add(call, options, timeoutMs);
     });
   }

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { isFatal } from '../../src/errors.js';
 import { blockHeaderBytes, EntryBlock, EntryType, entrySize, type Proposal } from '../../src/log/entry-block.js';
 
@@ -171,6 +171,35 @@ describe('damage', () => {
         if (error !== undefined) expect(error).toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
       }),
       { numRuns: 500 },
+    );
+  });
+});
+
+describe('a block that is read in parts', () => {
+  it('is walked a few times, not once for each part', () => {
+    const count = 200;
+    const entry = { type: EntryType.normal, data: Buffer.from('x') };
+    const block = EntryBlock.encode(1, 1, times, new Array<Proposal>(count).fill(entry));
+    const lengthsRead = vi.spyOn(block.bytes, 'readUInt32LE');
+    for (let index = 1; index <= count; index++) {
+      block.entries(index, index);
+      block.payload(index, index);
+    }
+    expect(lengthsRead.mock.calls.length).toBeLessThanOrEqual(3 * count);
+  });
+
+  it('gives the same parts in whatever order they are asked for', () => {
+    fc.assert(
+      fc.property(batches, fc.array(fc.tuple(fc.nat(), fc.nat())), (batch, questions) => {
+        const block = EntryBlock.encode(5, 1, times, batch);
+        for (const [start, length] of questions) {
+          const skipped = start % batch.length;
+          const part = EntryBlock.encode(5 + skipped, 1, times, batch.slice(skipped, skipped + 1 + (length % 4)));
+          const { firstIndex, lastIndex } = part;
+          expect(block.entries(firstIndex, lastIndex)).toEqual(part.entries());
+          expect(block.payload(firstIndex, lastIndex)).toEqual(part.bytes.subarray(blockHeaderBytes));
+        }
+      }),
     );
   });
 });

@@ -12,6 +12,7 @@ const pattern = /^[\x21-\x7e]{0,126}$/;
 
 /** Both as they travel with the command, in one field of the entry: with a space between when there is a request id. */
 export function traceField({ trace = '', requestId = '' }: Partial<CommandContext> = {}): string {
+  if (trace === '' && requestId === '') return '';
   if (!pattern.test(trace)) throw invalid('trace');
   if (!pattern.test(requestId)) throw invalid('requestId');
   return requestId === '' ? trace : `${trace} ${requestId}`;
