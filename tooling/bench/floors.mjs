@@ -32,6 +32,12 @@ export const floors = [
   { ...ratio('peers', 'p50Micros', writes, hashicorp, 1), most: 0.8 },
   ...atLeast('peers', writes, etcd, { 1: 2, 64: 10, 256: 12, 1024: 15 }),
   {
+    suite: 'sizes',
+    what: 'bytes per second at 4 KiB over those at 16 KiB: 1 when bytes are the bound, 0.25 when entries are',
+    figure: ({ rows }) => bytesPerSecond(rows, 4_096) / bytesPerSecond(rows, 16_384),
+    least: 0.5,
+  },
+  {
     suite: 'failover',
     what: 'median ms from the kill of a leader to the next write, with elections after at most 2,000 ms',
     figure: ({ kills }) => kills.median,
@@ -76,6 +82,15 @@ function atLeast(suite, subject, other, least) {
     ...ratio(suite, 'operationsPerSecond', subject, other, Number(clients)),
     least: value,
   }));
+}
+
+/**
+ * @param {Figures['rows']} rows
+ * @param {number} bytes of a command
+ */
+function bytesPerSecond(rows, bytes) {
+  const row = rows.find((one) => one.subject === writes && one.bytes === bytes);
+  return bytes * (row?.median.operationsPerSecond ?? Number.NaN);
 }
 
 /**

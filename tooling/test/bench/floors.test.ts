@@ -20,6 +20,19 @@ test('every floor of a suite is judged by itself', () => {
   ]);
 });
 
+test('large commands must be bounded by their bytes, not by their number', () => {
+  const verdictWith = (perSecond: (bytes: number) => number) => {
+    const rows = [4_096, 16_384].map((bytes) => ({
+      subject: 'tcp + sqlite',
+      bytes,
+      median: { operationsPerSecond: perSecond(bytes) },
+    }));
+    return judge('sizes', { rows });
+  };
+  expect(verdictWith((bytes) => 2 ** 25 / bytes)).toMatchObject([{ figure: 1, met: true }]);
+  expect(verdictWith(() => 2_000)).toMatchObject([{ figure: 0.25, met: false }]);
+});
+
 test('a figure that was not measured meets no floor', () => {
   for (const suite of new Set(floors.map((floor) => floor.suite))) {
     const nothing = {
