@@ -41,6 +41,8 @@ const ways = {
 
 /** Has a node observed in one way at a time. */
 export class Observation {
+  /** @type {Way} */
+  #way = 'nothing';
   #stop = () => {};
 
   /**
@@ -49,6 +51,8 @@ export class Observation {
    * @param {Way} way
    */
   async change(root, node, way) {
+    if (way === this.#way) return;
+    this.#way = way;
     this.#stop();
     this.#stop = await ways[way](root, node);
   }
