@@ -49,8 +49,20 @@ export interface DiskSpace {
 export interface Storage {
   /** What it is and where, such as `SQLite storage /data/node-1.db`: errors about its records begin with it. */
   readonly name?: string;
-  /** Opens or creates the store. Rejects with a `RaftError` that says what to do; nothing stays open then. */
+  /**
+   * Opens or creates the store. Rejects with a `RaftError` that says what to do; nothing stays open then.
+   *
+   * `RAFT_STORAGE_CORRUPT` with `details.lostWrites === true`: synced writes may be missing, but `openDamaged` can open an
+   * earlier consistent state. Without that detail, nothing consistent is left.
+   */
   open(): Promise<void>;
+  /**
+   * Opens a store that `open` rejects with `details.lostWrites`, with the writes that survive. `open` keeps rejecting, also
+   * after a restart, until `acceptLoss` has resolved. Opens an intact store as `open` does.
+   */
+  openDamaged?(): Promise<void>;
+  /** Call on the open store once the loss is dealt with: `open` succeeds again. Durable when it resolves. */
+  acceptLoss?(): Promise<void>;
   /** Waits for what was issued before, then closes. Idempotent. */
   close(): Promise<void>;
   /** The value at `key`, `undefined` when there is none. An empty value is a value. */
