@@ -52,6 +52,7 @@ export type { TlsCredentials, TlsOptions, TlsSource } from './contracts/tls.js';
 export type {
   LocalIdentity,
   PeerAddress,
+  PeerLimits,
   PeerTransportStats,
   Sender,
   Traffic,

@@ -96,6 +96,26 @@ describe('the size of messages', () => {
   });
 });
 
+describe('peerLimits', () => {
+  it('leaves out a limit that the peer states as 0, as the first release does for commands', async () => {
+    const { node } = await startNode();
+    const limits = { maxMessageBytes: 70_000, maxCommandBytes: 0 };
+    const raw = await RawSocket.greet(node.transport.address(), { limits });
+    await raw.answer();
+    expect(node.transport.peerLimits?.('raw')).toStrictEqual({ maxMessageBytes: 70_000 });
+    raw.destroy();
+  });
+
+  it('ignores a dialler that has not proved the cluster secret', async () => {
+    const { node } = await startNode({ clusterSecret: 'known to every node of the test' });
+    const limits = { maxMessageBytes: 1, maxCommandBytes: 1 };
+    const raw = await RawSocket.greet(node.transport.address(), { limits, nonce: new Uint8Array(16) });
+    expect((await raw.answer()).refusal).toBeNull();
+    expect(node.transport.peerLimits?.('raw')).toBeUndefined();
+    raw.destroy();
+  });
+});
+
 describe('maxQueueBytes', () => {
   it('bounds what waits for a connection that is being made', async () => {
     const listener = await startListener();

@@ -33,11 +33,19 @@ export interface TransportContext {
   readonly logger: Logger;
   /** Upper bound for a reconnect delay: a peer that comes back is found within this many milliseconds. */
   readonly maxReconnectDelayMs: number;
+  /** The largest command that this node accepts, in bytes: stated to peers in every handshake. */
+  readonly maxCommandBytes?: number;
   onMessage(from: Sender, message: Message): void;
   /** A connection to the peer was established after there was none. */
   onReachable(peerId: string): void;
   /** Messages to the peer were or may have been dropped; called at least once for every loss that is noticed. */
   onUnreachable(peerId: string, reason: string): void;
+}
+
+/** What a peer accepts, in bytes. A limit that it did not state is absent; the first release states no `maxCommandBytes`. */
+export interface PeerLimits {
+  readonly maxMessageBytes?: number;
+  readonly maxCommandBytes?: number;
 }
 
 /** Messages of one type, and the bytes that they took on the wire. */
@@ -97,6 +105,11 @@ export interface Transport {
   removePeer(peerId: string): void;
   /** What peers dial. Known once started, also when port 0 was asked for. */
   address(): { readonly address: string; readonly port: number };
+  /**
+   * The limits that the peer stated in its latest handshake, in either direction. They are kept while the peer is away;
+   * undefined when there was no handshake with it since this transport started. Absent: peers state no limits.
+   */
+  peerLimits?(peerId: string): PeerLimits | undefined;
   /** Figures for metrics. Absent in a transport that keeps none. */
   stats?(): TransportStats;
   /** The certificate that this node shows its peers now, as PEM text; null without TLS. Its expiry is part of the health. */

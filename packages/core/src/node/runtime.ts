@@ -266,6 +266,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       random,
       logger,
       maxReconnectDelayMs: electionTimeoutMinMs / 4,
+      maxCommandBytes: this.options.maxCommandBytes,
       onMessage: (from, message) => this.receive(from, message),
       onReachable: (peer) => {
         logger.debug({ peer }, 'reachable');

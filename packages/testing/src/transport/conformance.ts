@@ -4,6 +4,7 @@ import { deliveryCases } from './cases/delivery.js';
 import { hostileCases } from './cases/hostile.js';
 import { identityCases } from './cases/identity.js';
 import { lifecycleCases } from './cases/lifecycle.js';
+import { limitCases } from './cases/limits.js';
 import { pressureCases } from './cases/pressure.js';
 import { reachabilityCases } from './cases/reachability.js';
 import { secretCases } from './cases/secret.js';
@@ -16,6 +17,7 @@ const groups: Readonly<Record<string, readonly Case[]>> = {
   identity: identityCases,
   reachability: reachabilityCases,
   pressure: pressureCases,
+  limits: limitCases,
   lifecycle: lifecycleCases,
   'hostile bytes': hostileCases,
   TLS: tlsCases,

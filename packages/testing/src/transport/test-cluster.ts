@@ -8,6 +8,9 @@ import { TestNode } from './test-node.js';
 /** The limit that tests ask for: large enough for a snapshot chunk, small enough to be passed often. */
 export const maxMessageBytes = 1024 * 1024;
 
+/** What the nodes of a test give their transports to state. */
+export const maxCommandBytes = 100_000;
+
 /** The nodes of one test. */
 export class TestCluster {
   /** What the nodes have logged. */
@@ -34,7 +37,7 @@ export class TestCluster {
   make(nodeId: string, identity: Partial<LocalIdentity> = {}, settings: Partial<TransportSettings> = {}): TestNode {
     const transport = this.fixture.create({ port: 0, maxMessageBytes, nodeId, ...settings });
     const whole = { clusterId: 'kit', nodeId, incarnation: `data of ${nodeId}`, ...identity };
-    const node = new TestNode(whole, transport, { logger: this.logger });
+    const node = new TestNode(whole, transport, { logger: this.logger, maxCommandBytes });
     this.nodes.push(node);
     return node;
   }

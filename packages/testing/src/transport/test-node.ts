@@ -31,6 +31,8 @@ export interface TestNodeOptions {
   readonly logger?: Logger;
   /** Default 50. */
   readonly maxReconnectDelayMs?: number;
+  /** Default: none is stated. */
+  readonly maxCommandBytes?: number;
 }
 
 /** How often a test repeats a message that may be lost, as consensus repeats its heartbeats. */
@@ -56,13 +58,14 @@ export class TestNode {
   }
 
   start(): Promise<void> {
-    const { clock = systemClock, logger = silentLogger, maxReconnectDelayMs = 50 } = this.options;
+    const { clock = systemClock, logger = silentLogger, maxReconnectDelayMs = 50, maxCommandBytes } = this.options;
     return this.transport.start({
       identity: this.identity,
       clock,
       random: systemRandom,
       logger,
       maxReconnectDelayMs,
+      ...(maxCommandBytes !== undefined && { maxCommandBytes }),
       onMessage: (from, message) => this.record(() => this.received.push({ from, message })),
       onReachable: (peerId) => this.record(() => this.reachability.push({ peerId, reachable: true, reason: '' })),
       onUnreachable: (peerId, reason) =>

@@ -3,6 +3,7 @@ import type { Circuits } from '@raft/resilience';
 import type { Carrier } from './carrier.js';
 import type { Compressor } from './compressor.js';
 import type { TransportSettings } from './options.js';
+import type { PeerLimitsTable } from './peer-limits.js';
 import type { TrafficCounter } from './traffic.js';
 
 /** What the parts of one started transport share. */
@@ -13,6 +14,7 @@ export interface Environment {
   readonly compressor: Compressor;
   readonly circuits: Circuits;
   readonly traffic: TrafficCounter;
+  readonly peerLimits: PeerLimitsTable;
   /** Drawn at this start: tells peers that connections to an earlier process are dead. */
   readonly session: string;
   /** A message as a frame. What goes to several peers is encoded once. Throws `RAFT_INTERNAL`. */

@@ -69,7 +69,6 @@ function nonceOf({ settings }: Environment): Uint8Array {
   return settings.clusterSecret === undefined ? new Uint8Array() : newNonce();
 }
 
-/** A transport does not know the limit of commands: 0 states none. */
-function limitsOf({ settings }: Environment): Limits {
-  return { maxMessageBytes: settings.maxMessageBytes, maxCommandBytes: 0 };
+function limitsOf({ settings, context }: Environment): Limits {
+  return { maxMessageBytes: settings.maxMessageBytes, maxCommandBytes: context.maxCommandBytes ?? 0 };
 }

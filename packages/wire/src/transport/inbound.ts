@@ -133,6 +133,7 @@ export class Inbound implements ConnectionEvents {
     this.sender = Object.freeze({ id: hello.nodeId, incarnation: hello.incarnation });
     this.connection.maxPayloadBytes = this.environment.settings.maxMessageBytes;
     this.connection.admit();
+    this.environment.peerLimits.record(hello.nodeId, hello.limits);
     this.events.onAccepted(hello);
   }
 

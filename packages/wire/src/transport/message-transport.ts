@@ -1,6 +1,7 @@
 import {
   type Message,
   type PeerAddress,
+  type PeerLimits,
   RaftError,
   type Transport,
   type TransportContext,
@@ -15,6 +16,7 @@ import { Compressor } from './compressor.js';
 import type { Environment } from './environment.js';
 import type { TransportSettings } from './options.js';
 import { Peer } from './peer.js';
+import { PeerLimitsTable } from './peer-limits.js';
 import { Rotation } from './rotation.js';
 import { currentCredentials } from './tls.js';
 import { TrafficCounter } from './traffic.js';
@@ -41,6 +43,7 @@ export class MessageTransport implements AdjustableTransport {
   /** Peers that something was sent to. */
   private readonly peers = new Map<string, Peer>();
   private readonly traffic = new TrafficCounter();
+  private readonly limits = new PeerLimitsTable((peerId) => this.configured.has(peerId));
   private readonly circuits: Circuits;
   /** Peers that are left alone: said once, however often a probe fails. */
   private readonly spared = new Set<string>();
@@ -124,6 +127,10 @@ export class MessageTransport implements AdjustableTransport {
     return { address: advertiseAddress ?? loopbackFor(host), port: advertisePort ?? this.boundPort };
   }
 
+  peerLimits(peerId: string): PeerLimits | undefined {
+    return this.limits.get(peerId);
+  }
+
   /** Takes over other limits for when a peer that fails is left alone. */
   changeCircuitBreaker(limits: CircuitLimits): void {
     this.circuits.change(limits);
@@ -182,6 +189,7 @@ export class MessageTransport implements AdjustableTransport {
       carrier,
       circuits,
       traffic,
+      peerLimits: this.limits,
       compressor: new Compressor(carrier, settings.compression),
       session: `${context.clock.wallNow().toString(36)}-${context.random().toString(36).slice(2)}`,
       encode: messageEncoder({ headroom: carrier.headerBytes, seal }),

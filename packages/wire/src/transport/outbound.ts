@@ -158,6 +158,7 @@ export class Outbound implements DialEvents {
     const { context, settings } = this.environment;
     this.handshakeTimer.cancel();
     this.agreement = agreementFrom(reply, this.environment);
+    this.environment.peerLimits.record(this.peer.id, reply.limits);
     // Only empty frames may follow.
     this.connection.maxPayloadBytes = 0;
     this.idle = new IdleWatch(context.clock, settings.idleTimeoutMs, () => this.onIdle());
