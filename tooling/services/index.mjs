@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { locate, problemOf } from './install.mjs';
 import { launch } from './launch.mjs';
@@ -46,4 +47,16 @@ export async function runProgram(name, args, input = '') {
   const running = promisify(execFile)(file, args, { env: { ...process.env, ...env } });
   running.child.stdin?.end(input);
   return (await running).stdout;
+}
+
+/**
+ * Runs a program that comes with PostgreSQL, such as psql or pg_dump, and resolves with what it prints.
+ * @param {string} tool
+ * @param {string[]} args
+ * @returns {Promise<string>}
+ */
+export async function runPostgresTool(tool, args) {
+  const { file, env } = locate('postgres');
+  const { stdout } = await promisify(execFile)(join(dirname(file), tool), args, { env: { ...process.env, ...env } });
+  return stdout;
 }

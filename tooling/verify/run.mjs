@@ -5,7 +5,8 @@
  *   node tooling/verify/run.mjs NAME     runs suites/NAME.mjs and writes docs/evidence/NAME.json
  *
  * A suite exports `async function run(ctx)` and returns a plain object of figures with `passed: boolean`. `ctx` has the
- * workspace's `root`, `args` (what follows NAME) and `log(line)`.
+ * workspace's `root`, `args` (what follows NAME) and `log(line)`. A suite that exports `printsOnly = true` has its
+ * figures printed, and writes no file.
  */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
@@ -33,8 +34,12 @@ async function verify(suite) {
   const date = new Date();
   const commit = describeCommit();
   const started = performance.now();
-  const { run } = await import(pathToFileURL(join(suites, `${suite}.mjs`)).href);
+  const { run, printsOnly = false } = await import(pathToFileURL(join(suites, `${suite}.mjs`)).href);
   const { passed, ...figures } = await attempt(run);
+  if (printsOnly) {
+    process.stdout.write(`${JSON.stringify(figures, null, 2)}\n${suite}: ${passed === true ? 'passed' : 'FAILED'}\n`);
+    return passed === true;
+  }
   writeEvidence(suite, {
     name: suite,
     commit,

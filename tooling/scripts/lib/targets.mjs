@@ -10,6 +10,7 @@ export const targets = {
   'sim:mutants': script('tooling/mutants/run.mjs'),
   bench: script('tooling/bench/run.mjs'),
   verify: script('tooling/verify/run.mjs'),
+  pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false },
   test: { needsBuild: true, command: (args) => localTool('vitest/vitest.mjs', ['run', ...args]) },
   lint: { needsBuild: false, command: (args) => biome(['--error-on-warnings', ...args]) },
   'lint:fix': { needsBuild: false, command: (args) => biome(['--write', ...args]) },

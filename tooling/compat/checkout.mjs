@@ -1,0 +1,89 @@
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { withLock } from '../scripts/lib/lock.mjs';
+import { runCaptured } from '../scripts/lib/process.mjs';
+import { root } from '../scripts/lib/workspace.mjs';
+
+/**
+ * Runs a command and returns what it printed; throws when it fails.
+ * @param {string} file
+ * @param {string[]} args
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv }} [options]
+ */
+export async function outputOf(file, args, options) {
+  const { code, output } = await runCaptured({ file, args, ...options });
+  if (code !== 0) throw new Error(`${file} ${args.join(' ')} exited with code ${code}:\n${output.slice(-4_000)}`);
+  return output;
+}
+
+/**
+ * The folder of a built checkout. A commit is taken from the git history and built once, under `.cache/releases`.
+ * @param {string} release a commit, a tag, or the path of a built checkout
+ * @param {(line: string) => void} log
+ */
+export async function builtCheckout(release, log) {
+  if (existsSync(join(release, 'package.json'))) {
+    if (existsSync(join(release, 'packages/core/dist/index.js'))) return resolve(release);
+    throw new Error(`${release} is not built. Run "npm run build" there.`);
+  }
+  const found = await runCaptured({ file: 'git', args: ['rev-parse', '--verify', '--quiet', `${release}^{commit}`] });
+  if (found.code !== 0) {
+    throw new Error(
+      `${release} is neither a checkout nor a commit of this clone. Fetch the history ("git fetch --unshallow"), or give the path of a built checkout.`,
+    );
+  }
+  const commit = found.output.trim();
+  const folder = join(root, '.cache', 'releases', commit);
+  const stamp = join(folder, `.built-for-abi-${process.versions.modules}`);
+  await withLock(`${folder}.lock`, async () => {
+    if (existsSync(stamp)) return;
+    log(`building ${release} in ${folder}`);
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(folder, { recursive: true });
+    await outputOf('git', ['archive', `--output=${join(folder, 'source.tar')}`, commit]);
+    await outputOf('tar', ['-xf', 'source.tar'], { cwd: folder });
+    rmSync(join(folder, 'source.tar'));
+    await outputOf(process.execPath, ['tooling/scripts/run.mjs', 'build'], { cwd: folder });
+    writeFileSync(stamp, '');
+  });
+  return folder;
+}
+
+/**
+ * The modules that the compatibility tooling imports, by their path in a package.
+ * @typedef {{
+ *   'admin-http/routes/index': typeof import('../../packages/admin-http/src/routes/index.js'),
+ *   'cli/index': typeof import('@raft/cli'),
+ *   'config/index': typeof import('@raft/config'),
+ *   'core/index': typeof import('@raft/core'),
+ *   'kv/index': typeof import('@raft/kv'),
+ *   'observability/index': typeof import('@raft/observability'),
+ *   'security/index': typeof import('@raft/security'),
+ *   'storage-level/index': typeof import('@raft/storage-level'),
+ *   'storage-lmdb/index': typeof import('@raft/storage-lmdb'),
+ *   'storage-postgres/index': typeof import('@raft/storage-postgres'),
+ *   'storage-sqlite/index': typeof import('@raft/storage-sqlite'),
+ *   'transport-grpc/frame': typeof import('../../packages/transport-grpc/src/frame.js'),
+ *   'transport-grpc/index': typeof import('@raft/transport-grpc'),
+ *   'transport-grpc/service': typeof import('../../packages/transport-grpc/src/service.js'),
+ *   'transport-tcp/frame': typeof import('../../packages/transport-tcp/src/frame.js'),
+ *   'transport-tcp/index': typeof import('@raft/transport-tcp'),
+ *   'wire/index': typeof import('@raft/wire'),
+ *   'wire/transport/index': typeof import('@raft/wire/transport'),
+ * }} Modules
+ * @typedef {<K extends keyof Modules>(name: K) => Promise<Modules[K]>} Loader
+ */
+
+/**
+ * Imports the modules of one checkout: its build, or its sources where the test runner compiles them.
+ * @param {string} checkout
+ * @param {'dist' | 'src'} [folder]
+ * @returns {Loader}
+ */
+export function loaderOf(checkout, folder = 'dist') {
+  return (name) => {
+    const file = `${name.replace('/', `/${folder}/`)}.${folder === 'dist' ? 'js' : 'ts'}`;
+    return import(pathToFileURL(join(checkout, 'packages', file)).href);
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * Pins a release: its own code writes the golden files that the tests of every later version must read.
+ *
+ *   npm run pin -- COMMIT              builds the commit, and writes tooling/compat/releases/COMMIT
+ *   npm run pin -- DIR --name NAME     takes a built checkout
+ */
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { runPostgresTool, startService } from '../services/index.mjs';
+import { readDeclarations } from './api/declarations.mjs';
+import { builtCheckout, loaderOf } from './checkout.mjs';
+import { writeFrames } from './frames.mjs';
+import { publicNames } from './names.mjs';
+import { pack, releasesFolder } from './releases.mjs';
+import { storeKinds } from './stores.mjs';
+
+const log = (/** @type {string} */ line) => void process.stdout.write(`${line}\n`);
+const scratch = mkdtempSync(join(tmpdir(), 'raft-pin-'));
+try {
+  await pin();
+} catch (error) {
+  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.exitCode = 1;
+} finally {
+  rmSync(scratch, { recursive: true, force: true });
+}
+
+async function pin() {
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { name: { type: 'string' } } });
+  const [release] = positionals;
+  const name = values.name ?? release ?? '';
+  if (release === undefined || !/^\w[\w.-]*$/.test(name)) {
+    throw new Error('usage: npm run pin -- COMMIT, or npm run pin -- DIR --name COMMIT');
+  }
+  const target = join(releasesFolder, name);
+  if (existsSync(target)) throw new Error(`${name} is pinned already. To write it again, move ${target} aside.`);
+  const checkout = await builtCheckout(release, log);
+  const load = loaderOf(checkout);
+  const draft = join(scratch, 'release');
+  write(join(draft, 'names.json'), json(await publicNames(checkout, load)));
+  write(join(draft, 'frames.json'), json(await writeFrames(load)));
+  for (const [path, text] of readDeclarations(checkout)) write(join(scratch, 'declarations', 'packages', path), text);
+  await pack(join(scratch, 'declarations'), join(draft, 'declarations.tar.gz'));
+  await writeStores(checkout, join(scratch, 'stores'));
+  await pack(join(scratch, 'stores'), join(draft, 'stores.tar.gz'));
+  cpSync(draft, target, { recursive: true });
+  log(`pinned ${name} in ${target}`);
+}
+
+/**
+ * @param {string} checkout
+ * @param {string} folder
+ */
+async function writeStores(checkout, folder) {
+  const writer = fileURLToPath(new URL('./write-store.mjs', import.meta.url));
+  const postgres = await startService('postgres');
+  try {
+    for (const { name, engine, killed } of storeKinds) {
+      log(`writing ${name}`);
+      const own = join(folder, name);
+      mkdirSync(own, { recursive: true });
+      const backup = name === 'sqlite_plain_stopped' ? [join(own, 'backup')] : [];
+      const args = [writer, checkout, name, engine === 'postgres' ? postgres.url : own, ...backup];
+      const child = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 60_000 });
+      if (killed ? child.signal !== 'SIGKILL' : child.status !== 0) throw new Error(`${name} failed:\n${child.stderr}`);
+      write(join(own, 'expected.json'), child.stdout);
+      if (engine === 'postgres') {
+        await runPostgresTool('pg_dump', [postgres.url, '--no-owner', '-n', name, '-f', join(own, 'dump.sql')]);
+      }
+    }
+  } finally {
+    await postgres.stop();
+  }
+  // The diagnostic logs of LevelDB and RocksDB are no data, and describe the machine that wrote them.
+  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    if (/^LOG(\.old.*)?$/.test(basename(path))) rmSync(join(folder, path));
+  }
+}
+
+/**
+ * @param {string} file
+ * @param {string} text
+ */
+function write(file, text) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
+
+/** @param {unknown} value */
+function json(value) {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}

@@ -1,0 +1,38 @@
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../scripts/lib/workspace.mjs';
+import { outputOf } from './checkout.mjs';
+
+/** One folder for each pinned release, named after its commit or tag. */
+export const releasesFolder = join(root, 'tooling', 'compat', 'releases');
+
+/** The names of the pinned releases. */
+export const pinnedReleases = () =>
+  readdirSync(releasesFolder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+
+/**
+ * @param {string} release
+ * @param {string} file
+ * @returns {unknown}
+ */
+export const readPinned = (release, file) => JSON.parse(readFileSync(join(releasesFolder, release, file), 'utf8'));
+
+/**
+ * @param {string} folder
+ * @param {string} archive
+ */
+export async function pack(folder, archive) {
+  await outputOf('tar', ['--numeric-owner', '-czf', archive, '-C', folder, ...readdirSync(folder).sort()]);
+}
+
+/**
+ * @param {string} release
+ * @param {string} archive
+ * @param {string} folder
+ */
+export async function unpackPinned(release, archive, folder) {
+  mkdirSync(folder, { recursive: true });
+  await outputOf('tar', ['-xzf', join(releasesFolder, release, archive), '-C', folder]);
+}

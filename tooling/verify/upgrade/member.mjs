@@ -1,0 +1,77 @@
+/** One member of a cluster, in a process of its own, that runs the code of the checkout it is given. */
+import { serve } from '../../bench/lib/worker.mjs';
+import { loaderOf } from '../../compat/checkout.mjs';
+import { storageOf } from '../../compat/stores.mjs';
+
+/**
+ * @typedef {object} MemberPlan
+ * @property {string} checkout
+ * @property {import('@raft/core').PeerAddress} self
+ * @property {import('@raft/core').PeerAddress[]} peers
+ * @property {string} folder
+ * @property {'tcp' | 'grpc'} transport
+ * @property {import('../../compat/stores.mjs').StoreKind['engine']} engine
+ */
+
+/** @type {Awaited<ReturnType<typeof create>>} */
+let member;
+let restoredSnapshots = 0;
+
+/** @param {MemberPlan} plan */
+async function create({ checkout, self, peers, folder, transport, engine }) {
+  const load = loaderOf(checkout);
+  const { RaftNode } = await load('core/index');
+  const { KvClient, KvStateMachine } = await load('kv/index');
+  const listen = { host: self.address, port: self.port };
+  const node = new RaftNode({
+    nodeId: self.id,
+    clusterId: 'upgrade',
+    peers,
+    stateMachine: new KvStateMachine(),
+    storage: await storageOf(load, { name: self.id, engine, encrypted: false }, folder),
+    transport:
+      transport === 'tcp'
+        ? (await load('transport-tcp/index')).tcpTransport(listen)
+        : (await load('transport-grpc/index')).grpcTransport(listen),
+    trailingLogs: 2,
+    snapshotChunkBytes: 4_096,
+  });
+  return { node, kv: new KvClient(node), session: node.session() };
+}
+
+const methods = {
+  /** @param {MemberPlan} plan */
+  async start(plan) {
+    member = await create(plan);
+    member.node.on('snapshot.restored', () => void restoredSnapshots++);
+    await member.node.start();
+  },
+  stop: () => member.node.stop(),
+  /** Writes in a client session, and returns the version of the key. @param {string} key */
+  set: async (key) => (await member.kv.set(key, key, { session: member.session, timeoutMs: 3_000 })).version,
+  status() {
+    const { node } = member;
+    const snapshotChunks = node.transportStats()?.received.snapshotRequest?.messages ?? 0;
+    return { ...node.stats(), why: node.why(), receivedSnapshot: snapshotChunks > 0 && restoredSnapshots > 0 };
+  },
+  /** @param {string} id */
+  transfer: (id) => member.node.transferLeadership(id),
+  async compact() {
+    await member.node.snapshot();
+    await member.node.compact();
+  },
+  /** This member's own copy of the state, after it has applied all that is committed. */
+  async entries() {
+    await member.node.catchUp();
+    /** @type {import('@raft/kv').KvEntry[]} */
+    const entries = [];
+    for await (const { key, value, version } of member.kv.scan({}, { consistency: 'local' })) {
+      entries.push({ key, value, version });
+    }
+    return entries;
+  },
+};
+
+/** @typedef {typeof methods} MemberMethods */
+
+serve(methods);
