@@ -3,7 +3,7 @@ import { heartbeat, sampleMessages, type TestNode } from '@raft/testing/transpor
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
 import type { TcpTransportOptions } from '../src/index.js';
-import { startListener, startNode } from './support/bench.js';
+import { roundTrip, startListener, startNode } from './support/bench.js';
 import { ManualClock } from './support/manual-clock.js';
 import { type RawListener, RawSocket } from './support/raw-socket.js';
 
@@ -306,12 +306,3 @@ describe('stop', () => {
 });
 
 const largeCall = (id: number): Message => ({ type: 'callRequest', id, method: 'm', body: 'x'.repeat(1_000_000) });
-
-/** Waits until the node has read whatever was sent to it before. */
-async function roundTrip(node: TestNode): Promise<void> {
-  const raw = await RawSocket.greet(node.transport.address(), { nodeId: 'witness' });
-  await raw.answer();
-  raw.say(FrameKind.ping);
-  await raw.hears(2);
-  raw.destroy();
-}

@@ -1,5 +1,6 @@
 import { itWhereAvailable, nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import type { Case } from './cases/case.js';
+import { deadConnectionCases } from './cases/dead-connections.js';
 import { deliveryCases } from './cases/delivery.js';
 import { hostileCases } from './cases/hostile.js';
 import { identityCases } from './cases/identity.js';
@@ -16,6 +17,7 @@ const groups: Readonly<Record<string, readonly Case[]>> = {
   delivery: deliveryCases,
   identity: identityCases,
   reachability: reachabilityCases,
+  'dead connections': deadConnectionCases,
   pressure: pressureCases,
   limits: limitCases,
   lifecycle: lifecycleCases,

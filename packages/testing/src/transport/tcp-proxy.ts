@@ -9,7 +9,8 @@ export interface ProxyTarget {
 /** Stands between two nodes and plays a bad network. */
 export class TcpProxy {
   private readonly sockets = new Set<Socket>();
-  private readonly clients = new Set<Socket>();
+  /** Each with its connection to the target. */
+  private readonly clients = new Map<Socket, Socket>();
   private readonly stalled = new Set<Socket>();
   private readonly vanished = new Set<Socket>();
   private readonly upstreamBytes: Buffer[] = [];
@@ -37,7 +38,7 @@ export class TcpProxy {
   /** Takes no more bytes from those who connect, and closes nothing: their buffers fill up. */
   stall(): void {
     this.stallNew();
-    for (const client of this.clients) this.stallOne(client);
+    for (const client of this.clients.keys()) this.stallOne(client);
   }
 
   /** The same, for connections that are made from now on. */
@@ -61,6 +62,15 @@ export class TcpProxy {
     for (const socket of this.sockets) this.vanished.add(socket);
   }
 
+  /** As `vanish`, for the one connection on which most bytes arrive during `work`. */
+  async vanishBusiest(work: () => Promise<void>): Promise<void> {
+    const before = new Map([...this.clients.keys()].map((client) => [client, client.bytesRead]));
+    await work();
+    const bytes = (client: Socket) => client.bytesRead - (before.get(client) ?? 0);
+    const [busiest = []] = [...this.clients].sort(([a], [b]) => bytes(b) - bytes(a));
+    for (const socket of busiest) this.vanished.add(socket);
+  }
+
   /** Breaks every connection. New ones are forwarded. */
   cut(): void {
     for (const socket of this.sockets) socket.resetAndDestroy();
@@ -75,7 +85,7 @@ export class TcpProxy {
   private forward(client: Socket): void {
     const upstream = connect({ host: this.target.address, port: this.target.port, noDelay: true });
     client.setNoDelay(true);
-    this.clients.add(client);
+    this.clients.set(client, upstream);
     for (const [from, to] of [
       [client, upstream],
       [upstream, client],

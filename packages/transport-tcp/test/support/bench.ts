@@ -1,8 +1,9 @@
 import { systemClock } from '@raft/core';
 import { RecordingLogger, TestNode, type TestNodeOptions } from '@raft/testing/transport';
+import { FrameKind } from '@raft/wire/transport';
 import { afterEach } from 'vitest';
 import { type TcpTransportOptions, tcpTransport } from '../../src/index.js';
-import { RawListener } from './raw-socket.js';
+import { RawListener, RawSocket } from './raw-socket.js';
 
 interface Closable {
   close(): Promise<void>;
@@ -39,4 +40,13 @@ export async function startListener(): Promise<RawListener> {
   const listener = await RawListener.start();
   used.push(listener);
   return listener;
+}
+
+/** Waits until the node has read whatever was sent to it before. */
+export async function roundTrip(node: TestNode): Promise<void> {
+  const raw = await RawSocket.greet(node.transport.address(), { nodeId: 'witness' });
+  await raw.answer();
+  raw.say(FrameKind.ping);
+  await raw.hears(2);
+  raw.destroy();
 }

@@ -10,6 +10,8 @@ export interface AcceptorEvents {
   onMessage(from: Sender, message: Message): void;
   /** A peer's handshake was accepted; `address` is where it states that it can be dialled. */
   onPeer(session: string, address: PeerAddress): void;
+  /** The peer has made a connection in place of one that is still open here: it found that one dead, or renews it. */
+  onReplaced(peerId: string): void;
   /** The last connection from the peer was closed. */
   onGone(peerId: string): void;
 }
@@ -42,6 +44,8 @@ export class Acceptor {
     const inbound: Inbound = new Inbound(connection, this.environment, {
       judge: (hello) => this.judge(connection, hello),
       onAccepted: (hello) => this.admit(inbound, connection, hello),
+      // The dialler has given the predecessor up, and what is left on that one would be out of order.
+      onFirstMessage: () => this.accepted.get(inbound)?.predecessor?.close('a newer one took its place'),
       onMessage: this.events.onMessage,
       onClosed: () => this.forget(inbound),
     });
@@ -95,6 +99,7 @@ export class Acceptor {
     this.accepted.set(inbound, accepted);
     if (previous !== undefined) this.supersede(previous, session);
     this.events.onPeer(session, stated);
+    if (previous !== undefined) this.events.onReplaced(nodeId);
   }
 
   private supersede({ connection, predecessor, session }: Accepted, newSession: string): void {

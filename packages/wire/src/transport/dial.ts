@@ -5,7 +5,7 @@ import type { Purpose } from './greeting.js';
 import { Outbound, type OutboundEvents } from './outbound.js';
 
 /** A connection that is being made, or was. */
-export type Dialled = Pick<Outbound, 'session' | 'touch' | 'drain' | 'close'>;
+export type Dialled = Pick<Outbound, 'session' | 'lastSign' | 'probe' | 'touch' | 'drain' | 'close'>;
 
 /** Dials unless `circuit` is open: then `onDown` follows at once. The circuit counts how handshakes end. */
 export function dialThrough(
@@ -16,6 +16,7 @@ export function dialThrough(
   events: OutboundEvents,
 ): Dialled {
   let outbound: Outbound | undefined;
+  const dialledAt = environment.context.clock.now();
   let closed = false;
   let settle = () => {};
   const attempt = () =>
@@ -40,6 +41,10 @@ export function dialThrough(
     get session() {
       return outbound?.session;
     },
+    get lastSign() {
+      return outbound?.lastSign ?? dialledAt;
+    },
+    probe: () => outbound?.probe(),
     touch: () => outbound?.touch(),
     drain: (onDone) => outbound?.drain(onDone),
     close() {

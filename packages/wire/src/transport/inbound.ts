@@ -16,6 +16,8 @@ export interface InboundEvents {
   judge(hello: Handshake): Verdict;
   /** The dialler may speak, and has proved whatever it had to. */
   onAccepted(hello: Handshake): void;
+  /** Precedes the first `onMessage`. */
+  onFirstMessage(): void;
   onMessage(from: Sender, message: Message): void;
   onClosed(): void;
 }
@@ -36,6 +38,7 @@ export class Inbound implements ConnectionEvents {
   /** The dialler has closed the connection, after what is still to be read. */
   private hasEnded = false;
   private isSuperseded = false;
+  private hasDelivered = false;
   private unknownTypeLogged = false;
 
   constructor(
@@ -63,7 +66,11 @@ export class Inbound implements ConnectionEvents {
     // Whoever is refused at the handshake is to read why.
     if (this.sender === undefined) this.connection.end();
     else this.connection.destroy();
-    this.log('warn', `a connection was refused: ${reason}`);
+    const message = `a connection was refused: ${reason}`;
+    const peer = this.sender?.id;
+    // A peer sends a message that is rejected again and again, each time on a new connection.
+    if (peer === undefined) this.log('warn', message);
+    else this.environment.throttle.log('warn', `${peer} ${reason.replace(/\d+/g, '')}`, this.fields, message);
   }
 
   /** A newer connection has taken its place. What was sent on this one is still read, for as long as something comes. */
@@ -165,6 +172,8 @@ export class Inbound implements ConnectionEvents {
       return;
     }
     this.environment.traffic.countReceived(message.type, payload.length);
+    if (!this.hasDelivered) this.events.onFirstMessage();
+    this.hasDelivered = true;
     this.events.onMessage(sender, message);
   }
 
@@ -206,7 +215,11 @@ export class Inbound implements ConnectionEvents {
   }
 
   private log(level: 'debug' | 'info' | 'warn', message: string): void {
-    this.environment.context.logger[level]({ peer: this.sender?.id, remote: this.connection.remote }, message);
+    this.environment.context.logger[level](this.fields, message);
+  }
+
+  private get fields(): Readonly<Record<string, unknown>> {
+    return { peer: this.sender?.id, remote: this.connection.remote };
   }
 }
 

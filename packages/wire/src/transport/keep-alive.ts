@@ -1,12 +1,14 @@
 import type { Clock, Timer } from '@raft/core';
 
 export interface KeepAliveTimes {
-  /** How often a connection without messages is asked for a sign of life. */
+  /** How often a connection without messages is pinged. */
   readonly intervalMs: number;
-  /** How long the sign of life may take then. */
+  /** How long the pong may take then. */
   readonly timeoutMs: number;
-  /** How long there may be no sign of life while messages are sent. */
-  readonly silenceMs: number;
+  /** How often a connection with messages is pinged. */
+  readonly busyIntervalMs: number;
+  /** How long the pong to the latest ping may take then. */
+  busyTimeoutMs(): number;
 }
 
 export interface KeepAliveEvents {
@@ -17,15 +19,17 @@ export interface KeepAliveEvents {
 }
 
 /**
- * Asks for a sign of life, and notices when none comes: TCP by itself does so only after minutes. While messages are sent it
- * asks more often, because they would be lost.
+ * Pings, and notices when no pong comes: TCP by itself does so only after minutes. While messages are sent it pings more
+ * often, because they would be lost.
  */
 export class KeepAlive {
   private timer: Timer | undefined;
   private lastSign: number;
   private asked = false;
-  /** The answer is awaited as while messages are sent. */
+  /** The pong is awaited as while messages are sent. */
   private hurried = false;
+  /** A message was sent after the latest ping. */
+  private unconfirmed = false;
 
   constructor(
     private readonly clock: Clock,
@@ -36,24 +40,36 @@ export class KeepAlive {
     this.wait();
   }
 
-  /** A message was sent at `now` of the clock. */
+  /** A message is sent at `now` of the clock. */
   touch(now: number): void {
-    if (now - this.lastSign < this.times.silenceMs / 2) return;
+    if (now - this.lastSign >= this.times.busyIntervalMs) this.probe();
+    if (this.unconfirmed) return;
+    this.unconfirmed = true;
+    if (!this.asked) this.wait();
+  }
+
+  /** Finds out soon whether the connection is alive. A ping that is on its way serves for that. */
+  probe(): void {
     if (!this.asked) this.hurry();
     else if (!this.hurried) {
-      // It was asked while nothing was sent, and would have had longer.
+      // It was pinged while nothing was sent, and would have had longer.
       this.hurried = true;
-      this.await(this.times.silenceMs / 2);
+      this.await(this.times.busyTimeoutMs());
     }
   }
 
-  /** Asks now, and waits for the answer as while messages are sent. */
+  /** Pings now, and waits for the pong as while messages are sent. */
   hurry(): void {
     this.hurried = true;
-    this.ask(this.times.silenceMs / 2);
+    this.ping();
+    this.await(this.times.busyTimeoutMs());
   }
 
-  /** The sign of life. */
+  /** The pong to an earlier ping has come: the latest one gets its time again. */
+  extend(): void {
+    this.await(this.times.busyTimeoutMs());
+  }
+
   onPong(): void {
     this.asked = false;
     this.hurried = false;
@@ -65,16 +81,25 @@ export class KeepAlive {
     this.timer?.cancel();
   }
 
+  /** The last message before a pause is followed by a ping too, so that its loss is reported. */
   private wait(): void {
     this.timer?.cancel();
-    const { intervalMs, timeoutMs } = this.times;
-    this.timer = this.clock.setTimer(() => this.ask(timeoutMs), intervalMs);
+    const { intervalMs, timeoutMs, busyIntervalMs } = this.times;
+    if (this.unconfirmed) {
+      const dueMs = this.lastSign + Math.min(busyIntervalMs, intervalMs) - this.clock.now();
+      this.timer = this.clock.setTimer(() => this.hurry(), Math.max(0, dueMs));
+      return;
+    }
+    this.timer = this.clock.setTimer(() => {
+      this.ping();
+      this.await(timeoutMs);
+    }, intervalMs);
   }
 
-  private ask(answerMs: number): void {
+  private ping(): void {
     this.asked = true;
+    this.unconfirmed = false;
     this.events.ping();
-    this.await(answerMs);
   }
 
   private await(answerMs: number): void {

@@ -10,18 +10,20 @@ import { Outbox } from './outbox.js';
 export interface LinkEvents {
   /** A connection was established. */
   onUp(): void;
+  /** Follows `onUp` when the connection before it was lost or could not be made. The new one was dialled at `dialledAt`. */
+  onRecovered(dialledAt: number): void;
   /** Messages were or may have been dropped. */
   onLoss(reason: string): void;
 }
 
 /**
- * `idle`: nothing to send. `dialling`: messages wait for the connection. `up`; with an heir, which is to take its place.
+ * `idle`: nothing to send. `dialling`: messages wait for the connection. `up`. In both, an heir is a newer dial that is to take its place.
  * `resting`: dialling failed and is not tried again yet; messages are dropped, and if there was one, dialling follows the
  * rest. `closed`: for ever.
  */
 type State =
   | { readonly name: 'idle' }
-  | { readonly name: 'dialling'; readonly connection: Dialled }
+  | { readonly name: 'dialling'; readonly connection: Dialled; heir?: Dialled | undefined }
   | { readonly name: 'up'; readonly connection: Dialled; readonly since: number; heir: Dialled | undefined }
   | { readonly name: 'resting'; readonly timer: Timer; wanted: boolean }
   | { readonly name: 'closed' };
@@ -31,12 +33,20 @@ const stableMs = 1_000;
 /** The first attempt after a failure waits no longer than this. */
 const firstDelayMs = 50;
 
+/** No second dial is begun beside one that is younger than this. */
+const leastHedgeMs = 500;
+/** After so many connections in a row that did not last, further ones are logged at debug level. */
+const loggedFlaps = 3;
+
 /** The way to one peer for one purpose: a connection while there is something to say, and another when it is lost. */
 export class Link {
   private state: State = { name: 'idle' };
   private connections = 0;
   /** Attempts since there was a connection. */
   private failures = 0;
+  /** Connections in a row that were lost before they were stable. */
+  private flaps = 0;
+  private dialledAt = 0;
   /** A connection whose place another one takes, until everything on it was read. */
   private former: Dialled | undefined;
   private lastComplaint: string | undefined;
@@ -76,9 +86,34 @@ export class Link {
       this.state.wanted = true;
       this.events.onLoss('it is not connected');
     } else if (this.state.name !== 'closed') {
-      this.push(message);
-      if (this.state.name === 'up') this.state.connection.touch();
+      if (this.purpose.lane === 'control') this.sendUrgent(message);
+      else this.sendBulk(message);
     }
+  }
+
+  private sendUrgent(message: Message): void {
+    this.push(message);
+    if (this.state.name === 'up') this.state.connection.touch();
+    else this.hedge();
+  }
+
+  /** A ping that is due goes first: behind a large message it would have to be given time for that message. */
+  private sendBulk(message: Message): void {
+    if (this.state.name === 'up') this.state.connection.touch();
+    this.push(message);
+  }
+
+  /**
+   * A dial that began during a partition may hang although the network works again, and a vote must not wait for its timeout.
+   * A second dial runs beside it; the first one keeps its time, because the peer may only be slow.
+   */
+  private hedge(): void {
+    const { state, peer, purpose, environment } = this;
+    const afterMs = Math.max(leastHedgeMs, 2 * environment.context.maxReconnectDelayMs);
+    if (state.name !== 'dialling' || this.now() - this.dialledAt < afterMs) return;
+    state.heir?.close();
+    this.dialledAt = this.now();
+    state.heir = this.connect((events) => new Outbound(peer, purpose, environment, events, this.failures));
   }
 
   flush(): void {
@@ -126,6 +161,26 @@ export class Link {
     this.state.heir = this.connect((events) => new Outbound(this.peer, this.purpose, this.environment, events));
   }
 
+  /** Finds out soon whether the connection is alive. Nothing is lost if it is. */
+  probe(): void {
+    if (this.state.name === 'up') this.state.connection.probe();
+  }
+
+  /**
+   * The network failed before `time` and works now. A connection or a dial without a sign of life since then is probably
+   * dead, and is replaced without waiting for its timeout.
+   */
+  replaceIfSilentSince(time: number): void {
+    const { state } = this;
+    if (state.name !== 'up' && state.name !== 'dialling') return;
+    if ((this.former ?? state.connection).lastSign >= time) return;
+    // Messages that wait for a dial can wait for the next one.
+    if (state.name === 'dialling') this.closeDials();
+    else this.leave();
+    this.dial();
+    if (state.name === 'up') this.events.onLoss('its connections were replaced after the one for heartbeats was lost');
+  }
+
   close(): void {
     this.leave();
     this.state = { name: 'closed' };
@@ -134,6 +189,7 @@ export class Link {
   private dial(): void {
     const { peer, purpose, environment } = this;
     const circuit = this.circuit();
+    this.dialledAt = this.now();
     const connection = this.connect((events) =>
       circuit === undefined
         ? new Outbound(peer, purpose, environment, events, this.failures)
@@ -144,10 +200,10 @@ export class Link {
 
   /** What happens to a connection concerns the link unless it is only an heir. */
   private connect(dial: (events: OutboundEvents) => Dialled): Dialled {
-    const isHeir = () => this.state.name === 'up' && this.state.heir === dialled;
+    const isHeir = () => this.heir === dialled;
     const dialled = dial({
       onUp: (connection, agreement) => {
-        if (isHeir()) this.succeed(dialled, connection, agreement);
+        if (isHeir() && this.state.name === 'up') this.succeed(dialled, connection, agreement);
         else this.onUp(dialled, connection, agreement);
       },
       onDown: (reason) => {
@@ -166,11 +222,17 @@ export class Link {
   }
 
   private onUp(dialled: Dialled, connection: Connection, agreement: Agreement): void {
-    this.enter(dialled);
+    const { state, heir } = this;
+    const hasOvertaken = heir === dialled;
+    const hadFailed = this.failures > 0 || hasOvertaken;
+    if (hasOvertaken && state.name === 'dialling') state.connection.close();
+    // A second dial that is still under way stays the heir: the peer takes the newer connection for the current one.
+    this.enter(dialled, hasOvertaken ? undefined : heir);
     this.lastComplaint = undefined;
-    this.log('info', 'connected');
+    this.log(this.flaps > loggedFlaps ? 'debug' : 'info', 'connected');
     this.outbox.attach(connection, agreement);
     this.events.onUp();
+    if (hadFailed) this.events.onRecovered(this.dialledAt);
   }
 
   /** Once everything on the old connection was read, the new one carries on. */
@@ -190,24 +252,33 @@ export class Link {
   }
 
   private disinherit(reason: RaftError): void {
-    if (this.state.name === 'up') this.state.heir = undefined;
-    this.log('warn', `a new connection is not accepted, the old one stays in use: ${reason.message}`);
+    const { state } = this;
+    if (state.name === 'up' || state.name === 'dialling') state.heir = undefined;
+    if (state.name === 'up')
+      this.log('warn', `a new connection is not accepted, the old one stays in use: ${reason.message}`);
   }
 
-  private enter(connection: Dialled): void {
+  private get heir(): Dialled | undefined {
+    return this.state.name === 'up' || this.state.name === 'dialling' ? this.state.heir : undefined;
+  }
+
+  private enter(connection: Dialled, heir?: Dialled): void {
     this.connections++;
     this.failures = 0;
-    this.state = { name: 'up', connection, since: this.now(), heir: undefined };
+    this.state = { name: 'up', connection, since: this.now(), heir };
   }
 
   private onDown(reason: RaftError): void {
-    const { state } = this;
+    const { state, heir } = this;
     this.failures++;
     this.outbox.clear();
-    this.complain(reason);
-    if (state.name === 'up' && state.heir !== undefined) {
-      this.state = { name: 'dialling', connection: state.heir };
-    } else if (state.name === 'up' && this.now() - state.since >= stableMs) {
+    const wasStable = state.name === 'up' && this.now() - state.since >= stableMs;
+    if (state.name === 'up') this.flaps = wasStable ? 0 : this.flaps + 1;
+    if (state.name === 'up' && this.flaps > loggedFlaps) this.log('debug', reason.message);
+    else this.complain(reason);
+    if (heir !== undefined) {
+      this.state = { name: 'dialling', connection: heir };
+    } else if (wasStable) {
       this.backoff.reset();
       this.state = { name: 'idle' };
     } else {
@@ -230,17 +301,21 @@ export class Link {
     const { state } = this;
     this.former?.close();
     this.former = undefined;
-    if (state.name === 'up') {
-      this.outbox.finish();
-      state.heir?.close();
-    }
-    if (state.name === 'up' || state.name === 'dialling') state.connection.close();
+    if (state.name === 'up') this.outbox.finish();
+    this.closeDials();
     if (state.name === 'resting') state.timer.cancel();
     this.outbox.clear();
   }
 
+  private closeDials(): void {
+    this.heir?.close();
+    if (this.state.name === 'up' || this.state.name === 'dialling') this.state.connection.close();
+  }
+
   private onOversize(bytes: number): void {
-    this.log('error', `a message of ${bytes} bytes was dropped: the peer accepts no such message`);
+    const { id: peer } = this.peer;
+    const message = `a message of ${bytes} bytes was dropped: it exceeds maxMessageBytes of this node or of ${peer}; raise that limit`;
+    this.environment.throttle.log('error', `oversize ${peer} ${this.purpose.lane}`, { peer, ...this.purpose }, message);
     this.events.onLoss(`it does not accept a message of ${bytes} bytes`);
   }
 

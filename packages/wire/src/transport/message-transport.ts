@@ -14,6 +14,7 @@ import { isWildcard, loopbackFor } from './address.js';
 import { type Carrier, FrameKind } from './carrier.js';
 import { Compressor } from './compressor.js';
 import type { Environment } from './environment.js';
+import { LogThrottle } from './log-throttle.js';
 import type { TransportSettings } from './options.js';
 import { Peer } from './peer.js';
 import { PeerLimitsTable } from './peer-limits.js';
@@ -100,7 +101,7 @@ export class MessageTransport implements AdjustableTransport {
     if (this.running === undefined) return;
     const peer = this.peerFor(to, this.running);
     if (peer === undefined) this.reportUnknown(to);
-    else this.sendTo(peer, to, message, this.running.environment.context);
+    else this.sendTo(peer, to, message, this.running.environment);
   }
 
   flush(done: () => void): void {
@@ -154,11 +155,12 @@ export class MessageTransport implements AdjustableTransport {
     logger?.warn({ peer, reason }, 'entries and snapshots are held back for a while: connections fail again and again');
   }
 
-  private sendTo(peer: Peer, to: string, message: Message, { logger }: TransportContext): void {
+  private sendTo(peer: Peer, to: string, message: Message, { throttle }: Environment): void {
     try {
       peer.send(message);
     } catch (error) {
-      logger.error({ peer: to, type: message.type, err: error }, 'a message could not be encoded and was dropped');
+      const fields = { peer: to, type: message.type, err: error };
+      throttle.log('error', `encode ${to} ${message.type}`, fields, 'a message could not be encoded and was dropped');
       peer.lose((error as Error).message);
     }
   }
@@ -190,6 +192,7 @@ export class MessageTransport implements AdjustableTransport {
       circuits,
       traffic,
       peerLimits: this.limits,
+      throttle: new LogThrottle(context.clock, context.logger),
       compressor: new Compressor(carrier, settings.compression),
       session: `${context.clock.wallNow().toString(36)}-${context.random().toString(36).slice(2)}`,
       encode: messageEncoder({ headroom: carrier.headerBytes, seal }),
@@ -213,6 +216,7 @@ export class MessageTransport implements AdjustableTransport {
         if (!this.configured.has(address.id)) peer?.redirect(address);
         peer?.expect(session);
       },
+      onReplaced: (peerId) => this.peers.get(peerId)?.probe(),
       onGone: (peerId) => {
         if (this.configured.has(peerId) || !this.drop(peerId)) return;
         context.onUnreachable(peerId, 'it has hung up, and no address of it is configured');

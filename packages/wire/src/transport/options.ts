@@ -32,7 +32,8 @@ export interface TransportOptions {
   /**
    * How long a peer that is being written to may give no sign of life, in milliseconds, before the connection counts as
    * lost. Default 10,000. For votes and heartbeats it is at most eight times `TransportContext.maxReconnectDelayMs`, so
-   * that they soon find another way after a partition.
+   * that they soon find another way after a partition. For entries and snapshots it is about as short, plus the time that the
+   * bytes in flight need at the rate measured on the connection.
    */
   readonly timeoutMs?: number;
   /**

@@ -5,11 +5,12 @@ import { isProof, proofOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
 import { hostAndPort } from './address.js';
+import { Backlog } from './backlog.js';
 import { type Connection, type DialEvents, type Frame, FrameKind, frameOf } from './carrier.js';
 import type { Environment } from './environment.js';
 import { type Agreement, agreementFrom, helloTo, type Purpose } from './greeting.js';
 import { IdleWatch } from './idle-watch.js';
-import { KeepAlive } from './keep-alive.js';
+import { KeepAlive, type KeepAliveTimes } from './keep-alive.js';
 
 export interface OutboundEvents {
   /** The handshake is done: messages may be written to the connection. */
@@ -28,6 +29,9 @@ const silentReconnects = 8;
 /** A handshake takes several round trips, and both ends may be busy. */
 const leastHandshakeMs = 1_000;
 
+/** Dropping a connection for entries or snapshots loses more than dropping one for heartbeats: its pong has at least this long. */
+const leastBulkAnswerMs = 1_000;
+
 /** One connection that this node has dialled. */
 export class Outbound implements DialEvents {
   private readonly connection: Connection;
@@ -39,6 +43,8 @@ export class Outbound implements DialEvents {
   private agreement: Agreement | undefined;
   private idle: IdleWatch | undefined;
   private keepAlive: KeepAlive | undefined;
+  private readonly backlog: Backlog;
+  private signAt: number;
   private closed = false;
   /** Signs of life that were asked for and have not come. */
   private pings = 0;
@@ -53,6 +59,8 @@ export class Outbound implements DialEvents {
     failures = 0,
   ) {
     const { context, settings, carrier } = environment;
+    this.signAt = context.clock.now();
+    this.backlog = new Backlog(this.signAt, 0);
     this.hello = helloTo(peer.id, purpose, environment);
     this.helloBytes = encodeHandshake(this.hello);
     // The network may have swallowed the first word of a dialler whose messages are urgent. Where that is not the reason, the
@@ -70,7 +78,17 @@ export class Outbound implements DialEvents {
     return this.agreement?.session;
   }
 
-  /** A message was written. */
+  /** When the peer last answered on this connection; before its first answer, when it was dialled. */
+  get lastSign(): number {
+    return this.signAt;
+  }
+
+  /** Finds out soon whether the connection is alive. Nothing is lost if it is. */
+  probe(): void {
+    this.keepAlive?.probe();
+  }
+
+  /** A message is written. */
   touch(): void {
     const now = this.environment.context.clock.now();
     this.idle?.touch(now);
@@ -148,7 +166,11 @@ export class Outbound implements DialEvents {
 
   private onPong(): void {
     this.pings--;
-    this.keepAlive?.onPong();
+    this.signAt = this.environment.context.clock.now();
+    this.backlog.onPong(this.signAt);
+    // While draining, only the last pong counts: the deadline stays armed for it.
+    if (this.onDrained !== undefined && this.pings > 0) this.keepAlive?.extend();
+    else this.keepAlive?.onPong();
     if (this.onDrained === undefined || this.pings > 0) return;
     this.close();
     this.onDrained(true);
@@ -157,6 +179,7 @@ export class Outbound implements DialEvents {
   private up(reply: HandshakeReply): void {
     const { context, settings } = this.environment;
     this.handshakeTimer.cancel();
+    this.signAt = context.clock.now();
     this.agreement = agreementFrom(reply, this.environment);
     this.environment.peerLimits.record(this.peer.id, reply.limits);
     // Only empty frames may follow.
@@ -167,31 +190,40 @@ export class Outbound implements DialEvents {
   }
 
   private startKeepAlive(): KeepAlive {
-    const { context, settings } = this.environment;
-    const urgentMs = silentReconnects * context.maxReconnectDelayMs;
-    const silenceMs = this.purpose.lane === 'control' ? Math.min(settings.timeoutMs, urgentMs) : settings.timeoutMs;
+    const { context } = this.environment;
     let atPing = { sentBytes: 0, unsentBytes: 0 };
     const look = () => {
       const { sentBytes, unsentBytes } = this.connection;
       atPing = { sentBytes, unsentBytes };
     };
-    return new KeepAlive(
-      context.clock,
-      { intervalMs: settings.keepAliveIntervalMs, timeoutMs: settings.keepAliveTimeoutMs, silenceMs },
-      {
-        ping: () => {
-          look();
-          this.pings++;
-          this.write(FrameKind.ping);
-        },
-        isTaking: () => {
-          const { sentBytes, unsentBytes } = atPing;
-          look();
-          return unsentBytes > 0 && atPing.sentBytes > sentBytes;
-        },
-        onSilence: () => this.fail('RAFT_CONNECTION_TIMEOUT', 'it gives no sign of life'),
+    return new KeepAlive(context.clock, this.keepAliveTimes(), {
+      ping: () => {
+        look();
+        this.backlog.onPing(context.clock.now(), atPing.sentBytes + atPing.unsentBytes);
+        this.pings++;
+        this.write(FrameKind.ping);
       },
-    );
+      isTaking: () => {
+        const { sentBytes, unsentBytes } = atPing;
+        look();
+        return unsentBytes > 0 && atPing.sentBytes > sentBytes;
+      },
+      onSilence: () => this.fail('RAFT_CONNECTION_TIMEOUT', 'it gives no sign of life'),
+    });
+  }
+
+  private keepAliveTimes(): KeepAliveTimes {
+    const { context, settings } = this.environment;
+    const idle = { intervalMs: settings.keepAliveIntervalMs, timeoutMs: settings.keepAliveTimeoutMs };
+    const longestMs = settings.timeoutMs / 2;
+    const urgentMs = Math.min(longestMs, (silentReconnects * context.maxReconnectDelayMs) / 2);
+    if (this.purpose.lane === 'control') return { ...idle, busyIntervalMs: urgentMs, busyTimeoutMs: () => urgentMs };
+    const busyTimeoutMs = () => {
+      // A rotation of certificates is to lose nothing, also on a connection that has just become slow.
+      if (this.onDrained !== undefined) return longestMs;
+      return Math.min(longestMs, Math.max(urgentMs, leastBulkAnswerMs) + this.backlog.delayMs);
+    };
+    return { ...idle, busyIntervalMs: urgentMs / 2, busyTimeoutMs };
   }
 
   private onHandshakeTimeout(limitMs: number): void {

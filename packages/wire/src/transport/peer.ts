@@ -73,6 +73,11 @@ export class Peer {
     for (const { link } of this.links.values()) link.expect(session);
   }
 
+  /** The peer has replaced a connection to this node: those in the other direction may be dead as well. */
+  probe(): void {
+    for (const { link } of this.links.values()) link.probe();
+  }
+
   /** Puts new connections in the place of those of `lane`. */
   renew(lane: Lane): void {
     for (const entry of this.links.values()) if (entry.lane === lane) entry.link.renew();
@@ -92,6 +97,7 @@ export class Peer {
     const circuit = (): CircuitBreaker | undefined => (lane === 'control' || this.isHeard ? undefined : this.circuit);
     const link = new Link(this.address, purpose, circuit, this.environment, {
       onUp: () => this.onUp(lane),
+      onRecovered: (dialledAt) => this.onRecovered(lane, dialledAt),
       onLoss: (reason) => this.losses.add(reason),
     });
     this.links.set(key, { lane, link });
@@ -100,6 +106,11 @@ export class Peer {
 
   private get isHeard(): boolean {
     return [...this.links.values()].some(({ lane, link }) => lane === 'control' && link.isUp);
+  }
+
+  /** What ended one connection has often ended the others, without a sign. */
+  private onRecovered(lane: Lane, dialledAt: number): void {
+    if (lane === 'control') for (const { link } of this.links.values()) link.replaceIfSilentSince(dialledAt);
   }
 
   private onUp(lane: Lane): void {
