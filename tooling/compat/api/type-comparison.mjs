@@ -44,6 +44,8 @@ export class TypeComparison {
   #results = new Map();
   /** @type {Map<ts.Type, number>} */
   #ids = new Map();
+  /** @type {Map<ts.Type, string>} */
+  #texts = new Map();
   /** The directions in which each released type is used. @type {Map<ts.Symbol, Set<Direction>>} */
   #uses = new Map();
 
@@ -98,7 +100,9 @@ export class TypeComparison {
 
   /** @param {ts.Type} type */
   #text(type) {
-    return this.#checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation);
+    const text = this.#texts.get(type) ?? this.#checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation);
+    this.#texts.set(type, text);
+    return text;
   }
 
   /** @type {TypeComparison['compare']} */
