@@ -1,6 +1,7 @@
 import { consul } from './servers/consul.mjs';
 import { dns } from './servers/dns.mjs';
 import { etcd } from './servers/etcd.mjs';
+import { pgbouncer } from './servers/pgbouncer.mjs';
 import { postgres } from './servers/postgres.mjs';
 import { prometheus } from './servers/prometheus.mjs';
 
@@ -11,7 +12,10 @@ import { prometheus } from './servers/prometheus.mjs';
  * @property {readonly number[]} ports  As many free ports of 127.0.0.1 as the server asked for.
  */
 
-/** A program's file, and the environment that it needs. @typedef {{ file: string, env: NodeJS.ProcessEnv }} Located */
+/**
+ * A program's file, and the environment that it needs. `loader` goes before the file in its command.
+ * @typedef {{ file: string, env: NodeJS.ProcessEnv, loader?: [string, ...string[]] }} Located
+ */
 
 /**
  * @typedef {object} Server
@@ -27,7 +31,8 @@ import { prometheus } from './servers/prometheus.mjs';
 
 /**
  * @typedef {object} Program
- * @property {string[]} packages  Of Debian; the libraries that they need come along.
+ * @property {string[]} packages  Of Debian; the libraries that they need come along. A server that needs a newer C library
+ *   than the machine may have lists `libc6` too, and runs under that library's loader.
  * @property {string} suite  The release of Debian that they are taken from: the same versions on every machine.
  * @property {string} executable  Its path in the packages, which is also where a machine that has them installed has it.
  * @property {boolean} [anyVersion]  Whichever the machine has already will do.
@@ -42,6 +47,8 @@ export const catalog = Object.freeze({
     executable: 'usr/lib/postgresql/15/bin/postgres',
     server: postgres,
   },
+  // The first suite whose PgBouncer passes prepared statements on in transaction mode.
+  pgbouncer: { packages: ['pgbouncer', 'libc6'], suite: 'trixie', executable: 'usr/sbin/pgbouncer', server: pgbouncer },
   etcd: { packages: ['etcd-server'], suite: 'bookworm', executable: 'usr/bin/etcd', server: etcd },
   // The last suite that has it.
   consul: { packages: ['consul'], suite: 'bullseye', executable: 'usr/bin/consul', server: consul },

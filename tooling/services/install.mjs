@@ -44,7 +44,12 @@ export function locate(name) {
     join(libraries, entry, 'pulseaudio'),
     join(folder, 'lib', entry),
   ]);
-  return { file: join(folder, catalog[name].executable), env: { LD_LIBRARY_PATH: paths.join(':') } };
+  const file = join(folder, catalog[name].executable);
+  if (!catalog[name].packages.includes('libc6')) return { file, env: { LD_LIBRARY_PATH: paths.join(':') } };
+  // Not by the environment: the machine's own programs, such as setpriv, cannot run on this C library.
+  const [own = ''] = paths;
+  const loader = readdirSync(own).find((entry) => entry.startsWith('ld-linux')) ?? 'ld.so';
+  return { file, env: {}, loader: [join(own, loader), '--library-path', paths.join(':')] };
 }
 
 /**
@@ -85,8 +90,9 @@ async function installAlone(name) {
 
 /** @param {ProgramName} name */
 function assertComplete(name) {
-  const { file, env } = locate(name);
-  const libraries = execFileSync('ldd', [file], { encoding: 'utf8', env: { ...process.env, ...env } });
+  const { file, env, loader } = locate(name);
+  const [lister = '', ...args] = loader === undefined ? ['ldd'] : [...loader, '--list'];
+  const libraries = execFileSync(lister, [...args, file], { encoding: 'utf8', env: { ...process.env, ...env } });
   const missing = libraries.split('\n').filter((line) => line.includes('not found'));
   if (missing.length > 0) throw new Error(`${file} lacks libraries:\n${missing.join('\n')}`);
 }

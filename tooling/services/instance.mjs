@@ -65,8 +65,8 @@ export class Service {
   async start() {
     const log = openSync(join(this.folder, 'server.log'), 'a');
     const { outlives = false, args } = this.#options;
-    const { file, env } = locate(this.name);
-    const command = [file, ...this.#server.args(this), ...(args?.(this) ?? [])];
+    const { file, env, loader = [] } = locate(this.name);
+    const command = [...loader, file, ...this.#server.args(this), ...(args?.(this) ?? [])];
     const [first = file, ...rest] = [...privileges({ drop: this.#dropsRoot, outlives }), ...command];
     const child = spawn(first, rest, {
       cwd: this.folder,
