@@ -1,49 +1,31 @@
 /**
- * Runs every test, as `npm test` does, and gives the files that failed a second look: each by itself, without the others'
- * load on the machine. What fails twice has failed; what passes then is named, because a test should not mind company.
+ * Runs every test, as `npm test` does. Files in which only tests of real processes have failed run once more, one at a time;
+ * what passes then is reported as flaky.
  *
- *   node tooling/scripts/ci-tests.mjs REPORT       writes the JSON report of what counts in the end
+ *   node tooling/scripts/ci-tests.mjs REPORT [VITEST ARGUMENTS]       writes the final report
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { runInherited } from './lib/process.mjs';
-import { afterSecondLook, failedFiles } from './lib/test-totals.mjs';
+import { isProcessTest } from './lib/process-tests.mjs';
+import { runWithRerun } from './lib/rerun.mjs';
+import { readReport, totalsOf } from './lib/test-totals.mjs';
 
-const [report] = process.argv.slice(2);
-if (report === undefined) throw new Error('usage: node tooling/scripts/ci-tests.mjs REPORT');
+const [path, ...firstArgs] = process.argv.slice(2);
+if (path === undefined) throw new Error('usage: node tooling/scripts/ci-tests.mjs REPORT [VITEST ARGUMENTS]');
+const reporter = fileURLToPath(new URL('./lib/test-reporter.mjs', import.meta.url));
 
-const code = await runTests([], report);
-const first = readReport(report);
-const suspects = failedFiles(first);
-if (code === 0 || first === undefined || suspects.length === 0) {
-  process.exitCode = code;
-} else {
-  process.stdout.write(`\n=== once more, one at a time:\n${suspects.map((file) => `  ${file}\n`).join('')}`);
-  const again = `${report}.again`;
-  await runTests([...suspects, '--maxWorkers=1'], again);
-  const final = afterSecondLook(first, readReport(again));
-  writeFileSync(report, JSON.stringify(final));
-  const steady = final.testResults.filter(({ name, status }) => suspects.includes(name) && status !== 'failed');
-  for (const { name } of steady) process.stdout.write(`passed only by itself: ${name}\n`);
-  process.exitCode = final.success ? 0 : 1;
-}
-
-/**
- * @param {string[]} args
- * @param {string} file
- */
-function runTests(args, file) {
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  return runInherited({ file: 'npm', args: ['test', '--silent', '--', ...args, ...reporters] });
-}
-
-/**
- * @param {string} file
- * @returns {import('./lib/test-totals.mjs').Report | undefined}
- */
-function readReport(file) {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8'));
-  } catch {
-    return undefined;
-  }
-}
+const final = await runWithRerun(async (files) => {
+  const isRerun = files.length > 0;
+  if (isRerun) process.stdout.write(`\n=== rerun of tests of real processes:\n${files.join('\n')}\n`);
+  // The first report stays in place during the rerun, in case that is killed.
+  const file = resolve(isRerun ? `${path}.rerun` : path);
+  rmSync(file, { force: true });
+  const selection = isRerun ? [...files, '--maxWorkers=1'] : firstArgs;
+  const args = ['test', '--silent', '--', ...selection, '--reporter=default', `--reporter=${reporter}`];
+  const code = await runInherited({ file: 'npm', args, env: { RAFT_TEST_REPORT: file } });
+  return { code, report: readReport(file) };
+}, isProcessTest);
+writeFileSync(path, JSON.stringify(final));
+process.exitCode = totalsOf(final).failed === 0 ? 0 : 1;

@@ -32,13 +32,11 @@ writeNew(
     references: isCore ? [] : [{ path: isApp ? '../../packages/core' : '../core' }],
   }),
 );
-writeNew('test/tsconfig.json', json({ extends: '../../../tooling/tsconfig/test.json', references: [{ path: '..' }] }));
 writeNew('vitest.config.ts', "export { default } from '../../tooling/vitest/preset.ts';\n");
 writeNew('README.md', `# @raft/${name}\n\n${description}.\n`);
 writeNew('src/index.ts', 'export {};\n');
 
 edit('tsconfig.json', (solution) => addReference(solution, `./${folder}`));
-edit('tsconfig.tests.json', (solution) => addReference(solution, `./${folder}/test`));
 if (!isApp) {
   edit('tooling/tsconfig.json', (project) => addReference(project, `../${folder}`));
   edit('tooling/package.json', (tooling) => {
@@ -58,7 +56,7 @@ function manifest() {
     type: 'module',
     engines: { node: '>=20.19' },
   };
-  const scripts = { build: 'tsc -b', typecheck: 'tsc -b . test', lint: 'biome check .', test: 'vitest run' };
+  const scripts = { build: 'tsc -b', typecheck: 'tsc -b', lint: 'biome check .', test: 'vitest run' };
   if (isApp) {
     return { ...common, scripts, dependencies: { '@raft/core': 'workspace:*' } };
   }
@@ -114,7 +112,7 @@ function addReference(project, path) {
 function format() {
   const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
   if (!existsSync(biome)) return;
-  const paths = [folder, 'tsconfig.json', 'tsconfig.tests.json', 'tooling/tsconfig.json', 'tooling/package.json'];
+  const paths = [folder, 'tsconfig.json', 'tooling/tsconfig.json', 'tooling/package.json'];
   execFileSync(process.execPath, [biome, 'format', '--write', ...paths], { cwd: root, stdio: 'ignore' });
 }
 

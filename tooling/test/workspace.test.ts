@@ -37,7 +37,7 @@ describe.each(packages)('%s', (folder) => {
       description: expect.any(String),
       publishConfig: { access: 'public' },
     });
-    for (const file of ['README.md', 'src/index.ts', 'test/tsconfig.json', 'tsconfig.json', 'vitest.config.ts']) {
+    for (const file of ['README.md', 'src/index.ts', 'tsconfig.json', 'vitest.config.ts']) {
       expect(existsSync(join(root, folder, file)), `${folder}/${file}`).toBe(true);
     }
   });
@@ -68,7 +68,6 @@ describe.each(packages)('%s', (folder) => {
 describe.each([...packages, ...apps])('%s', (folder) => {
   test('is part of the build and of the type-check', () => {
     expect(referencesOf('tsconfig.json')).toContain(folder);
-    expect(referencesOf('tsconfig.tests.json')).toContain(`${folder}/test`);
   });
 
   test('refers in its tsconfig.json to the packages that it depends on', () => {
@@ -77,8 +76,7 @@ describe.each([...packages, ...apps])('%s', (folder) => {
     const allowed = foldersOf({ ...dependencies, ...peerDependencies, ...devDependencies });
     const built = referencesOf(`${folder}/tsconfig.json`);
     expect(built).toEqual(expect.arrayContaining(used));
-    const tested = referencesOf(`${folder}/test/tsconfig.json`);
-    expect([folder, ...allowed]).toEqual(expect.arrayContaining([...built, ...tested]));
+    expect(allowed).toEqual(expect.arrayContaining(built));
   });
 });
 

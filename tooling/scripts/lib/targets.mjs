@@ -16,7 +16,7 @@ export const targets = {
   'lint:fix': { needsBuild: false, command: (args) => biome(['--write', ...args]) },
   typecheck: {
     needsBuild: false,
-    command: (args) => compiler(['tsconfig.json', 'tsconfig.tests.json', ...args]),
+    command: (args) => compiler(['tsconfig.json', 'tsconfig.check.json', ...args]),
   },
   build: { needsBuild: false, command: (args) => compiler(args) },
   services: { ...script('tooling/services/run.mjs'), needsBuild: false },

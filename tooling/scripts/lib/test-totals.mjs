@@ -1,49 +1,49 @@
+import { readFileSync } from 'node:fs';
+
 /**
- * @typedef {{ name: string, status: string, assertionResults: { status: string }[] }} FileReport
- * @typedef {{ success: boolean, testResults: FileReport[] }} Report
+ * @typedef {object} TestResult
+ * @property {string} file  Relative to the workspace.
+ * @property {string} name  With its suites: `suite > test`.
+ * @property {'passed' | 'failed' | 'skipped'} status
+ * @property {boolean} [isHook]  Not a test: a file or suite that failed outside of its tests.
+ *
+ * @typedef {object} Report
+ * @property {TestResult[]} tests
+ * @property {string[]} errors  Failures that belong to no test. Each counts as one, and no rerun clears it.
+ * @property {TestResult[]} [flaky]  Failed at first, and passed when rerun.
  */
 
 /**
- * Counts what a test run's JSON report says. A run without a report, and a test file that failed outside of its tests,
- * each count as one failure, so that nothing broken ever adds up to zero failures.
- * @param {Report | undefined} report
- */
-export function totalsOf(report) {
-  if (report === undefined) return { passed: 0, failed: 1, skipped: 0 };
-  const totals = { passed: 0, failed: 0, skipped: 0 };
-  for (const file of report.testResults) {
-    const before = totals.failed;
-    for (const { status } of file.assertionResults) {
-      if (status === 'passed') totals.passed += 1;
-      else if (status === 'failed') totals.failed += 1;
-      else totals.skipped += 1;
-    }
-    if (file.status === 'failed' && totals.failed === before) totals.failed += 1;
-  }
-  if (!report.success && totals.failed === 0) totals.failed = 1;
-  return totals;
-}
-
-/**
- * The files of a run that are worth a second look: those that failed, when they are few enough to blame a busy machine.
- * None when the failure is not one of a file.
- * @param {Report | undefined} report
- * @param {number} [limit]
- */
-export function failedFiles(report, limit = 12) {
-  const failed = (report?.testResults ?? []).filter(({ status }) => status === 'failed').map(({ name }) => name);
-  return failed.length > limit ? [] : failed;
-}
-
-/**
- * The report of a run in which some files were run again by themselves: what they did then counts.
- * @param {Report} first
- * @param {Report | undefined} again
+ * A run that left no report has failed.
+ * @param {string} file
  * @returns {Report}
  */
-export function afterSecondLook(first, again) {
-  const later = new Map((again?.testResults ?? []).map((file) => [file.name, file]));
-  const testResults = first.testResults.map((file) => later.get(file.name) ?? file);
-  const failed = testResults.some(({ status }) => status === 'failed');
-  return { success: again?.success === true && !failed, testResults };
+export function readReport(file) {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'));
+  } catch {
+    return { tests: [], errors: ['the test run left no report'] };
+  }
+}
+
+/** @param {Report} report */
+export function totalsOf({ tests, errors }) {
+  const count = (/** @type {TestResult['status']} */ wanted) => tests.filter(({ status }) => status === wanted).length;
+  return { passed: count('passed'), failed: count('failed') + errors.length, skipped: count('skipped') };
+}
+
+/**
+ * The end of CI's output. The last line is exactly "N passed, N failed", with ", N skipped" when there are any.
+ * @param {Report} report
+ */
+export function summaryOf(report) {
+  const { tests, errors, flaky = [] } = report;
+  const { passed, failed, skipped } = totalsOf(report);
+  return [
+    ...tests.filter(({ status }) => status === 'failed').map(({ file, name }) => `failed: ${file} > ${name}`),
+    ...errors.map((error) => `failed: ${error}`),
+    ...flaky.map(({ file, name }) => `flaky: ${file} > ${name}`),
+    `${flaky.length} flaky (failed, then passed when rerun)`,
+    `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
+  ].join('\n');
 }
