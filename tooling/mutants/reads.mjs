@@ -33,20 +33,20 @@ export const reads = [
   },
   {
     name: 'who waits for the very entry that is applied goes on waiting',
-    file: 'node/reads.ts',
+    file: 'node/applied-index.ts',
     find: 'if (index < this.lowest) return;',
     replace: 'if (index <= this.lowest) return;',
   },
   {
     name: 'a read sees the state machine in the middle of a change',
-    file: 'node/reads.ts',
-    find: 'this.isHeld = true;',
-    replace: '',
+    file: 'node/applied-index.ts',
+    find: 'hold(): void {\n    this.isHeld = true;',
+    replace: 'hold(): void {',
   },
   {
     name: 'leadership tasks do not need a lease',
     file: 'node/leadership-tasks.ts',
-    find: 'const holds = replica.leadership !== null && now < replica.leaseUntil;',
+    find: 'const holds = replica.leadership !== null && now < replica.tasksUntil(now);',
     replace: 'const holds = replica.leadership !== null;',
   },
 ];

@@ -78,6 +78,7 @@ export interface RaftErrorOptions {
   /** Overrides what is fixed for the code, where one code covers both outcomes. */
   readonly retryable?: boolean;
   readonly indeterminate?: boolean;
+  readonly fatal?: boolean;
 }
 
 /** How an error travels: over HTTP, between nodes, into logs. */
@@ -125,7 +126,7 @@ export class RaftError extends Error {
     this.details = Object.freeze({ ...problems, ...options.details });
     this.indeterminate = options.indeterminate ?? own.indeterminate ?? false;
     this.retryable = !this.indeterminate && (options.retryable ?? own.retryable ?? false);
-    this.fatal = own.fatal ?? false;
+    this.fatal = options.fatal ?? own.fatal ?? false;
     this.httpStatus = own.httpStatus;
     Object.defineProperty(this, brand, { value: true });
     if (new.target === RaftError) fix(this);
@@ -154,9 +155,14 @@ export class RaftError extends Error {
   }
 
   /** The error that `toJSON` was called on, in another process; an unknown code becomes `RAFT_INTERNAL`. */
-  static fromJSON(json: Omit<RaftErrorJson, 'fatal'>): RaftError {
-    const { code, message, details, retryable, indeterminate } = json;
-    const options = { details, retryable, indeterminate };
+  static fromJSON(json: Omit<RaftErrorJson, 'fatal'> & { readonly fatal?: boolean }): RaftError {
+    const { code, message, details, retryable, indeterminate, fatal } = json;
+    const options = {
+      details,
+      retryable,
+      indeterminate,
+      ...(fatal === false && Object.hasOwn(traits, code) && { fatal }),
+    };
     if (code === 'RAFT_NOT_LEADER') return new NotLeaderError(details as unknown as NotLeaderDetails);
     if (code === 'RAFT_NO_QUORUM' && isNoQuorumDetails(details)) return new NoQuorumError(details);
     if (code === 'RAFT_STALE_TERM' && isStaleTermDetails(details)) return new StaleTermError(details);
@@ -317,6 +323,8 @@ function noQuorumMessage({ required, available, missing }: NoQuorumDetails): str
   return `${heard}: bring back ${missing.join(' or ')}`;
 }
 
+const rejectionBrand = Symbol.for('@raft/core/CommandRejected');
+
 /** Thrown by a state machine's `apply` to refuse a command: deterministically, on every node alike. */
 export class CommandRejected extends Error {
   /** Plain data for the caller, the same on every node. */
@@ -326,7 +334,24 @@ export class CommandRejected extends Error {
     super(message);
     this.name = 'CommandRejected';
     this.reason = reason;
+    Object.defineProperty(this, rejectionBrand, { value: true });
   }
+
+  /** Also true for the class of another installed copy of this package. Subclasses keep the ordinary check. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    if (this !== CommandRejected) return Function.prototype[Symbol.hasInstance].call(this, value);
+    return typeof value === 'object' && value !== null && (rejectionBrand in value || isUnbrandedRejection(value));
+  }
+}
+
+/** The first release has no brand: its class is recognised by name, in subclasses and in minified bundles too. */
+function isUnbrandedRejection(value: object): boolean {
+  if (!('reason' in value && 'stack' in value && 'name' in value)) return false;
+  if (value.name === 'CommandRejected') return true;
+  for (let type: object | null = Object.getPrototypeOf(value); type !== null; type = Object.getPrototypeOf(type)) {
+    if (type.constructor?.name === 'CommandRejected') return true;
+  }
+  return false;
 }
 
 function hasCode(value: unknown, code: RaftErrorCode): boolean {

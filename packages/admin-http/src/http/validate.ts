@@ -9,7 +9,7 @@ export function validated(schema: z.ZodObject | undefined, value: unknown, where
   const problems = result.error.issues.map(({ path, message }) => {
     return path.length === 0 ? message : `${path.join('.')}: ${message}`;
   });
-  throw new RaftError('RAFT_VALIDATION', `${where}: ${problems.join('; ')}`, { details: { problems } });
+  throw new RaftError('RAFT_VALIDATION', `${where}: ${problems.join('; ')}`, { fatal: false, details: { problems } });
 }
 
 /** The JSON in a body, whatever the client calls it; an empty one is an empty object. */
@@ -19,7 +19,7 @@ export async function bodyOf(request: Request, maxBytes: number): Promise<unknow
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new RaftError('RAFT_VALIDATION', `the body is no JSON: ${(cause as Error).message}`, { cause });
+    throw new RaftError('RAFT_VALIDATION', `the body is no JSON: ${(cause as Error).message}`, { fatal: false, cause });
   }
 }
 

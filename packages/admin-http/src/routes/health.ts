@@ -13,11 +13,12 @@ interface Check {
 const maxBehind = 1_000;
 
 function readiness(node: AnyNode): readonly Check[] {
-  const { lastApplied, commitIndex } = node.stats();
+  const { lastApplied, commitIndex, hasQuorum } = node.stats();
+  const isLed = node.leader !== null && (hasQuorum || !node.isLeader);
   const storage = node.health().checks.find(({ name }) => name === 'storage');
   return [
     { name: 'running', ok: node.state === 'running', message: `the node is ${node.state}` },
-    { name: 'leader', ok: node.leader !== null, message: node.leader === null ? node.why() : `${node.leader} leads` },
+    { name: 'leader', ok: isLed, message: isLed ? `${node.leader} leads` : node.why() },
     {
       name: 'applied',
       ok: commitIndex - lastApplied <= maxBehind,

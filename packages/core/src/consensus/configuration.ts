@@ -1,5 +1,6 @@
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../errors.js';
+import { newerFormat } from '../log/newer-format.js';
 
 /** Nobody: what a node has that was never told of a cluster. */
 export const emptyConfiguration: Configuration = Object.freeze({
@@ -41,9 +42,17 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 
 /** Reads what `encodeConfiguration` wrote; its checksum was checked, so anything odd is a bug or a newer version. */
 export function decodeConfiguration(data: Uint8Array): Configuration {
-  const value: unknown = JSON.parse(Buffer.from(data).toString('utf8'));
-  if (!isConfiguration(value)) throw new RaftError('RAFT_STORAGE_CORRUPT', 'a configuration entry cannot be read');
+  const value = parsed(Buffer.from(data).toString('utf8'));
+  if (!isConfiguration(value)) throw newerFormat('a configuration entry has a format');
   return value;
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
 }
 
 function isConfiguration(value: unknown): value is Configuration {

@@ -72,6 +72,13 @@ export type ReplicaEvent =
   | { readonly type: 'electionTimeout' }
   | { readonly type: 'diskStalled'; readonly sinceMs: number }
   | { readonly type: 'loopStalled'; readonly lateMs: number }
+  /** Entry `index` has not reached `peers`, and cannot commit without them. */
+  | {
+      readonly type: 'commitStalled';
+      readonly sinceMs: number;
+      readonly index: number;
+      readonly peers: readonly string[];
+    }
   | { readonly type: 'electionFailed'; readonly term: number }
   | { readonly type: 'truncated'; readonly from: number; readonly to: number }
   | { readonly type: 'configuration'; readonly index: number }

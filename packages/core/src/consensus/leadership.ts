@@ -39,6 +39,10 @@ export class Leadership {
   commitMayAdvance = false;
   /** The commit index moved in this turn: followers hear of it with the next entries, or in the next turn. */
   commitHasMoved = false;
+  /** Set while entries wait to be committed: since when the progress towards that has been `mark`. */
+  stall: { readonly mark: number; readonly since: number } | null = null;
+  /** When `stall` is next brought up to date: about once a heartbeat. */
+  commitCheckAt = 0;
   private readonly departures = new Map<string, Departure>();
   private uncommitted: Uncommitted[] = [];
   private uncommittedTotal = 0;

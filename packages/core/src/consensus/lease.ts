@@ -32,6 +32,7 @@ export class RoundStarts {
 export function extendLease(replica: Replica, progress: Progress, { round, stickinessMs }: HeartbeatResponse): void {
   const start = replica.leadership!.roundStarts.of(round);
   if (start === undefined) return;
+  progress.answeredRoundAt = Math.max(progress.answeredRoundAt, start);
   const { leaderLeaseTimeoutMs, maxClockDrift } = replica.options;
   const length = Math.min(leaderLeaseTimeoutMs, stickinessMs / (1 + maxClockDrift));
   progress.leaseUntil = Math.max(progress.leaseUntil, start + length);
@@ -49,4 +50,24 @@ export function leaseUntil(replica: Replica): number {
   return quorumValue(replica.configuration, (id) =>
     id === replica.id ? Number.MAX_VALUE : (leadership.progress.get(id)?.leaseUntil ?? Number.NEGATIVE_INFINITY),
   );
+}
+
+/**
+ * Until when this node may run leader tasks: the lease, where stickiness can sustain one.
+ *
+ * Without stickiness a successor can be elected at any time. A leader then runs tasks for `leaderLeaseTimeoutMs` after a
+ * quorum has answered, and every new leader first waits that long, so the tasks of two leaders still never overlap.
+ * Reads cannot use this, because the successor commits writes meanwhile.
+ */
+export function tasksUntil(replica: Replica, now: number): number {
+  const { leadership, commit, options, configuration } = replica;
+  const isOnlyVoter = configuration.oldVoters === null && configuration.voters.every((id) => id === replica.id);
+  if (options.leaderStickinessMs > options.heartbeatIntervalMs || isOnlyVoter) return leaseUntil(replica);
+  if (leadership === null || commit < leadership.firstIndex) return Number.NEGATIVE_INFINITY;
+  const { leaderLeaseTimeoutMs, maxClockDrift } = options;
+  if (now < leadership.since + leaderLeaseTimeoutMs * (1 + maxClockDrift)) return Number.NEGATIVE_INFINITY;
+  const answeredAt = quorumValue(configuration, (id) =>
+    id === replica.id ? now : (leadership.progress.get(id)?.answeredRoundAt ?? Number.NEGATIVE_INFINITY),
+  );
+  return answeredAt + leaderLeaseTimeoutMs;
 }

@@ -85,6 +85,8 @@ export class Progress {
   round = 0;
   /** Until when the follower has promised to help nobody else to lead. */
   leaseUntil = Number.NEGATIVE_INFINITY;
+  /** When the newest round that the follower has answered began. */
+  answeredRoundAt = Number.NEGATIVE_INFINITY;
   /** The commit index that the follower was last told in an append. */
   commitSent = 0;
   /** Entries from here on are being read from the disk for this follower; 0 when none are. */
@@ -93,6 +95,8 @@ export class Progress {
   fetched: readonly EntryBlock[] = [];
   /** In `snapshot`: the snapshot's index. */
   snapshotIndex = 0;
+  /** The offset of a snapshot that the follower last asked for. */
+  snapshotOffset = 0;
   readonly window: InflightWindow;
 
   constructor(next: number, now: number, window: InflightWindow) {

@@ -3,6 +3,7 @@ import type { ConsensusMessage, SnapshotMetadata } from '../contracts/messages.j
 import { EntryBlock, EntryType, type Proposal } from '../log/entry-block.js';
 import type { RaftLog } from '../log/raft-log.js';
 import type { LogPosition } from '../log/terms.js';
+import { checkCommit } from './check-commit.js';
 import { checkDisk } from './check-disk.js';
 import { checkLoop } from './check-loop.js';
 import { checkQuorum } from './check-quorum.js';
@@ -16,7 +17,7 @@ import { tickLeader } from './heartbeats.js';
 import { isImpostor } from './impostor.js';
 import type { Leadership } from './leadership.js';
 import { becomeFollower } from './leading.js';
-import { leaseUntil } from './lease.js';
+import { leaseUntil, tasksUntil } from './lease.js';
 import {
   advanceMembership,
   changeMembership,
@@ -69,6 +70,8 @@ export class Replica {
   repairing = false;
   /** The leader of this term has asked this node to stand for election, once its disk has caught up. */
   askedToStand = false;
+  /** How often in a row this node has stepped down because it could not commit. */
+  commitStalls = 0;
   time: Time;
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();
@@ -114,6 +117,11 @@ export class Replica {
   /** Until when this node is certainly the only leader, in monotonic milliseconds; in the past when it is not known. */
   get leaseUntil(): number {
     return leaseUntil(this);
+  }
+
+  /** Until when this node may run leader tasks; in the past when it may not. */
+  tasksUntil(now: number): number {
+    return tasksUntil(this, now);
   }
 
   /** When `tick` has to be called next. */
@@ -262,6 +270,11 @@ export class Replica {
     Object.assign(this.options, { promisedStickinessMs: ms });
   }
 
+  /** Appends are cut to this size from now on, so that every member can receive them. */
+  limitAppends(maxAppendBytes: number): void {
+    Object.assign(this.options, { maxAppendBytes });
+  }
+
   /** Gives up leadership, or a candidacy; the others elect a new leader. */
   stepDown(reason: string, time: Time): void {
     this.advance(time);
@@ -356,5 +369,6 @@ export class Replica {
     if (this.leadership !== null) checkLoop(this, this.leadership);
     if (this.leadership !== null) checkQuorum(this, this.leadership);
     if (this.leadership !== null) checkDisk(this);
+    if (this.leadership !== null && time.now >= this.leadership.commitCheckAt) checkCommit(this, this.leadership);
   }
 }

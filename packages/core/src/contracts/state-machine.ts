@@ -9,8 +9,8 @@ export interface AppliedEntry<C> {
 }
 
 /**
- * The replicated state. Core calls one method at a time, except that `query` may run between two applies and that the
- * stream of `snapshot` is read while later applies go on.
+ * The replicated state. Core calls one method at a time, with two exceptions: queries may run beside each other and
+ * beside `snapshot`, and the stream of `snapshot` is read while later applies go on.
  *
  * Everything `apply` does must follow from the entry and the state alone: no clock, no randomness, no I/O whose answer
  * may differ between nodes.
@@ -22,12 +22,15 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * `RAFT_STATE_MACHINE_FAILED`: an entry is never skipped.
    */
   apply(entry: AppliedEntry<C>): R | Promise<R>;
-  /** Answers a question about the state without changing it. */
+  /**
+   * Reads the state without changing it. While an asynchronous query runs, nothing is applied or restored, so keep it
+   * short. One that outlives the deadline of its read by an election timeout is no longer waited for.
+   */
   query(query: Q): A | Promise<A>;
   /**
    * Captures the state as it is at the call, before the first await, and streams it. Applies go on while the stream is
    * read, and must not show in it. A generator is begun at the call: what it does before its first `await` or `yield` is
-   * the capture.
+   * the capture. Each part is copied before the next is requested, so the stream may reuse its buffer.
    */
   snapshot(): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
   /**

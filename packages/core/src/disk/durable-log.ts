@@ -44,16 +44,21 @@ export class DurableLog {
     for (const block of write.blocks) ops.push(setBlock(block));
     if (changesEnd) ops.push({ type: 'set', key: logTailKey, value: encodePosition(write.end) });
     if (write.compactTo !== null) await this.compact(write.compactTo, write.end.index, ops);
-    await this.storage.batch(ops, { sync: this.sync && (write.hardState !== null || changesEnd) });
+    // A lost vote could give one term two leaders, whose entries cannot be told apart: it is synced in any case.
+    const votes = write.hardState !== null && write.hardState.vote !== null;
+    await this.storage.batch(ops, { sync: votes || (this.sync && (write.hardState !== null || changesEnd)) });
   }
 
-  /** Entries from `from` on within the limits, for a follower: at least one; none when they are gone. */
+  /**
+   * Consecutive entries from `from` on within the limits: at least one, or none when entry `from` is not on the disk.
+   * Ends before a gap, so that the next read starts at it.
+   */
   async read(from: number, maxEntries: number, maxBytes: number): Promise<EntryBlock[]> {
     const result: EntryBlock[] = [];
     let entries = 0;
     let bytes = 0;
-    for await (const block of this.blocks(from, 8)) {
-      if (result.length === 0 && block.firstIndex > from) break;
+    for await (const block of this.records(from, 8)) {
+      if (result.length === 0 ? block.firstIndex > from : !continues(result.at(-1)!, block)) break;
       const part = result.length === 0 ? block.within(from, maxEntries, maxBytes) : block;
       entries += part.count;
       bytes += part.byteLength;
@@ -64,8 +69,20 @@ export class DurableLog {
     return result;
   }
 
-  /** Every block that holds entries from `from` on, in order. */
-  async *blocks(from: number, page = pageRecords): AsyncGenerator<EntryBlock> {
+  /** Every block that holds entries from `from` on, of a log that is not being written. Throws at a gap. */
+  async *blocks(from: number): AsyncGenerator<EntryBlock> {
+    let previous: EntryBlock | undefined;
+    for await (const block of this.records(from, pageRecords)) {
+      if (previous === undefined ? block.firstIndex > from : !continues(previous, block)) {
+        throw corruptRecord(this.storage, `log entry ${previous === undefined ? from : previous.lastIndex + 1}`);
+      }
+      yield block;
+      previous = block;
+    }
+  }
+
+  /** The stored blocks from the one that holds `from` on, gaps included. */
+  private async *records(from: number, page: number): AsyncGenerator<EntryBlock> {
     const first = await this.blockAt(from);
     if (first !== undefined) yield first;
     let next = first === undefined ? logKey(from) : logKey(first.lastIndex + 1);
@@ -108,7 +125,7 @@ export class DurableLog {
     try {
       block = EntryBlock.decode(value);
     } catch (cause) {
-      throw corruptRecord(this.storage, name, cause);
+      throw isDamage(cause) ? corruptRecord(this.storage, name, cause) : cause;
     }
     if (!logKey(block.firstIndex).equals(key)) throw corruptRecord(this.storage, name);
     return block;
@@ -146,6 +163,10 @@ export class DurableLog {
     ops.push({ type: 'deleteRange', start: logStart, end: kept?.key ?? logKey(first) });
     ops.push(setRecord(logStartKey, to));
   }
+}
+
+function continues(previous: EntryBlock, block: EntryBlock): boolean {
+  return block.firstIndex === previous.lastIndex + 1 && block.term >= previous.term;
 }
 
 function setBlock({ firstIndex, bytes }: EntryBlock): BatchOp {

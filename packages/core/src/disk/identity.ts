@@ -3,6 +3,7 @@ import type { Random } from '../contracts/clock.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import { RaftError } from '../errors.js';
 import { identityKey } from './keys.js';
+import { recordFormat } from './readable.js';
 import { setRecord } from './record.js';
 
 /** One run of a node, from the first start in which the others accepted it to its end. */
@@ -51,9 +52,13 @@ export function nextLife(identity: Identity, random: Random): Identity & { reado
   return { ...identity, life: { name, boot }, admitted: false, previous: last };
 }
 
+export function setIdentity(identity: Identity): BatchOp {
+  return setRecord(identityKey, { ...identity, format: recordFormat });
+}
+
 /** Synced whatever `syncWrites` says: what was told to others must not be told again of something else. */
 export async function writeIdentity(storage: Storage, identity: Identity, ops: readonly BatchOp[] = []): Promise<void> {
-  await storage.batch([...ops, setRecord(identityKey, identity)], { sync: true });
+  await storage.batch([...ops, setIdentity(identity)], { sync: true });
 }
 
 /** `words` times 32 random bits, in hexadecimal. */

@@ -2,6 +2,7 @@ import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import { RaftError } from '../errors.js';
+import { newerFormat } from '../log/newer-format.js';
 import type { LogPosition } from '../log/terms.js';
 
 /** Bytes behind their CRC-32, so that what a disk changed is never believed. */
@@ -50,7 +51,12 @@ export function setRecord(key: Uint8Array, value: unknown): BatchOp {
 /** Reads a record that `encodeRecord` wrote: its checksum vouches for the shape. Null when it is damaged. */
 export function decodeRecord<T>(record: Uint8Array): T | null {
   const payload = unframe(record);
-  return payload === null ? null : (JSON.parse(payload.toString('utf8')) as T);
+  if (payload === null) return null;
+  try {
+    return JSON.parse(payload.toString('utf8')) as T;
+  } catch {
+    throw newerFormat('a record of the node has an encoding');
+  }
 }
 
 /** A record as it was found: null when it is damaged, undefined when it is not there. */
@@ -70,7 +76,12 @@ export function isDamage(error: unknown): error is RaftError {
 }
 
 export function corruptRecord(storage: Storage, record: string, cause?: unknown): RaftError {
-  return damage(storage, record, 'Restore the data from a backup, or wipe it and re-add the node', cause);
+  return damage(
+    storage,
+    record,
+    'If other members are intact, move this data directory aside and add the node again; otherwise restore a backup, or keep what is readable with recoverCluster',
+    cause,
+  );
 }
 
 /** A running node can have this entry from nowhere. Only in a new life may it take back that it holds it. */

@@ -1,14 +1,15 @@
 import type { HardState } from '../consensus/effects.js';
 import type { Configuration, Member } from '../contracts/configuration.js';
 import type { Storage } from '../contracts/storage.js';
-import { RaftError } from '../errors.js';
+import { type EntryBlock, EntryType } from '../log/entry-block.js';
 import { RaftLog } from '../log/raft-log.js';
 import { isAfter, type LogPosition } from '../log/terms.js';
-import { splitState } from '../sessions/state-stream.js';
+import { checkRequestVersion } from '../sessions/request.js';
+import { checkStateVersion, splitState } from '../sessions/state-stream.js';
 import type { DurableLog } from './durable-log.js';
 import type { Identity } from './identity.js';
 import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
-import { isDamage, readWhole } from './record.js';
+import { corruptRecord, isDamage, readWhole } from './record.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 
 /** What a restart finds, as far as it is whole. */
@@ -35,6 +36,8 @@ export interface StoredStateParts {
   readonly logCacheBytes: number;
   /** The last entry whose effects the state machine keeps by itself. */
   readonly machineAt: number;
+  /** See `OpenedStorage`: terms, votes and entries may be missing without a trace in the records. */
+  readonly lostWrites: boolean;
 }
 
 /**
@@ -49,6 +52,8 @@ export class StoredStateReader {
   constructor(private readonly parts: StoredStateParts) {}
 
   async read(): Promise<StoredState> {
+    const { lostWrites } = this.parts;
+    if (lostWrites) this.damaged.push('latest synced writes');
     const identity = await this.find<Identity>(identityKey, 'identity');
     const hardState = await this.find<HardState>(hardStateKey, 'term and vote');
     const tail = await this.find<LogPosition>(logTailKey, 'end of the log');
@@ -66,7 +71,7 @@ export class StoredStateReader {
     // Who has had a log founds nothing any more.
     const forgotFounding = formation == null && tail?.index === 0;
     // All of them were written at the first start.
-    if (identity == null || hardState == null || tail == null || promise === null || forgotFounding) {
+    if (identity == null || hardState == null || tail == null || promise === null || forgotFounding || lostWrites) {
       const term = Math.max(hardState?.term ?? 0, end.term);
       return { ...found, hardState: { term, vote: null }, isDamaged: true, forgot: true };
     }
@@ -111,7 +116,7 @@ export class StoredStateReader {
     const stream = this.parts.snapshots.stream(snapshot);
     try {
       if (this.parts.machineAt >= index) await splitState(stream);
-      else for await (const _ of stream);
+      else await readThrough(stream);
       return true;
     } catch (error) {
       if (!isDamage(error)) throw error;
@@ -124,14 +129,12 @@ export class StoredStateReader {
 
   /** Fills the log up to the first record that is damaged, missing, or does not continue the one before it. */
   private async readBlocks(log: RaftLog): Promise<RaftLog> {
-    const { durable, logCacheBytes } = this.parts;
+    const { storage, durable, logCacheBytes } = this.parts;
     durable.distrustFrom(Number.POSITIVE_INFINITY);
     try {
       for await (const block of durable.blocks(log.firstIndex)) {
-        const next = log.lastIndex + 1;
-        if (block.firstIndex > next || block.lastIndex < next || block.term < log.lastTerm) {
-          throw new RaftError('RAFT_STORAGE_CORRUPT', 'a gap', { details: { record: `log entry ${next}` } });
-        }
+        if (block.term < log.lastTerm) throw corruptRecord(storage, `log entry ${log.lastIndex + 1}`);
+        checkSessionVersions(block);
         log.append(block.slice(Math.max(block.firstIndex, log.firstIndex), block.lastIndex));
         log.cache.evict(logCacheBytes, log.lastIndex);
       }
@@ -142,4 +145,18 @@ export class StoredStateReader {
     }
     return log;
   }
+}
+
+async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
+  let isFirst = true;
+  for await (const chunk of snapshot) {
+    if (isFirst) checkStateVersion(chunk);
+    isFirst = false;
+  }
+}
+
+/** A newer entry must stop the start, not the node once it has voted and acknowledged. */
+function checkSessionVersions(block: EntryBlock): void {
+  if (!block.has(EntryType.session)) return;
+  for (const { type, data } of block.entries()) if (type === EntryType.session) checkRequestVersion(data);
 }

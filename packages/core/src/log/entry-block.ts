@@ -1,6 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import { RaftError } from '../errors.js';
+import { newerFormat } from './newer-format.js';
 
 /** What an entry is for. Unknown types are refused, so that a newer leader cannot make an older node skip one. */
 export const EntryType = Object.freeze({
@@ -49,7 +50,7 @@ export interface BlockTimes {
 }
 
 /*
- * Layout, little-endian:
+ * Layout, little-endian. Checksum and version stay where they are in every version.
  *    0 u32  CRC-32 of everything after it
  *    4 u8   version
  *    5 u8   1 when an entry has a trace, else 0
@@ -133,13 +134,15 @@ export class EntryBlock {
 
   /**
    * Reads a block that came from a disk or a peer, without copying it: the caller does not change `bytes` afterwards.
-   * Throws `RAFT_STORAGE_CORRUPT` when the checksum or the structure is wrong.
+   * Throws `RAFT_STORAGE_CORRUPT` when the checksum or the structure is wrong, and `RAFT_UNSUPPORTED_VERSION` when the
+   * block is intact and of a newer format.
    */
   static decode(bytes: Uint8Array): EntryBlock {
     const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     if (buffer.length < blockHeaderBytes) throw corrupt(`it has ${buffer.length} bytes, fewer than its header`);
-    if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is not known; version ${version} is`);
     if (crc32(buffer.subarray(4)) !== buffer.readUInt32LE(0)) throw corrupt('its checksum does not match');
+    if (buffer[4]! > version) throw newerFormat(`a log block has version ${buffer[4]}`);
+    if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is not known; version ${version} is`);
     const block = new EntryBlock(buffer);
     block.checkStructure();
     return block;
@@ -150,7 +153,7 @@ export class EntryBlock {
     let offset = blockHeaderBytes;
     for (let i = 0; i < this.count; i++) {
       if (offset + entryHeaderBytes > this.bytes.length) throw corrupt('an entry ends past the block');
-      if (this.bytes[offset]! > highestType) throw corrupt(`entry type ${this.bytes[offset]} is not known`);
+      if (this.bytes[offset]! > highestType) throw newerFormat(`a log entry has type ${this.bytes[offset]}`);
       offset = this.entryEnd(offset);
     }
     if (offset !== this.bytes.length) throw corrupt('its entries do not fill it');

@@ -7,6 +7,8 @@ import type { Clock, Timer } from '../contracts/clock.js';
 import type { Configuration } from '../contracts/configuration.js';
 import type { Logger } from '../contracts/logger.js';
 import { RaftError } from '../errors.js';
+import { newerFormat } from '../log/newer-format.js';
+import type { Capabilities } from './capabilities.js';
 import type { PresentLife } from './life.js';
 import type { PeerCalls } from './peer-calls.js';
 import {
@@ -29,6 +31,7 @@ export interface AdmissionParts {
   readonly logger: Logger;
   readonly life: Pick<PresentLife, 'name' | 'boot' | 'previous' | 'admitted'>;
   readonly formerly: readonly string[];
+  readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
   readonly retryAfterMs: number;
   /** Writes were synced before they were acknowledged: nothing that was promised can be missing. */
   readonly syncWrites: boolean;
@@ -120,7 +123,7 @@ export class Admission {
     const { id: self, configuration, log } = replica;
     const isMember = memberOf(configuration, self)?.incarnation === speakerOf(self, name).incarnation;
     const memberSince = isMember ? placeOfConfiguration(log) : null;
-    const data = { id: self, life: name, boot, previous, formerly };
+    const data = { id: self, life: name, boot, previous, formerly, capabilities: this.parts.capabilities.stated };
     const application: Application = { ...data, term, origin: originOf(replica), memberSince, relay };
     peerCalls.ask(id, 'admit', application, (answer: Answer) => {
       // What is said of a lower number may be so because the other has heard the higher one first.
@@ -136,6 +139,13 @@ export class Admission {
       this.refuse(refusals[ruling as keyof typeof refusals](this.parts.replica.id, [id]));
       return;
     }
+    const { capabilities } = this.parts;
+    const levelInUse = answer.capabilities?.levelInUse ?? 0;
+    if (ruling === 'unsure' && levelInUse > capabilities.stated.featureLevel) {
+      this.refuse(newerFormat(`the cluster of ${id} uses feature level ${levelInUse}`));
+      return;
+    }
+    if (ruling === 'accepted') capabilities.learn(id, answer.capabilities);
     this.rulings.set(id, ruling);
     for (const [other, relayed] of Object.entries(others)) this.rulings.set(other, relayed);
     this.configurations.set(id, { ...configuration, term, incarnation });

@@ -130,6 +130,8 @@ export interface NodeInfo extends Member {
   readonly lastContactMs: number | null;
   /** Of `@raft/core` on the member; null until it has introduced itself. */
   readonly version: string | null;
+  /** The highest feature level that its release supports; null until it has stated it. */
+  readonly featureLevel?: number | null;
   /** Where its administrators' interface is reached; null when it has none, or has not introduced itself. */
   readonly adminUrl: string | null;
 }
@@ -161,6 +163,8 @@ export interface ClusterInfo {
   readonly lastApplied: number;
   readonly configurationIndex: number;
   readonly inJointConfiguration: boolean;
+  /** The highest feature level that every member supports, as far as this node knows. Absent from the first release. */
+  readonly featureLevel?: number;
 }
 
 export interface Stats {

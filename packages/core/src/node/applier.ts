@@ -9,11 +9,11 @@ import type { RaftLog } from '../log/raft-log.js';
 import { isPromiseLike } from '../promise-like.js';
 import type { Sessions } from '../sessions/sessions.js';
 import { begun, joinState, splitState } from '../sessions/state-stream.js';
+import type { AppliedIndex } from './applied-index.js';
 import { Rejection } from './apply-call.js';
 import type { Checkpoints } from './checkpoints.js';
 import type { Observing } from './observing/observing.js';
 import type { Proposals } from './proposals.js';
-import type { AppliedIndex } from './reads.js';
 import { commandRejected } from './refusals.js';
 
 /** How long applies may hold the event loop before timers and sockets get their turn. */
@@ -27,6 +27,8 @@ export interface Capture {
   readonly term: number;
   readonly clusterTime: number;
   readonly stream: AsyncIterable<Uint8Array>;
+  /** Closes the state machine's stream, also when `stream` was never read. */
+  close(): Promise<unknown>;
 }
 
 interface CaptureRequest {
@@ -72,6 +74,8 @@ export class Applier<C, R, Q, A> {
   private busy = false;
   private stopped = false;
   private breathesAt = 0;
+  /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
+  private exclusiveUntil = 0;
   private clusterTime = 0;
 
   constructor(private readonly parts: ApplierParts<C, R, Q, A>) {}
@@ -119,6 +123,7 @@ export class Applier<C, R, Q, A> {
     this.stopped = true;
     for (const { reject } of this.captures) reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
     this.captures = [];
+    this.parts.applied.stopWaiting();
     await this.running;
   }
 
@@ -163,7 +168,7 @@ export class Applier<C, R, Q, A> {
   private applyAtOnce(): Promise<void> | undefined {
     const { clock, applied, log } = this.parts;
     const until = clock.now() + sliceMs;
-    while (this.hasWork && this.restore === null && this.captures.length === 0) {
+    while (this.hasWork && this.restore === null && this.captures.length === 0 && !applied.hasQueries) {
       const block = log.cache.holding(applied.current + 1);
       if (block === undefined) return undefined;
       const rest = this.applyBlock(block, this.target);
@@ -191,6 +196,14 @@ export class Applier<C, R, Q, A> {
     this.breathesAt = clock.now() + sliceMs;
   }
 
+  /** The applier then has the state for as long as it waited, so that neither slow queries nor writes starve the other. */
+  private async waitForQueries(): Promise<void> {
+    const { applied, clock } = this.parts;
+    const since = clock.now();
+    await applied.holdAfterQueries();
+    this.exclusiveUntil = 2 * clock.now() - since;
+  }
+
   /** From the cache where possible; entries that left it are read from the disk. */
   private async nextBlocks(): Promise<readonly EntryBlock[]> {
     const { applied, log, durable } = this.parts;
@@ -210,6 +223,7 @@ export class Applier<C, R, Q, A> {
     const limit = this.target;
     for (const block of await this.nextBlocks()) {
       while (this.parts.applied.current < Math.min(block.lastIndex, limit)) {
+        if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
         if (this.stopped || this.restore !== null || this.awaitsRestore) return;
         await this.applyBlock(block, limit);
         await this.breathe();
@@ -259,14 +273,16 @@ export class Applier<C, R, Q, A> {
         tell();
       } else results.push(next);
       if (results.length === entries.length) break;
+      if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
+      if (this.stopped) break;
       next = this.applyEntry(entries[results.length]!);
     }
-    if (from < entries.length) tell();
+    if (from < results.length) tell();
   }
 
   /** Callers get their results, and whoever waits for the index goes on. */
   private done(block: EntryBlock, entries: readonly LogEntry[], results: readonly (R | Rejection)[]): void {
-    const { applied, proposals, observing, checkpoints, onApplied } = this.parts;
+    const { applied, proposals, observing, checkpoints, clock, onApplied } = this.parts;
     const first = entries[0]!.index;
     const last = entries.at(-1)!.index;
     this.clusterTime = block.clusterTime;
@@ -274,7 +290,9 @@ export class Applier<C, R, Q, A> {
     if (first > this.machineAt) checkpoints.applied(block, first, entries.at(-1)!, results.at(-1));
     else checkpoints.startAt(last, true);
     if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results);
-    applied.advance(last);
+    if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;
+    if (this.exclusiveUntil > 0) applied.advanceHeld(last);
+    else applied.advance(last);
     onApplied(last);
   }
 
@@ -322,7 +340,8 @@ export class Applier<C, R, Q, A> {
   private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
     const { stateMachine, sessions, snapshots, applied, proposals, onRestored } = this.parts;
     const state = await splitState(snapshots.stream(snapshot));
-    applied.hold();
+    await applied.holdAfterQueries();
+    if (this.stopped) return;
     await stateMachine.restore(state.machine);
     sessions.restore(state.sessions);
     this.machineAt = 0;
@@ -353,8 +372,9 @@ export class Applier<C, R, Q, A> {
         const { clusterTime } = this;
         const clients = sessions.pieces();
         const turn = (): Promise<void> => new Promise((resolved) => clock.defer(resolved));
-        const stream = joinState(clients, begun(await stateMachine.snapshot()), turn);
-        resolve({ index, term, clusterTime, stream });
+        const machine = begun(await stateMachine.snapshot());
+        const close = async (): Promise<unknown> => machine[Symbol.asyncIterator]().return?.();
+        resolve({ index, term, clusterTime, stream: joinState(clients, machine, turn, sessions.keepsEvicted), close });
       } catch (error) {
         reject(error);
       }

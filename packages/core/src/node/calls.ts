@@ -1,6 +1,7 @@
 import type { Clock, Timer } from '../contracts/clock.js';
-import { RaftError } from '../errors.js';
+import { type RaftError, TimeoutError } from '../errors.js';
 import type { CallOptions } from './api.js';
+import { invalidCall } from './refusals.js';
 
 /** A promise that a caller waits for. It settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
@@ -217,9 +218,13 @@ export class Calls {
   }
 }
 
-/** The timeout of a call, checked. */
+/** The timeout of a call, checked. A caller that passes on its remaining time may have none left. */
 export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
   const timeoutMs = options?.timeoutMs ?? fallback;
-  if (Number.isFinite(timeoutMs) && timeoutMs > 0) return timeoutMs;
-  throw new RaftError('RAFT_INVALID_CONFIG', `timeoutMs ${timeoutMs} must be a positive number of milliseconds`);
+  if (!Number.isFinite(timeoutMs)) {
+    throw invalidCall('RAFT_INVALID_CONFIG', `timeoutMs ${timeoutMs} must be a finite number of milliseconds`);
+  }
+  if (timeoutMs > 0) return timeoutMs;
+  const message = `timeoutMs is ${timeoutMs}, so the deadline has passed; nothing happened. Omit it for the default`;
+  throw new TimeoutError(message, { retryable: true });
 }

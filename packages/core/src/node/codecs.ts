@@ -1,30 +1,60 @@
+import { isUint8Array } from 'node:util/types';
 import type { Codec } from '../contracts/state-machine.js';
 import { RaftError } from '../errors.js';
 
+function encodeJson(value: unknown): Uint8Array {
+  let text: string | undefined;
+  try {
+    text = JSON.stringify(value);
+  } catch (cause) {
+    throw new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be written as JSON', { cause });
+  }
+  if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
+  return Buffer.from(text);
+}
+
+function decodeJson<T>(bytes: Uint8Array): T {
+  return JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8')) as T;
+}
+
 /** Commands as UTF-8 JSON: the default. What JSON cannot carry is refused before it is proposed. */
 export function jsonCodec<T>(): Codec<T> {
-  return {
-    encode(value) {
-      let text: string | undefined;
-      try {
-        text = JSON.stringify(value);
-      } catch (cause) {
-        throw new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be written as JSON', { cause });
-      }
-      if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
-      return Buffer.from(text);
-    },
-    decode: (bytes) => JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8')) as T,
-  };
+  return { encode: encodeJson, decode: decodeJson };
 }
 
 /** Commands that are bytes already. */
 export const rawCodec: Codec<Uint8Array> = Object.freeze({
   encode: (value: Uint8Array) => {
-    if (!(value instanceof Uint8Array)) {
+    if (!isBytes(value)) {
       throw new RaftError('RAFT_INVALID_COMMAND', 'the command must be a Uint8Array with the raw codec');
     }
     return value;
   },
   decode: (bytes: Uint8Array) => bytes,
 });
+
+/**
+ * The same codec, sharing no memory with the log: a caller may reuse its buffer as soon as `apply` returns, and a state
+ * machine may change the bytes of a command. The JSON codec shares none and is not wrapped.
+ */
+export function copyingCodec<T>(codec: Codec<T>): Codec<T> {
+  if (codec.encode === encodeJson && codec.decode === decodeJson) return codec;
+  return {
+    encode(value) {
+      const bytes = codec.encode(value);
+      if (isBytes(bytes)) return copyOf(bytes);
+      throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
+    },
+    decode: (bytes) => codec.decode(copyOf(bytes)),
+  };
+}
+
+function copyOf(bytes: Uint8Array): Buffer {
+  const copy = Buffer.allocUnsafe(bytes.length);
+  copy.set(bytes);
+  return copy;
+}
+
+function isBytes(value: unknown): value is Uint8Array {
+  return value instanceof Uint8Array || isUint8Array(value);
+}

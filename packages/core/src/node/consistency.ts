@@ -1,9 +1,11 @@
+import type { Timer } from '../contracts/clock.js';
 import { NoLeaderError, RaftError, TimeoutError } from '../errors.js';
 import { isPromiseLike } from '../promise-like.js';
 import type { CallOptions, ReadOptions, ReadResult } from './api.js';
 import { Call } from './calls.js';
 import type { ResolvedOptions } from './options.js';
 import type { IndexWaiter } from './reads.js';
+import { invalidCall } from './refusals.js';
 import type { Runtime } from './runtime.js';
 
 const defaultStalenessMs = 5_000;
@@ -16,10 +18,13 @@ export interface Answering<Q, A> {
 /** What a read needs of its node. */
 export type ReadSource = Pick<
   Runtime<never, never, never, never>,
-  'calls' | 'reads' | 'applied' | 'replica' | 'leaseUntil' | 'notLeader'
+  'calls' | 'reads' | 'applied' | 'replica' | 'leaseUntil' | 'notLeader' | 'timers'
 >;
 
-type Rules = Pick<ResolvedOptions<never, never, never, never>, 'clock' | 'enableLeasedReads' | 'enableReadIndex'>;
+type Rules = Pick<
+  ResolvedOptions<never, never, never, never>,
+  'clock' | 'logger' | 'enableLeasedReads' | 'enableReadIndex' | 'electionTimeoutMinMs'
+>;
 
 /**
  * One `read` on its way: an index is found that makes it fresh enough, that index is applied here, and the state machine is
@@ -30,6 +35,8 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
   stage: 'index' | 'applied' | 'answer' = 'applied';
   /** The answer counts only if the lease still holds when it is there. */
   isLeased = false;
+  /** Set while an asynchronous query runs: called when the read ends before it. */
+  onAbandoned: (() => void) | null = null;
 
   constructor(
     private readonly consistencies: Consistencies,
@@ -48,6 +55,10 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
 
   override get errorKey(): string {
     return `read ${this.stage} ${this.options.consistency} ${this.options.maxStalenessMs}`;
+  }
+
+  override release(): void {
+    this.onAbandoned?.();
   }
 
   reached(index: number): void {
@@ -83,7 +94,7 @@ export class Consistencies {
       case 'lease':
         return this.leased(call);
       default: {
-        const error = new RaftError('RAFT_INVALID_CONFIG', `consistency '${String(consistency)}' is not known`);
+        const error = invalidCall('RAFT_INVALID_CONFIG', `consistency '${String(consistency)}' is not known`);
         return this.source.calls.reject(call, error);
       }
     }
@@ -122,15 +133,42 @@ export class Consistencies {
     try {
       const value = call.machine.query(call.query);
       if (!isPromiseLike(value)) this.answered(call, value, index);
-      else {
-        value.then(
-          (result) => this.answered(call, result, index),
-          (error: unknown) => calls.reject(call, error),
-        );
-      }
+      else this.awaitAnswer(call, value, index);
     } catch (error) {
       calls.reject(call, error);
     }
+  }
+
+  /**
+   * Nothing is applied while the query runs. One that outlives its read gets an election timeout more: its result is
+   * discarded, and a query that hangs must not stop the node.
+   */
+  private awaitAnswer<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
+    const { applied, calls, timers } = this.source;
+    const endQuery = applied.beginQuery();
+    let grace: Timer | null = null;
+    call.onAbandoned = () => {
+      grace = timers.setTimer(() => {
+        this.rules.logger.warn({ index }, 'a query of the state machine outlived its read; applies continue beside it');
+        endQuery();
+      }, this.rules.electionTimeoutMinMs);
+    };
+    if (call.settled) call.onAbandoned();
+    const finish = (): void => {
+      call.onAbandoned = null;
+      grace?.cancel();
+      endQuery();
+    };
+    Promise.resolve(answer).then(
+      (result) => {
+        finish();
+        this.answered(call, result, index);
+      },
+      (error: unknown) => {
+        finish();
+        calls.reject(call, error);
+      },
+    );
   }
 
   /** The lease is looked at again after the state was read: a pause in between may have outlived it. */
@@ -151,7 +189,7 @@ export class Consistencies {
     const { calls, replica } = this.source;
     if (!this.rules.enableLeasedReads) {
       const message = 'leased reads are off on this node; set enableLeasedReads, or ask for a linearizable read';
-      calls.reject(call, new RaftError('RAFT_INVALID_CONFIG', message));
+      calls.reject(call, invalidCall('RAFT_INVALID_CONFIG', message));
     } else if (replica.leadership === null) {
       calls.reject(call, replica.leader === null ? new NoLeaderError() : this.source.notLeader());
     } else if (this.leaseHolds) {

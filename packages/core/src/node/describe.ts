@@ -4,10 +4,14 @@ import type { Replica } from '../consensus/replica.js';
 import type { Member } from '../contracts/configuration.js';
 import type { QuorumStatus } from '../events.js';
 import type { ClusterInfo, NodeInfo } from './api.js';
+import { FeatureLevel } from './capabilities.js';
 import { hasQuorum, silenceOf, statusOf } from './member-status.js';
 import type { Runtime } from './runtime.js';
 
-type Described = Pick<Runtime<unknown, unknown, unknown, unknown>, 'replica' | 'applied' | 'driver' | 'vitals'>;
+type Described = Pick<
+  Runtime<unknown, unknown, unknown, unknown>,
+  'replica' | 'applied' | 'driver' | 'vitals' | 'capabilities'
+>;
 
 /** The members and how they do, as this node sees them. */
 export function clusterInfo(id: string, runtime: Described | null): ClusterInfo {
@@ -34,11 +38,12 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
     commitIndex: replica?.commit ?? 0,
     lastApplied: runtime?.applied.current ?? 0,
     configurationIndex: replica?.log.configurationIndex ?? 0,
+    featureLevel: runtime?.capabilities.level ?? FeatureLevel.initial,
     inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
   };
 }
 
-function nodeInfo(member: Member, { replica, vitals }: Described, now: number): NodeInfo {
+function nodeInfo(member: Member, { replica, vitals, capabilities }: Described, now: number): NodeInfo {
   const { id } = member;
   const isSelf = id === replica.id;
   const { version, adminUrl } = isSelf ? vitals.introduction() : (vitals.peers.introductionOf(id) ?? unknownPeer);
@@ -55,6 +60,7 @@ function nodeInfo(member: Member, { replica, vitals }: Described, now: number): 
     lagMs: known === null ? null : vitals.logTimes.since(known, now),
     lastContactMs: silenceOf(replica, id, now),
     version,
+    featureLevel: capabilities.levelOf(id),
     adminUrl,
   };
 }

@@ -3,9 +3,10 @@ import type { ProposeRequest } from '../contracts/messages.js';
 import type { Sender, Transport } from '../contracts/transport.js';
 import { RaftError } from '../errors.js';
 import { EntryType } from '../log/entry-block.js';
+import type { Capabilities } from './capabilities.js';
 import { commandBytes } from './commands.js';
 import type { Driver } from './driver.js';
-import { fenced, memoryIsShort, overloaded, tooLarge } from './refusals.js';
+import { fenced, memoryIsShort, overloaded, tooLarge, unreceivable } from './refusals.js';
 import type { Memory } from './vitals/memory.js';
 
 export interface ForwardedProposalsParts {
@@ -14,6 +15,7 @@ export interface ForwardedProposalsParts {
   readonly transport: Transport;
   readonly options: { readonly heartbeatIntervalMs: number; readonly maxCommandBytes: number };
   readonly memory: Pick<Memory, 'admits'>;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   notLeader(): RaftError;
 }
 
@@ -38,7 +40,7 @@ export class ForwardedProposals {
     term,
     commands,
   }: ProposeRequest): RaftError | { readonly term: number; readonly firstIndex: number } {
-    const { replica, driver, notLeader, options, memory } = this.parts;
+    const { replica, driver, notLeader, options, memory, capabilities } = this.parts;
     if (replica.leadership === null) return notLeader();
     if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
     const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
@@ -48,6 +50,7 @@ export class ForwardedProposals {
     });
     const largest = proposals.reduce((most, proposal) => Math.max(most, commandBytes(proposal)), 0);
     if (largest > options.maxCommandBytes) return tooLarge(largest, options.maxCommandBytes);
+    if (largest > capabilities.limit.payloadBytes) return unreceivable(largest, capabilities.limit);
     const outcome = replica.propose(proposals, driver.time());
     if (outcome.accepted) return { term: outcome.term, firstIndex: outcome.firstIndex };
     return outcome.reason === 'overloaded'

@@ -10,6 +10,7 @@ import type { LocalIdentity, Sender } from '../contracts/transport.js';
 import type { Identity, Life } from '../disk/identity.js';
 import type { RaftError } from '../errors.js';
 import { Admission } from './admission.js';
+import type { Capabilities } from './capabilities.js';
 import { PresentLife } from './life.js';
 import type { RaftTuning } from './options.js';
 import type { PeerCalls } from './peer-calls.js';
@@ -22,6 +23,7 @@ export interface IdentificationParts {
   readonly replica: Replica;
   readonly peerCalls: PeerCalls;
   readonly clock: Clock;
+  readonly capabilities: Capabilities;
   /** This node leads, and a member has forgotten what it promised: its data go on as `incarnation`. */
   onForgotten(id: string, incarnation: string): void;
   onFailure(error: RaftError): void;
@@ -41,11 +43,11 @@ export class Identification {
   private readonly life: PresentLife;
 
   constructor(private readonly parts: IdentificationParts) {
-    const { options, identity, replica, peerCalls, clock, onForgotten, onFailure } = parts;
+    const { options, identity, replica, peerCalls, clock, capabilities, onForgotten, onFailure } = parts;
     const { storage, logger, heartbeatIntervalMs, identityRenewalMs, syncWrites } = options;
     replica.admitted = false;
     this.registry = new Registry({ storage, replica, onFailure });
-    new Rulings({ replica, registry: this.registry, peerCalls, onForgotten });
+    new Rulings({ replica, registry: this.registry, peerCalls, capabilities, logger, onForgotten });
     const onRaised = (): void => this.admission.askAgain();
     this.life = new PresentLife(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
     this.admission = new Admission({
@@ -54,6 +56,7 @@ export class Identification {
       clock,
       logger,
       life: this.life,
+      capabilities,
       formerly: identity.formerly,
       retryAfterMs: heartbeatIntervalMs,
       syncWrites,

@@ -5,11 +5,15 @@ import type { Sender, Transport } from '../contracts/transport.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson, StaleTermError, TimeoutError } from '../errors.js';
 import type { CallOptions } from './api.js';
 import { Call, type Calls } from './calls.js';
+import type { Capabilities } from './capabilities.js';
 import type { RequestIds } from './request-ids.js';
 import type { Watches } from './watches.js';
 
 /** What the leader does for any member that asks, by name. Arguments and results are JSON. */
 export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
+
+/** The other fields of a call's message. */
+const callOverheadBytes = 1_024;
 
 interface RequestBody {
   readonly args: unknown;
@@ -75,6 +79,7 @@ export interface LeaderCallsParts {
   readonly transport: Transport;
   readonly calls: Calls;
   readonly watches: Watches;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly methods: LeaderMethods;
   readonly clock: Clock;
   readonly ids: RequestIds;
@@ -210,11 +215,17 @@ export class LeaderCalls {
         );
         return;
       }
+      const body = JSON.stringify({ args, timeoutMs: itsTimeoutMs, term } satisfies RequestBody);
+      const { messageBytes, member } = this.parts.capabilities.limit;
+      if (Buffer.byteLength(body) + callOverheadBytes > messageBytes) {
+        const message = `the arguments of '${method}' exceed the ${messageBytes} bytes that ${member} receives; nothing happened`;
+        calls.reject(call, new RaftError('RAFT_COMMAND_TOO_LARGE', message));
+        return;
+      }
       for (const [id, { settled }] of this.asked) if (settled) this.asked.delete(id);
       const id = ids.next();
       this.asked.set(id, call);
-      const body: RequestBody = { args, timeoutMs: itsTimeoutMs, term };
-      transport.send(leader, { type: 'callRequest', id, method, body: JSON.stringify(body) });
+      transport.send(leader, { type: 'callRequest', id, method, body });
     });
   }
 

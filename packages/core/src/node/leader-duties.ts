@@ -7,6 +7,7 @@ import { EntryType } from '../log/entry-block.js';
 import type { CallOptions } from './api.js';
 import { Autopilot } from './autopilot.js';
 import type { Calls } from './calls.js';
+import type { Capabilities } from './capabilities.js';
 import type { Driver } from './driver.js';
 import type { Emitter } from './events.js';
 import { LeaderCalls } from './leader-calls.js';
@@ -33,6 +34,7 @@ export interface LeaderDutiesParts {
   readonly calls: Calls;
   readonly ids: RequestIds;
   readonly watches: Watches;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly emitter: Emitter;
   /** When the leader's log reached which entry. */
   readonly logTimes: Pick<IndexTimes, 'at'>;

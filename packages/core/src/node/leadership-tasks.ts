@@ -1,6 +1,7 @@
 import type { Replica } from '../consensus/replica.js';
 import type { Clock, Timer } from '../contracts/clock.js';
 import type { Logger } from '../contracts/logger.js';
+import { hasQuorum } from './member-status.js';
 
 /** What a task that runs on the leader is given. */
 export interface LeadershipContext {
@@ -47,6 +48,9 @@ export class LeadershipTasks {
   private timer: Timer | null = null;
   private restMs = firstRestMs;
   private restsUntil = Number.NEGATIVE_INFINITY;
+  /** Since when this node has been a leader with a quorum and without a lease; null otherwise. */
+  private blockedSince: number | null = null;
+  private hasWarned = false;
 
   constructor(private readonly parts: LeadershipTasksParts) {}
 
@@ -67,9 +71,22 @@ export class LeadershipTasks {
     if (this.tasks.size === 0 && this.running === null) return;
     const { replica, clock } = this.parts;
     const now = clock.now();
-    const holds = replica.leadership !== null && now < replica.leaseUntil;
+    const holds = replica.leadership !== null && now < replica.tasksUntil(now);
+    this.noteBlocked(holds, now);
     if (this.running !== null && (!holds || this.running.term !== replica.term)) this.end();
     if (this.running === null && holds && now >= this.restsUntil) this.begin(now);
+  }
+
+  /** A leader that hears a quorum and gets no lease has followers with too little stickiness, or too slow a network. */
+  private noteBlocked(holds: boolean, now: number): void {
+    const { replica, logger } = this.parts;
+    const isBlocked = !holds && replica.leadership !== null && hasQuorum(replica, now);
+    this.blockedSince = isBlocked ? (this.blockedSince ?? now) : null;
+    if (holds) this.hasWarned = false;
+    if (this.hasWarned || now - (this.blockedSince ?? now) < replica.options.electionTimeoutMaxMs) return;
+    this.hasWarned = true;
+    const next = 'give all members the same leaderStickinessMs, and a leaderLeaseTimeoutMs above the round-trip time';
+    logger.warn({ term: replica.term }, `leader tasks do not run, because this leader has no lease: ${next}`);
   }
 
   stop(): void {
@@ -92,11 +109,11 @@ export class LeadershipTasks {
 
   private watchLease(): void {
     const { replica, clock } = this.parts;
-    const remaining = Math.max(0, replica.leaseUntil - clock.now());
+    const remaining = Math.max(0, replica.tasksUntil(clock.now()) - clock.now());
     // A cluster of one has a lease without end; look again now and then.
     this.timer = clock.setTimer(
       () => {
-        if (clock.now() >= replica.leaseUntil) this.end();
+        if (clock.now() >= replica.tasksUntil(clock.now())) this.end();
         else this.watchLease();
       },
       Math.min(remaining, replica.options.electionTimeoutMinMs),

@@ -1,3 +1,4 @@
+import { openStorage } from '../disk/open-storage.js';
 import { RaftError, TimeoutError } from '../errors.js';
 import type { NodeState, StopOptions } from './api.js';
 import { clusterInfo } from './describe.js';
@@ -125,11 +126,11 @@ export class Lifecycle<C, R, Q, A> {
     // What did not open is not this node's to close: another one may be using it.
     let isOpen = false;
     try {
-      await storage.open().catch((error: unknown) => {
+      const { lostWrites } = await openStorage(storage).catch((error: unknown) => {
         throw RaftError.from(error, 'RAFT_STORAGE_UNAVAILABLE');
       });
       isOpen = true;
-      this.loaded = await Runtime.load(this.options, this.emitter, (error) => this.fail(error));
+      this.loaded = await Runtime.load(this.options, this.emitter, lostWrites, (error) => this.fail(error));
       if (this.closing !== null)
         throw new RaftError('RAFT_STOPPED', `node ${this.nodeId} was stopped during its start`);
       this.current = 'running';

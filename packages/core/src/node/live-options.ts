@@ -88,7 +88,7 @@ export class LiveOptions<C, R, Q, A> {
     const unknown = Object.keys(partial).filter((name) => !Object.hasOwn(defaultTuning, name));
     // The cache is given its share of the memory when the node is made.
     const { logCacheBytes } = this.current;
-    const next = resolveOptions({ logCacheBytes, ...this.given, ...partial });
+    const next = resolveOptions({ logCacheBytes, ...this.given, ...partial }, false);
     const changes: { [name: string]: OptionChange } = {};
     for (const name of Object.keys(defaultTuning) as (keyof RaftTuning)[]) {
       if (next[name] !== this.current[name]) changes[name] = { from: this.current[name], to: next[name] };
@@ -98,7 +98,7 @@ export class LiveOptions<C, R, Q, A> {
       ...unknown.map((name) => `${name} is no option that can be changed`),
       ...cold.map((name) => `${name} needs a restart`),
     ];
-    if (problems.length > 0) throw invalidOptions(problems);
+    if (problems.length > 0) throw invalidOptions(problems, false);
     this.given = { ...this.given, ...partial };
     for (const name of Object.keys(changes) as (keyof RaftTuning)[])
       Object.assign(this.current, { [name]: next[name] });

@@ -34,7 +34,8 @@ export class LogRepair {
     const { durable, replica } = this.parts;
     for (let before = 0; ; ) {
       try {
-        return await durable.read(from, maxEntries, maxBytes);
+        const blocks = await durable.read(from, maxEntries, maxBytes);
+        if (blocks.length > 0 || !this.shouldHold(from)) return blocks;
       } catch (error) {
         if (!isDamage(error)) throw error;
       }
@@ -45,6 +46,12 @@ export class LogRepair {
       if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes);
       before = damaged;
     }
+  }
+
+  /** Whether the entry was written and is still needed: if it is not on the disk, its record is missing. */
+  private shouldHold(index: number): boolean {
+    const { log, writes, unwantedTo } = this.parts.replica;
+    return index >= log.firstIndex && index > unwantedTo && index <= writes.durableIndex;
   }
 
   /** Writes the first damaged record from this entry on again; nothing happens when it is whole or no longer wanted. */

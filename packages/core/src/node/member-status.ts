@@ -1,3 +1,4 @@
+import { stalledForMs } from '../consensus/check-commit.js';
 import { majority } from '../consensus/quorum.js';
 import type { Replica } from '../consensus/replica.js';
 import type { Configuration } from '../contracts/configuration.js';
@@ -30,11 +31,21 @@ export function statusOf(replica: Replica, id: string, now: number): NodeStatus 
   return silence === null ? null : statusAfter(silence, replica.options.electionTimeoutMinMs);
 }
 
-/** On the leader: a majority of every set of voters is active. Elsewhere: the leader is, which gives up without one. */
+export const stallAdvice = "check those members' disks, their message size limits and the network to them";
+
+/** Whether this node is a leader whose entries have not committed for an election timeout. */
+export function cannotCommit({ leadership, options }: Replica, now: number): boolean {
+  return leadership !== null && stalledForMs(leadership, now) >= options.electionTimeoutMaxMs;
+}
+
+/**
+ * On the leader: a majority of every set of voters is active, and entries commit. Elsewhere: the leader is active, which
+ * steps down otherwise.
+ */
 export function hasQuorum(replica: Replica, now: number): boolean {
   const isActive = (id: string): boolean => statusOf(replica, id, now) === 'active';
   if (replica.leadership === null) return replica.leader !== null && isActive(replica.leader);
-  return quorumLack(replica.configuration, isActive) === null;
+  return quorumLack(replica.configuration, isActive) === null && !cannotCommit(replica, now);
 }
 
 /** How far a set of voters is from its majority. */

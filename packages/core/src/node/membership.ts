@@ -3,7 +3,9 @@ import type { Replica } from '../consensus/replica.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../errors.js';
 import type { CallOptions } from './api.js';
 import type { Autopilot } from './autopilot.js';
+import type { Capabilities } from './capabilities.js';
 import type { Driver } from './driver.js';
+import { checkConfigurationSize, checkMember } from './member-checks.js';
 import {
   type NewMember,
   type Plan,
@@ -33,6 +35,7 @@ export interface MembershipParts {
   readonly replica: Replica;
   readonly driver: Driver;
   readonly watches: Watches;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
   notLeader(): RaftError;
   /** Resolves once a majority has answered whoever leads now. */
@@ -96,6 +99,7 @@ export class Membership {
     timeoutMs: number,
     options?: MembershipOptions,
   ): Promise<MembershipResult> {
+    for (const member of add) checkMember(member);
     const both = add.find(({ id }) => remove.includes(id));
     if (both !== undefined) {
       const message = `'${both.id}' is to be added and to be removed`;
@@ -160,6 +164,7 @@ export class Membership {
       await this.stillLeads(timeoutMs, options);
       return { index: actual };
     }
+    checkConfigurationSize(replica.configuration, target, this.parts.capabilities.limit);
     let refused: MembershipRefusal | null = null;
     let index = 0;
     driver.input(() => {

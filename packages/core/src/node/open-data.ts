@@ -33,11 +33,16 @@ export async function openData(
   if (!log.isWhole || forgot) {
     if (isAlone(state, options)) throw corruptRecord(storage, damaged[0] ?? `log entry ${log.lastIndex + 1}`);
     const last = log.lastIndex;
-    logger.error({ damaged, last, forgot }, 'the storage is damaged: the other members have to make it good');
+    logger.error(
+      { damaged, last, forgot },
+      'the storage is damaged: this node does not vote until the other members have repaired it',
+    );
   }
   const known = forgot || state.identity === null ? newIdentity(state, options) : state.identity;
   const identity = nextLife(known, options.random);
   await writeIdentity(storage, identity, opsFor(state));
+  // The new incarnation is durable, so the store need not remember the loss any longer.
+  if (parts.lostWrites) await storage.acceptLoss?.();
   return { identity, state };
 }
 

@@ -7,7 +7,9 @@ import type { Storage } from '../contracts/storage.js';
 import type { PeerAddress, Transport } from '../contracts/transport.js';
 import { RaftError } from '../errors.js';
 import type { RaftEventType } from '../events.js';
-import { jsonCodec } from './codecs.js';
+import { messageOverheadBytes } from './capabilities.js';
+import { copyingCodec, jsonCodec } from './codecs.js';
+import { isAddress } from './member-checks.js';
 import { Observers } from './observing/observers.js';
 import { systemClock, systemRandom } from './system-clock.js';
 
@@ -276,7 +278,10 @@ export const defaultTuning: RaftTuning = Object.freeze({
 });
 
 /** Fills in the defaults and checks everything at once; throws `RAFT_INVALID_CONFIG` with all problems. */
-export function resolveOptions<C, R, Q, A>(options: RaftNodeOptions<C, R, Q, A>): ResolvedOptions<C, R, Q, A> {
+export function resolveOptions<C, R, Q, A>(
+  options: RaftNodeOptions<C, R, Q, A>,
+  fatal = true,
+): ResolvedOptions<C, R, Q, A> {
   const given = definedOnly(options);
   const leaderStickinessMs = options.electionTimeoutMinMs ?? defaultTuning.electionTimeoutMinMs;
   const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
@@ -293,22 +298,23 @@ export function resolveOptions<C, R, Q, A>(options: RaftNodeOptions<C, R, Q, A>)
     peers: [],
     autoJoin: true,
     silentEvents: [],
-    codec: jsonCodec<C>(),
     resultCodec: jsonCodec<R>(),
     clock: systemClock,
     random: systemRandom,
     ...given,
+    codec: copyingCodec(given.codec ?? jsonCodec<C>()),
     logger,
     observers: new Observers(logger, given.observer),
   };
   const problems = findProblems(resolved);
-  if (problems.length > 0) throw invalidOptions(problems);
+  if (problems.length > 0) throw invalidOptions(problems, fatal);
   return resolved;
 }
 
-export function invalidOptions(problems: readonly string[]): RaftError {
+/** `fatal` is false for a rejected update: the node keeps running with the options that it has. */
+export function invalidOptions(problems: readonly string[], fatal: boolean): RaftError {
   const message = `the node's options are wrong: ${problems.join('; ')}`;
-  return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems } });
+  return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems }, fatal });
 }
 
 /** An option that is `undefined` is one that was not given. */
@@ -366,9 +372,6 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
       : ['peers must be a list of { id, address, port }']),
   ];
 }
-
-/** Room in a message for what comes with the data: the fields of each entry, among others. */
-const messageOverheadBytes = 64 * 1024;
 
 /** A command that no message can carry would hold up everything behind it. */
 function messageProblems(
@@ -431,7 +434,7 @@ function peerProblems({ nodeId, peers }: { nodeId: string; peers: readonly PeerA
   if (!ids.has(nodeId)) problems.push(`peers must contain this node, '${nodeId}'`);
   for (const peer of peers) {
     if (!isId(peer.id)) problems.push(`peer id '${peer.id}' is not valid`);
-    if (typeof peer.address !== 'string' || peer.address === '') {
+    if (!isAddress(peer.address)) {
       problems.push(`address '${peer.address}' of peer '${peer.id}' must be a host name or an IP address`);
     }
     if (!Number.isInteger(peer.port) || peer.port < 1 || peer.port > 65_535) {

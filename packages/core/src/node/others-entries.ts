@@ -3,6 +3,7 @@ import type { Clock } from '../contracts/clock.js';
 import type { DurableLog } from '../disk/durable-log.js';
 import { EntryBlock } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
+import type { Capabilities } from './capabilities.js';
 import type { PeerCalls } from './peer-calls.js';
 
 /** Bytes of entries in one answer; one larger block still goes, alone. */
@@ -21,6 +22,7 @@ export interface OthersEntriesParts {
   readonly replica: Replica;
   readonly durable: DurableLog;
   readonly peerCalls: PeerCalls;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
   /** The others may take an election timeout to answer. */
   readonly options: { readonly electionTimeoutMinMs: number };
@@ -55,7 +57,14 @@ export class OthersEntries {
     const { log } = this.parts.replica;
     const isHere = (): boolean => log.matches(after.index, after.term) && log.matches(upTo.index, upTo.term);
     if (!isHere()) return [];
-    const read = await this.parts.durable.read(after.index + 1, upTo.index - after.index, answerBytes);
+    // Base64 takes a third more.
+    const maxBytes = 0.75 * this.parts.capabilities.limit.payloadBytes;
+    const read = await this.parts.durable.read(
+      after.index + 1,
+      upTo.index - after.index,
+      Math.min(answerBytes, maxBytes),
+    );
+    if ((read[0]?.byteLength ?? 0) > maxBytes) return [];
     const blocks = cutAt(read, upTo.index);
     // The log may have changed meanwhile, and the disk follows it a little later.
     const isCurrent = isHere() && blocks.every(({ firstIndex, term }) => log.matches(firstIndex, term));

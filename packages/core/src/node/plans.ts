@@ -3,6 +3,7 @@ import type { Leadership } from '../consensus/leadership.js';
 import type { MembershipTarget } from '../consensus/membership.js';
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../errors.js';
+import { checkMember } from './member-checks.js';
 
 /** Where a new member is reached, and what it shall be. */
 export interface NewMember {
@@ -138,17 +139,4 @@ function requireMember(configuration: Configuration, id: string): Member {
   if (member !== undefined) return member;
   const known = configuration.members.map((candidate) => candidate.id).join(', ');
   throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${id}' is not a member; the members are ${known}`);
-}
-
-/** Throws `RAFT_INVALID_PEER` with everything that is wrong with it. */
-export function checkMember({ id, address, port }: Pick<NewMember, 'id' | 'address' | 'port'>): void {
-  const problems: string[] = [];
-  if (typeof id !== 'string' || !/^[A-Za-z0-9._-]{1,128}$/.test(id))
-    problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
-  if (typeof address !== 'string' || !/^[^\s/]+$/.test(address))
-    problems.push(`its address '${address}' is no host name or IP address`);
-  if (!Number.isInteger(port) || port < 1 || port > 65_535)
-    problems.push(`its port ${port} is not between 1 and 65535`);
-  if (problems.length > 0)
-    throw new RaftError('RAFT_INVALID_PEER', `node '${id}' cannot be a member: ${problems.join('; ')}`);
 }

@@ -8,11 +8,12 @@ import { EntryType } from '../log/entry-block.js';
 import type { ApplyOptions } from './api.js';
 import { type ApplyCall, type Rejection, unsettled } from './apply-call.js';
 import type { Calls } from './calls.js';
+import type { Capabilities } from './capabilities.js';
 import { commandBytes } from './commands.js';
 import { type Batch, LoggedCalls } from './logged-calls.js';
 import type { CallFigures } from './observing/call-figures.js';
 import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
-import { leaderElsewhere, memoryIsShort, overloaded, tooLarge } from './refusals.js';
+import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from './refusals.js';
 import type { RequestIds } from './request-ids.js';
 import type { Memory } from './vitals/memory.js';
 
@@ -26,6 +27,9 @@ interface Forwarded<R> {
   /** As in `Batch`: when an answer is no longer waited for. */
   giveUpAt: number;
 }
+
+/** Commands in one message at most: the bound of the wire protocol. */
+const maxForwarded = 65_536;
 
 function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
   return giveUpAt === Number.POSITIVE_INFINITY;
@@ -42,6 +46,7 @@ function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
 
 export interface ProposalLimits extends QueueLimits {
   readonly maxPendingProposals: number;
+  readonly maxCommandBytes: number;
   /** Commands of more than this are forwarded in several messages. */
   readonly maxAppendBytes: number;
   readonly heartbeatIntervalMs: number;
@@ -60,8 +65,6 @@ export class Proposals<R> {
   private holdUntil = 0;
   /** Calls that left the queue for a log, counted again when they seem to be too many. */
   private underWay = 0;
-  /** The largest command of a leader that has refused one of this node. */
-  private leaderLimit: { readonly leader: string; readonly maxCommandBytes: number } | null = null;
   /** When calls that have settled are next let go. */
   private sweepAt = 0;
 
@@ -74,6 +77,7 @@ export class Proposals<R> {
     private readonly ids: RequestIds,
     private readonly figures: CallFigures,
     private readonly memory: Pick<Memory, 'admits'>,
+    private readonly capabilities: Pick<Capabilities, 'limit'>,
   ) {
     this.queue = new ProposalQueue(calls, clock, limits, wake);
     this.logged = new LoggedCalls(calls, figures, (call, error) => this.lose(call, error));
@@ -149,10 +153,17 @@ export class Proposals<R> {
   private take(term: number, leads: boolean): readonly ApplyCall<R>[] {
     let calls: readonly ApplyCall<R>[];
     // Nothing follows from an empty batch, so that those behind it would wait for something else to happen.
-    do calls = this.queue.take(term, leads);
+    do calls = this.receivable(this.queue.take(term, leads));
     while (calls.length === 0 && this.queue.all.length > 0);
     this.underWay += calls.length;
     return calls;
+  }
+
+  /** A command that one member cannot receive would hold up everything behind it there. */
+  private receivable(calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
+    const { limit } = this.capabilities;
+    if (limit.payloadBytes >= this.limits.maxCommandBytes) return calls;
+    return this.fitting(calls, limit.payloadBytes, (bytes) => unreceivable(bytes, limit));
   }
 
   private propose(replica: Replica, calls: readonly ApplyCall<R>[], time: Time): void {
@@ -176,8 +187,8 @@ export class Proposals<R> {
     this.logged.add(firstIndex, term, calls);
   }
 
-  private forward(leader: string, term: number, taken: readonly ApplyCall<R>[]): void {
-    const calls = this.fitting(leader, taken);
+  private forward(leader: string, term: number, calls: readonly ApplyCall<R>[]): void {
+    const maxBytes = Math.min(this.limits.maxAppendBytes, this.capabilities.limit.payloadBytes);
     let from = 0;
     while (from < calls.length) {
       const { fence, type } = calls[from]!;
@@ -185,7 +196,7 @@ export class Proposals<R> {
       let bytes = carriedBytes(calls[from]!);
       while (to < calls.length && calls[to]!.fence === fence && calls[to]!.type === type) {
         bytes += carriedBytes(calls[to]!);
-        if (bytes > this.limits.maxAppendBytes) break;
+        if (bytes > maxBytes || to - from === maxForwarded) break;
         to++;
       }
       const group = calls.slice(from, to);
@@ -226,26 +237,31 @@ export class Proposals<R> {
       return;
     }
     const refusal = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
-    if (refusal.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, Number(refusal.details.maxCommandBytes), calls);
+    if (refusal.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, refusal, calls);
     else if (refusal.code !== 'RAFT_NOT_LEADER') this.refuse(calls, refusal);
     // The refusal of a former leader is no reason to spare the present one.
     else this.requeue(calls, forwarded.term < currentTerm ? 0 : this.limits.heartbeatIntervalMs);
   }
 
-  /** The leader takes only smaller commands than this node: the others of the batch are sent again. */
-  private limited(leader: string, maxCommandBytes: number, calls: readonly ApplyCall<R>[]): void {
-    this.leaderLimit = { leader, maxCommandBytes };
-    this.requeue(this.fitting(leader, calls));
+  /** The leader accepts only smaller commands than this node: the others of the batch are sent again. */
+  private limited(leader: string, refusal: RaftError, calls: readonly ApplyCall<R>[]): void {
+    const maxCommandBytes = Number(refusal.details.maxCommandBytes);
+    const ofMember = refusal.details.member !== undefined;
+    this.requeue(
+      this.fitting(calls, maxCommandBytes, (bytes) => (ofMember ? refusal : tooLarge(bytes, maxCommandBytes, leader))),
+    );
   }
 
-  /** Refuses what the leader is known to find too large. */
-  private fitting(leader: string, calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
-    if (this.leaderLimit?.leader !== leader) return calls;
-    const { maxCommandBytes } = this.leaderLimit;
+  /** Rejects the commands of more than `maxBytes`, and returns the others. */
+  private fitting(
+    calls: readonly ApplyCall<R>[],
+    maxBytes: number,
+    errorOf: (bytes: number) => RaftError,
+  ): readonly ApplyCall<R>[] {
     return calls.filter((call) => {
       const bytes = commandBytes(call);
-      if (bytes <= maxCommandBytes) return true;
-      const refusal = tooLarge(bytes, maxCommandBytes, leader);
+      if (call.settled || bytes <= maxBytes) return !call.settled;
+      const refusal = errorOf(bytes);
       this.calls.reject(call, call.uncertain ? unsettled(LeadershipLostError, refusal.message) : refusal);
       return false;
     });
@@ -283,7 +299,6 @@ export class Proposals<R> {
    */
   leaderChanged(leader: string | null, term: number): void {
     this.holdUntil = 0;
-    this.leaderLimit = null;
     if (this.queue.all.length > 0) this.wake();
     const isCurrent = (batch: { readonly term: number }): boolean => leader !== null && batch.term === term;
     for (const batch of this.logged.batches) if (isCurrent(batch)) batch.giveUpAt = Number.POSITIVE_INFINITY;

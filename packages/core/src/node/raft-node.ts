@@ -38,6 +38,7 @@ import { traceField } from './observing/trace-field.js';
 import type { RaftNodeOptions, ResolvedOptions } from './options.js';
 import type { NewMember } from './plans.js';
 import { IndexCall } from './reads.js';
+import { invalidCall } from './refusals.js';
 import { ReportingNode } from './reporting-node.js';
 import type { Runtime } from './runtime.js';
 import { numbered, SessionCalls } from './session-calls.js';
@@ -156,6 +157,16 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       const call = new ApplyCall<R>(data, traceField(options), term, forward, this.knowsLeader, resolve, reject);
       runtime.proposals.add(call, options, timeoutMs);
     });
+  }
+
+  /**
+   * Call before proposing something that older releases do not understand. Throws `RAFT_UNSUPPORTED_VERSION`, naming the
+   * members to upgrade, unless all support `level`. From then on a node below `level` is not admitted.
+   */
+  requireFeatureLevel(level: number): void {
+    if (!Number.isInteger(level) || level < 1)
+      throw invalidCall('RAFT_VALIDATION', `level ${level} must be a whole number from 1`);
+    this.lifecycle.running().capabilities.require(level);
   }
 
   /** A client whose commands are applied exactly once, whatever gets lost on the way. */
@@ -390,7 +401,7 @@ const nobody: Answering<undefined, undefined> = { query: () => undefined };
 
 function checkIndex(name: string, index: number): void {
   if (Number.isInteger(index) && index >= 0) return;
-  throw new RaftError('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, a whole number`);
+  throw invalidCall('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, a whole number`);
 }
 
 function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {

@@ -1,4 +1,5 @@
 import { type CommandRejected, NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '../errors.js';
+import type { MessageLimit } from './capabilities.js';
 
 /** See `maxMemoryBytes`. */
 export const memoryIsShort = 'the log and its queues take nearly all the memory that they may have';
@@ -41,4 +42,18 @@ export function tooLarge(bytes: number, maxCommandBytes: number, where?: string)
   const whose = where === undefined ? 'maxCommandBytes' : `maxCommandBytes of the leader ${where}`;
   const message = `the command has ${bytes} bytes, and ${whose} is ${maxCommandBytes}; split it up`;
   return new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { bytes, maxCommandBytes } });
+}
+
+/** The command was rejected before it entered a log, because a member could not receive it. */
+export function unreceivable(bytes: number, { member, messageBytes, payloadBytes }: MessageLimit): RaftError {
+  const what = `the command has ${bytes} bytes, but member ${member} receives messages of ${messageBytes} bytes, which hold ${payloadBytes}`;
+  const next = 'Split the command, or raise the message size limit of the transport on every member';
+  return new RaftError('RAFT_COMMAND_TOO_LARGE', `${what}. ${next}`, {
+    details: { bytes, maxCommandBytes: payloadBytes, member },
+  });
+}
+
+/** A call has a wrong argument. These codes are fatal for a node's start, but here the node is unaffected. */
+export function invalidCall(code: 'RAFT_VALIDATION' | 'RAFT_INVALID_CONFIG', message: string): RaftError {
+  return new RaftError(code, message, { fatal: false });
 }

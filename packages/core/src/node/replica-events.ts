@@ -3,8 +3,10 @@ import type { ReplicaEvent } from '../consensus/effects.js';
 import type { Replica } from '../consensus/replica.js';
 import type { Logger } from '../contracts/logger.js';
 import type { Admission } from './admission.js';
+import type { Capabilities } from './capabilities.js';
 import type { Emitter } from './events.js';
 import type { LeaderDuties } from './leader-duties.js';
+import { stallAdvice } from './member-status.js';
 import type { Proposals } from './proposals.js';
 import type { Rendezvous } from './rendezvous.js';
 import type { Snapshots } from './snapshots.js';
@@ -27,6 +29,7 @@ export interface ReplicaEventsParts {
   readonly admission: Admission;
   readonly snapshots: Snapshots;
   readonly stalls: Stalls;
+  readonly capabilities: Pick<Capabilities, 'refresh'>;
 }
 
 type Handlers = { readonly [T in ReplicaEvent['type']]: (event: Extract<ReplicaEvent, { readonly type: T }>) => void };
@@ -54,11 +57,19 @@ export class ReplicaEvents {
       },
       diskStalled: ({ sinceMs }) => stalls.storage(sinceMs),
       loopStalled: ({ lateMs }) => stalls.loop(replica.time.now, lateMs),
+      commitStalled: ({ type: _, ...stall }) =>
+        logger.error(
+          stall,
+          `stepping down: entries do not commit although a quorum answers heartbeats; ${stallAdvice}`,
+        ),
       truncated: ({ from, to }) => {
         logger.info({ from, to }, 'uncommitted entries were replaced by the leader');
         emitter.emit('log.truncated', { from, to });
       },
-      configuration: () => members.syncPeers(),
+      configuration: () => {
+        members.syncPeers();
+        parts.capabilities.refresh();
+      },
       configurationCommitted: ({ index }) => members.committedAt(index),
       transferFailed: ({ target, reason }) => {
         logger.warn({ target, reason }, 'leadership was not transferred');

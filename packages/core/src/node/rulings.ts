@@ -4,9 +4,11 @@ import { precedesOwnData } from '../consensus/impostor.js';
 import type { Replica } from '../consensus/replica.js';
 import { type Speaker, speakerOf } from '../consensus/speaker.js';
 import type { Configuration } from '../contracts/configuration.js';
+import type { Logger } from '../contracts/logger.js';
 import type { Life } from '../disk/identity.js';
 import type { RaftLog } from '../log/raft-log.js';
 import { isAfter, type LogPosition } from '../log/terms.js';
+import type { Capabilities, StatedCapabilities } from './capabilities.js';
 import type { PeerCalls } from './peer-calls.js';
 import type { Registry } from './registry.js';
 
@@ -28,6 +30,7 @@ export interface Application {
   readonly previous: Life | null;
   /** The applicant reaches too few: ask the others too. */
   readonly relay: boolean;
+  readonly capabilities?: StatedCapabilities;
 }
 
 /**
@@ -65,12 +68,15 @@ export interface Answer {
   readonly term: number;
   /** Whether it leads in that term. */
   readonly leads: boolean;
+  readonly capabilities?: StatedCapabilities;
 }
 
 export interface RulingsParts {
   readonly replica: Replica;
   readonly registry: Registry;
   readonly peerCalls: PeerCalls;
+  readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
+  readonly logger: Logger;
   onForgotten(id: string, incarnation: string): void;
 }
 
@@ -78,6 +84,8 @@ export interface RulingsParts {
 export class Rulings {
   /** What others have said of a life with a boot number, for those that could not ask them. */
   private readonly relayed = new Map<string, Record<string, Ruling>>();
+
+  private lastTooOld = '';
 
   constructor(private readonly parts: RulingsParts) {
     parts.peerCalls.on('admit', (_, application: Application) => this.rule(application));
@@ -94,22 +102,43 @@ export class Rulings {
     const others = this.relayed.get(stateOf(application)) ?? {};
     const configuration = electorateOf(this.parts.replica);
     const incarnation = this.parts.registry.dataOf(id);
-    return { life, ruling, others, configuration, incarnation, counted, term, leads };
+    return {
+      life,
+      ruling,
+      others,
+      configuration,
+      incarnation,
+      counted,
+      term,
+      leads,
+      capabilities: this.parts.capabilities.stated,
+    };
   }
 
   private async rulingOn(applicant: Speaker, application: Application): Promise<Ruling> {
     const { formerly, boot, previous } = application;
-    const { registry, replica } = this.parts;
+    const { registry, replica, capabilities } = this.parts;
     // Without a cluster it knows of nobody: two that were wiped must not vouch for each other.
     if (precedesOwnData(replica) || replica.configuration.voters.length === 0) return 'unsure';
     const objection = this.onCluster(application) ?? this.onData(applicant, application) ?? this.onOrigin(application);
     if (objection !== null) return objection;
     if (registry.knowsLater(applicant, boot, previous)) return 'outdated';
+    if (!capabilities.suffices(application.capabilities)) return this.tooOld(applicant);
+    capabilities.learn(applicant.id, application.capabilities);
     const expected = registry.dataOf(applicant.id);
     // What was expected until now is over, whether or not the applicant knows of it.
     const over = expected === '' || expected === applicant.incarnation ? formerly : [...formerly, expected];
     await registry.accept(applicant, boot, over);
     return 'accepted';
+  }
+
+  /** The first release knows no response that says so: it waits, and the reason is logged here. */
+  private tooOld({ id, life }: Speaker): Ruling {
+    const { logger, capabilities } = this.parts;
+    const fields = { peer: id, featureLevel: capabilities.stated.levelInUse };
+    if (this.lastTooOld !== life) logger.error(fields, 'a node does not support the feature level in use: upgrade it');
+    this.lastTooOld = life;
+    return 'unsure';
   }
 
   /** Whether they belong to the cluster as it was before a recovery, or after one that this node does not know of. */

@@ -13,9 +13,11 @@ import { NotLeaderError, RaftError } from '../errors.js';
 import type { LogEntry } from '../log/entry-block.js';
 import type { Sessions } from '../sessions/sessions.js';
 import type { CallOptions } from './api.js';
+import { AppliedIndex } from './applied-index.js';
 import { Applier } from './applier.js';
 import { ApplyCall } from './apply-call.js';
 import { Calls } from './calls.js';
+import { Capabilities } from './capabilities.js';
 import { Checkpoints } from './checkpoints.js';
 import { indexIsLate } from './consistency.js';
 import { clusterInfo, quorumStatus } from './describe.js';
@@ -35,7 +37,7 @@ import { PeerCalls } from './peer-calls.js';
 import { loadPromisedStickiness, PromisedStickiness } from './promised-stickiness.js';
 import { Proposals } from './proposals.js';
 import { type ReadLogOptions, readLog } from './read-log.js';
-import { AppliedIndex, IndexCall, ReadIndexes } from './reads.js';
+import { IndexCall, ReadIndexes } from './reads.js';
 import { type RecoveredState, recoverState } from './recover-state.js';
 import { Rendezvous } from './rendezvous.js';
 import { type ElectionCounters, ReplicaEvents } from './replica-events.js';
@@ -62,6 +64,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
   readonly watches: Watches;
   readonly duties: LeaderDuties;
   readonly vitals: Vitals;
+  readonly capabilities: Capabilities;
   private readonly observing: Observing;
   private readonly stickiness: PromisedStickiness;
   private readonly peerCalls: PeerCalls;
@@ -103,15 +106,29 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     });
     const memory = new Memory({ log, calls: this.calls, transport, options });
     const ids = new RequestIds(options.random);
-    this.proposals = new Proposals(this.calls, clock, transport, options, wake, ids, figures, memory);
+    const onFailure = (error: unknown): void => this.failed(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
+    const onLevelInUse = (): void => this.vitals.peers.introduceAgain();
+    const capabilities = new Capabilities({ replica: this.replica, options, onLevelInUse, onFailure });
+    this.capabilities = capabilities;
+    this.proposals = new Proposals(this.calls, clock, transport, options, wake, ids, figures, memory, capabilities);
     this.reads = new ReadIndexes(clock, options, wake, ids);
     this.applied = new AppliedIndex();
-    const onFailure = (error: unknown): void => this.failed(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
     const { proposals, applied, replica } = this;
     this.peerCalls = new PeerCalls(transport, ids);
     const { peerCalls, driver } = this;
     const current = (): Snapshots => this.snapshots;
-    const kept = { options, replica, driver, durable, peerCalls, clock, applied, snapshots: current, onFailure };
+    const kept = {
+      options,
+      replica,
+      driver,
+      durable,
+      peerCalls,
+      clock,
+      applied,
+      capabilities,
+      snapshots: current,
+      onFailure,
+    };
     this.upkeep = new Upkeep(kept);
     const checkpoints = new Checkpoints(stateMachine, (checkpoint) => divergence.reached(checkpoint));
     const divergence = new Divergence({ ...kept, checkpoints });
@@ -139,6 +156,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       replica,
       peerCalls: this.peerCalls,
       clock,
+      capabilities,
       onForgotten: (id, data) => this.duties.replaceData(id, data),
       onFailure,
     });
@@ -150,6 +168,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       store,
       clock,
       emitter,
+      capabilities,
       latest: state.snapshot,
       onStale: () => {
         // Without a leader this fails, and the next one appends an entry anyway.
@@ -158,13 +177,14 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       onFailure,
     });
     this.watches = new Watches(this.calls);
-    const shared = { replica, driver, watches: this.watches, notLeader: () => this.notLeader() };
+    const shared = { replica, driver, capabilities, watches: this.watches, notLeader: () => this.notLeader() };
     this.vitals = new Vitals({
       replica,
       clock,
       emitter,
       peerCalls: this.peerCalls,
       options,
+      capabilities,
       applyLatency: figures.latency,
       memory,
       applied: () => ({ applied: this.applier.appliedCommands, failed: this.applier.rejectedCommands }),
@@ -207,6 +227,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       stalls: this.vitals.stalls,
       emitter,
       logger,
+      capabilities,
       elections: this.elections,
       proposals,
       duties: this.duties,
@@ -220,6 +241,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
   static async load<C, R, Q, A>(
     options: ResolvedOptions<C, R, Q, A>,
     emitter: Emitter,
+    lostWrites: boolean,
     onFailed: (error: RaftError) => void,
   ): Promise<Runtime<C, R, Q, A>> {
     const { storage, stateMachine, logCacheBytes, clock } = options;
@@ -227,7 +249,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)));
     const kept = (await stateMachine.lastApplied?.()) ?? 0;
     const last = await lastBeforeRecovery(storage);
-    const reading = { durable, snapshots: store, logCacheBytes, machineAt: last === undefined ? kept : 0 };
+    const reading = { durable, snapshots: store, logCacheBytes, lostWrites, machineAt: last === undefined ? kept : 0 };
     const { identity, state } = await openData(options, reading);
     const machineAt = last === undefined || kept === 0 ? kept : keptOf(kept, last, state);
     if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
@@ -248,6 +270,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     try {
       await runtime.rendezvous.formation.load();
       await runtime.identification.registry.load();
+      await runtime.capabilities.load();
       return runtime;
     } catch (error) {
       runtime.timers.end();
@@ -303,6 +326,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       this.identification.stop(),
       this.upkeep.stop(),
       this.stickiness.stop(),
+      this.capabilities.stop(),
     ];
     this.calls.rejectAll(why);
     if (this.hasTransport) await this.options.transport.stop();
@@ -360,7 +384,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
   }
 
   readLog(options: ReadLogOptions): Promise<readonly LogEntry[]> {
-    return readLog(this.replica.log, this.durable, options);
+    return readLog({ replica: this.replica, durable: this.durable, storage: this.options.storage }, options);
   }
 
   notLeader(): RaftError {

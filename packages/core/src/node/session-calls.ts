@@ -6,6 +6,7 @@ import { openingNumbers, type Verdict } from '../sessions/session-table.js';
 import type { ApplyOptions, ApplyResult, NumberingSession, SessionCommand } from './api.js';
 import { ApplyCall } from './apply-call.js';
 import { Call, type Calls, timeoutOf } from './calls.js';
+import { FeatureLevel } from './capabilities.js';
 import { encodeCommand } from './commands.js';
 import { traceField } from './observing/trace-field.js';
 import type { ResolvedOptions } from './options.js';
@@ -56,7 +57,10 @@ type Options<C, R> = Pick<
 export interface SessionCallsParts<C, R> {
   readonly options: Options<C, R>;
   /** Throws when the node does not run. */
-  running(): Pick<Runtime<C, R, unknown, unknown>, 'proposals' | 'sessions' | 'calls' | 'watches' | 'driver'>;
+  running(): Pick<
+    Runtime<C, R, unknown, unknown>,
+    'proposals' | 'sessions' | 'calls' | 'watches' | 'driver' | 'capabilities'
+  >;
   knowsLeader(): boolean;
 }
 
@@ -115,7 +119,9 @@ export class SessionCalls<C, R> {
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
     const { term, forward = true } = options;
-    const data = encodeRequest({ ...numbered, ttlMs, command });
+    // Only when it is needed, so that a cluster with few sessions can still go back to the release before.
+    const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
+    const data = encodeRequest({ ...numbered, ttlMs, command, keepsEvicted });
     let call: ApplyCall<Verdict>;
     const { value: verdict } = await new Promise<ApplyResult<Verdict>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
@@ -123,6 +129,7 @@ export class SessionCalls<C, R> {
       // Entries of this type are answered with a verdict, see `Applier`.
       runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs);
     });
+    if (verdict.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
     const { written } = runtime.sessions;
     if (written !== undefined) await this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal);
     return { verdict, uncertain: call!.uncertain };
@@ -142,6 +149,13 @@ export class SessionCalls<C, R> {
       );
     });
   }
+}
+
+function tableIsFull(ttlMs: number, indeterminate: boolean): RaftError {
+  const what =
+    'no session can be opened: over a million were used within sessionTtlMs, and each must be remembered that long';
+  const next = 'Try again later, send more commands per session, or lower sessionTtlMs';
+  return new RaftError('RAFT_OVERLOADED', `${what}. ${next}`, { details: { retryAfterMs: ttlMs / 20 }, indeterminate });
 }
 
 function notKept(why: string): string {

@@ -1,16 +1,21 @@
 import type { Replica } from '../consensus/replica.js';
 import type { Clock, Timer } from '../contracts/clock.js';
 import type { Logger } from '../contracts/logger.js';
-import type { SnapshotResponse } from '../contracts/messages.js';
+import type { SnapshotMetadata, SnapshotResponse } from '../contracts/messages.js';
 import type { Transport } from '../contracts/transport.js';
 import { isDamage } from '../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../disk/snapshot-store.js';
+import type { Capabilities } from './capabilities.js';
+import { configurationBytes } from './member-checks.js';
 import type { SnapshotReaders } from './snapshot-readers.js';
 
 /** Chunks sent ahead of the receiver's answers. */
 const chunksAhead = 4;
 /** How often a silent receiver is asked again before the transfer is given up. */
 const maxAttempts = 5;
+
+/** The rest of a chunk's header: numbers, and the ids of removed members. */
+const headerOverheadBytes = 16 * 1024;
 
 interface Transfer {
   readonly peer: string;
@@ -36,6 +41,7 @@ export interface SnapshotSenderParts {
   readonly store: SnapshotStore;
   readonly readers: SnapshotReaders;
   readonly transport: Transport;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly options: {
@@ -166,7 +172,7 @@ export class SnapshotSender {
       const offset = transfer.sent;
       // The snapshot may have been taken with larger chunks than are wanted now.
       const chunk = metadata.size === 0 ? new Uint8Array(0) : await store.readFrom(transfer.snapshot, offset);
-      const data = chunk.subarray(0, this.parts.options.snapshotChunkBytes);
+      const data = chunk.subarray(0, this.chunkBytes(metadata));
       const { leadership, term } = replica;
       if (this.transfers.get(transfer.peer) !== transfer || leadership === null || term !== transfer.term) return;
       if (transfer.sent !== offset) continue;
@@ -177,6 +183,13 @@ export class SnapshotSender {
       ahead = transfer.ahead - Math.ceil((transfer.sent - transfer.acknowledged) / Math.max(1, data.length));
       if (metadata.size === 0) return;
     }
+  }
+
+  /** Each chunk shares its message with the snapshot's header. */
+  private chunkBytes({ configuration }: SnapshotMetadata): number {
+    const { options, capabilities } = this.parts;
+    const room = capabilities.limit.messageBytes - headerOverheadBytes - configurationBytes(configuration);
+    return Math.max(1, Math.min(options.snapshotChunkBytes, room));
   }
 
   private charge(transfer: Transfer, bytes: number): void {

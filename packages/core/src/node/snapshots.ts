@@ -7,6 +7,7 @@ import type { Transport } from '../contracts/transport.js';
 import { isDamage } from '../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../disk/snapshot-store.js';
 import type { Applier } from './applier.js';
+import type { Capabilities } from './capabilities.js';
 import type { Driver } from './driver.js';
 import type { Emitter } from './events.js';
 import type { RaftTuning } from './options.js';
@@ -22,6 +23,7 @@ export interface SnapshotsParts {
   readonly driver: Driver;
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore' | 'restoreFrom'>;
   readonly store: SnapshotStore;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
   readonly emitter: Emitter;
   /** The snapshot that was found at the start. */
@@ -68,6 +70,7 @@ export class Snapshots {
       replica,
       store,
       readers: this.readers,
+      capabilities: parts.capabilities,
       transport,
       clock,
       logger,

@@ -82,9 +82,7 @@ export class Snapshotter {
     }
     onStarted(capture.index);
     const key: SnapshotKey = { origin: 'own', index: capture.index, term: capture.term };
-    // What an attempt that failed has left.
-    await store.remove(key, 0);
-    const { size, checksum } = await this.writeChunks(key, capture.stream);
+    const { size, checksum } = await this.writeChunks(key, capture);
     const newest = replica.log.snapshot;
     if (newest !== null && newest.index >= capture.index) {
       // Another node's newer snapshot has replaced the log meanwhile, and what it knew of the time of this one.
@@ -114,14 +112,13 @@ export class Snapshotter {
     return { index, term, configuration, configurationIndex, clusterTime, size, checksum, created };
   }
 
-  private async writeChunks(
-    key: SnapshotKey,
-    stream: AsyncIterable<Uint8Array>,
-  ): Promise<{ size: number; checksum: number }> {
+  private async writeChunks(key: SnapshotKey, { stream, close }: Capture): Promise<{ size: number; checksum: number }> {
     const { store, options } = this.parts;
     let size = 0;
     let checksum = 0;
     try {
+      // What an attempt that failed has left.
+      await store.remove(key, 0);
       for await (const chunk of chunksOf(stream, options.snapshotChunkBytes)) {
         if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
         await store.putChunk(key, size, chunk);
@@ -129,6 +126,7 @@ export class Snapshotter {
         size += chunk.length;
       }
     } catch (error) {
+      close().catch(() => {});
       // Where this fails too, the next start does it.
       if (!this.stopped) await store.remove(key, size).catch(() => {});
       throw error;

@@ -2,7 +2,7 @@ import type { NodeStatus, Stats } from './api.js';
 import { clusterInfo } from './describe.js';
 import type { Runtime } from './runtime.js';
 
-type Shared = 'replica' | 'applied' | 'elections' | 'driver' | 'vitals';
+type Shared = 'replica' | 'applied' | 'elections' | 'driver' | 'vitals' | 'capabilities';
 
 interface AnyRuntime extends Pick<Runtime<unknown, unknown, unknown, unknown>, Shared> {
   readonly snapshots: { readonly total: number };

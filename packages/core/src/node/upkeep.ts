@@ -4,12 +4,13 @@ import type { Logger } from '../contracts/logger.js';
 import type { Storage } from '../contracts/storage.js';
 import type { DurableLog } from '../disk/durable-log.js';
 import { RaftError } from '../errors.js';
+import type { AppliedIndex } from './applied-index.js';
+import type { Capabilities } from './capabilities.js';
 import type { Driver } from './driver.js';
 import { LogRepair } from './log-repair.js';
 import { LostEntries } from './lost-entries.js';
 import { OthersEntries } from './others-entries.js';
 import type { PeerCalls } from './peer-calls.js';
-import type { AppliedIndex } from './reads.js';
 import { Scrubber } from './scrubber.js';
 import type { Snapshots } from './snapshots.js';
 
@@ -25,6 +26,7 @@ export interface UpkeepParts {
   readonly driver: Driver;
   readonly durable: DurableLog;
   readonly peerCalls: PeerCalls;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
   readonly applied: AppliedIndex;
   snapshots(): Snapshots;

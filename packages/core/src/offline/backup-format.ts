@@ -1,6 +1,8 @@
+import { isUint8Array } from 'node:util/types';
 import { crc32 } from 'node:zlib';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import { RaftError } from '../errors.js';
+import { newerFormat } from '../log/newer-format.js';
 
 /*
  * The bytes of a backup:
@@ -31,16 +33,39 @@ export async function* encodeBackup(
   yield frameHeader(0, header.snapshot.checksum);
 }
 
-/** Reads a backup's header, and then its snapshot, checked as it is read. Both throw `RAFT_STORAGE_CORRUPT`. */
-export async function decodeBackup(
+/** A backup whose header has been read. */
+export interface OpenBackup {
+  readonly header: BackupHeader;
+  /** Checked as it is read. */
+  readonly snapshot: AsyncGenerator<Uint8Array>;
+}
+
+/**
+ * Reads a backup, and closes `stream` whatever happens. Throws `RAFT_STORAGE_CORRUPT` for a corrupt backup, and
+ * `RAFT_UNSUPPORTED_VERSION` for one of a newer format.
+ */
+export async function withBackup<T>(
   stream: AsyncIterable<Uint8Array>,
-): Promise<{ readonly header: BackupHeader; readonly snapshot: AsyncGenerator<Uint8Array> }> {
+  use: (backup: OpenBackup) => Promise<T>,
+): Promise<T> {
   const reader = new Reader(stream);
-  if (!(await reader.take(magic.length)).equals(magic)) throw damaged('it does not begin like one');
-  const { data } = await nextFrame(reader);
-  if (data.length === 0) throw damaged('it has no header');
-  const header = JSON.parse(data.toString('utf8')) as BackupHeader;
-  return { header, snapshot: snapshotOf(reader, header) };
+  try {
+    checkMagic(await reader.take(magic.length));
+    const { data } = await nextFrame(reader);
+    if (data.length === 0) throw damaged('it has no header');
+    const header = JSON.parse(data.toString('utf8')) as BackupHeader;
+    return await use({ header, snapshot: snapshotOf(reader, header) });
+  } finally {
+    await reader.close();
+  }
+}
+
+function checkMagic(found: Buffer): void {
+  if (found.equals(magic)) return;
+  const version = /^RAFTBAK([2-9])$/.exec(found.toString('latin1'))?.[1];
+  throw version === undefined
+    ? damaged('it does not begin like one')
+    : newerFormat(`the backup has version ${version}`);
 }
 
 async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGenerator<Uint8Array> {
@@ -52,9 +77,10 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
       size += data.length;
       total = crc32(data, total);
       yield data;
-    } else if (size === snapshot.size && total === snapshot.checksum && total === checksum) return;
+    } else if (size === snapshot.size && total === snapshot.checksum && total === checksum) break;
     else throw damaged('its snapshot is not the one it names');
   }
+  if (!(await reader.isAtEnd())) throw damaged('more bytes follow its end, as when two are appended to one file');
 }
 
 /** A frame without data is the last one, and its checksum that of all data. */
@@ -102,11 +128,26 @@ class Reader {
     while (length < bytes) {
       const { done, value } = await this.chunks.next();
       if (done === true) throw damaged('it ends too early');
-      parts.push(Buffer.from(value.buffer, value.byteOffset, value.byteLength));
+      if (!isUint8Array(value)) throw damaged('it was read as text, not as bytes');
+      // A copy: the source may reuse its buffer.
+      parts.push(Buffer.from(value));
       length += value.length;
     }
     const joined = parts.length === 1 ? parts[0]! : Buffer.concat(parts);
     this.buffered = joined.subarray(bytes);
     return joined.subarray(0, bytes);
+  }
+
+  async isAtEnd(): Promise<boolean> {
+    if (this.buffered.length > 0) return false;
+    for (;;) {
+      const { done, value } = await this.chunks.next();
+      if (done === true || value.length > 0) return done === true;
+    }
+  }
+
+  /** The outcome of reading matters more than a source that fails to close. */
+  async close(): Promise<void> {
+    await Promise.resolve(this.chunks.return?.()).catch(() => {});
   }
 }

@@ -1,6 +1,6 @@
 import type { Random } from '../contracts/clock.js';
 import type { Storage } from '../contracts/storage.js';
-import { checkMember } from '../node/plans.js';
+import { checkMember } from '../node/member-checks.js';
 import { systemRandom } from '../node/system-clock.js';
 import { found } from './found.js';
 import { refuseState, withStorage } from './open.js';
@@ -22,9 +22,9 @@ export interface BootstrapOptions {
 export function bootstrap(options: BootstrapOptions): Promise<void> {
   const { storage, nodeId: id, clusterId = 'default', address, port, random = systemRandom } = options;
   const member = { id, address, port };
-  return withStorage(storage, async () => {
+  return withStorage(storage, async (opened) => {
     checkMember(member);
-    await refuseState(storage);
+    await refuseState(storage, opened);
     const last = { index: 0, term: 0 };
     await found(storage, { clusterId, member, last, term: 1, clusterTime: 0, removed: [], random }, []);
   });

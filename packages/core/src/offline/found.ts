@@ -2,12 +2,11 @@ import { encodeConfiguration, votersOnly } from '../consensus/configuration.js';
 import type { Random } from '../contracts/clock.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import type { PeerAddress } from '../contracts/transport.js';
-import { drawName, type Identity } from '../disk/identity.js';
+import { drawName, type Identity, setIdentity } from '../disk/identity.js';
 import {
   formationKey,
   foundedKey,
   hardStateKey,
-  identityKey,
   logEnd,
   logKey,
   logTailKey,
@@ -63,7 +62,7 @@ export async function found(storage: Storage, founding: Founding, ops: readonly 
       { type: 'set', key: logKey(index), value: block.bytes },
       setRecord(logTailKey, { index, term }),
       setRecord(hardStateKey, { term, vote: null }),
-      setRecord(identityKey, identity),
+      setIdentity(identity),
       setRecord(foundedKey, Math.min(before, last.index)),
     ],
     { sync: true },

@@ -3,8 +3,10 @@ import type { Configuration } from '../contracts/configuration.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { Storage } from '../contracts/storage.js';
 import { DurableLog } from '../disk/durable-log.js';
-import { logStartKey } from '../disk/keys.js';
-import { readWhole } from '../disk/record.js';
+import { logStartKey, logTailKey, snapshotKey } from '../disk/keys.js';
+import { openStorage } from '../disk/open-storage.js';
+import { corruptRecord, readWhole } from '../disk/record.js';
+import type { StoredSnapshot } from '../disk/snapshot-store.js';
 import { EntryType, type LogEntry } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
 import { decodeRequest } from '../sessions/request.js';
@@ -49,8 +51,8 @@ export interface ReadStoredLogOptions {
 
 /** See `RaftNode.inspect`. */
 export function inspect(storage: Storage): Promise<StoredNode> {
-  return withStorage(storage, async () => {
-    const { identity, hardState, log, snapshot, damaged } = await readState(storage);
+  return withStorage(storage, async (opened) => {
+    const { identity, hardState, log, snapshot, damaged } = await readState(storage, opened);
     const { firstIndex, lastIndex, lastTerm, configuration, configurationIndex, promised, isWhole } = log;
     return {
       nodeId: identity?.nodeId ?? null,
@@ -74,18 +76,24 @@ export async function* readStoredLog(
   storage: Storage,
   { from = 1, limit = Number.POSITIVE_INFINITY }: ReadStoredLogOptions = {},
 ): AsyncGenerator<StoredEntry> {
-  await storage.open();
+  const { lostWrites } = await openStorage(storage);
   try {
     // The first block can begin with entries that a snapshot has replaced.
     const start = await readWhole<LogPosition>(storage, logStartKey);
-    const first = Math.max(from, (start?.index ?? 0) + 1);
+    const snapshot = start === null ? await readWhole<StoredSnapshot>(storage, snapshotKey) : undefined;
+    const first = Math.max(from, ((start ?? snapshot?.metadata)?.index ?? 0) + 1);
     let left = limit;
+    let next = first;
     for await (const block of new DurableLog(storage, true).blocks(first)) {
       for (const entry of block.entries(Math.max(first, block.firstIndex))) {
         if (left-- <= 0) return;
         yield explained(entry);
       }
+      next = block.lastIndex + 1;
+      if (left <= 0) return;
     }
+    const tail = await readWhole<LogPosition>(storage, logTailKey);
+    if (lostWrites || (tail?.index ?? 0) >= next) throw corruptRecord(storage, `log entry ${next}`);
   } finally {
     await storage.close();
   }

@@ -1,29 +1,31 @@
 import type { Storage } from '../contracts/storage.js';
 import { DurableLog } from '../disk/durable-log.js';
 import { hardStateKey, logEnd, logStart, snapshotKey } from '../disk/keys.js';
+import { type OpenedStorage, openStorage } from '../disk/open-storage.js';
 import { decodeRecord } from '../disk/record.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
 import { type StoredState, StoredStateReader } from '../disk/stored-state.js';
 import { RaftError } from '../errors.js';
 
 /** Opens a storage that no node runs on, and closes it whatever happens. */
-export async function withStorage<T>(storage: Storage, use: () => Promise<T>): Promise<T> {
-  await storage.open();
+export async function withStorage<T>(storage: Storage, use: (opened: OpenedStorage) => Promise<T>): Promise<T> {
+  const opened = await openStorage(storage);
   try {
-    return await use();
+    return await use(opened);
   } finally {
     await storage.close();
   }
 }
 
 /** Everything that a node would find at its start, as far as it is whole. */
-export function readState(storage: Storage): Promise<StoredState> {
+export function readState(storage: Storage, { lostWrites }: OpenedStorage): Promise<StoredState> {
   const parts = { storage, durable: new DurableLog(storage, true), snapshots: new SnapshotStore(storage) };
-  return new StoredStateReader({ ...parts, logCacheBytes: 0, machineAt: 0 }).read();
+  return new StoredStateReader({ ...parts, lostWrites, logCacheBytes: 0, machineAt: 0 }).read();
 }
 
 /** Whether an open storage belongs to a member of a cluster, or to one that has voted: damaged records count too. */
-async function holdsState(storage: Storage): Promise<boolean> {
+async function holdsState(storage: Storage, { lostWrites }: OpenedStorage): Promise<boolean> {
+  if (lostWrites) return true;
   if ((await storage.get(snapshotKey)) !== undefined) return true;
   if ((await storage.getRange(logStart, logEnd, { limit: 1 })).length > 0) return true;
   const hardState = await storage.get(hardStateKey);
@@ -34,11 +36,11 @@ async function holdsState(storage: Storage): Promise<boolean> {
 
 /** Whether a storage, closed before and after, holds the data of a member. */
 export function hasState(storage: Storage): Promise<boolean> {
-  return withStorage(storage, () => holdsState(storage));
+  return withStorage(storage, (opened) => holdsState(storage, opened));
 }
 
-export async function refuseState(storage: Storage): Promise<void> {
-  if (!(await holdsState(storage))) return;
+export async function refuseState(storage: Storage, opened: OpenedStorage): Promise<void> {
+  if (!(await holdsState(storage, opened))) return;
   const what = 'the storage holds the data of a member already, and nothing was changed';
   throw new RaftError('RAFT_ALREADY_BOOTSTRAPPED', `${what}. Start the node as it is, or give it an empty storage`);
 }

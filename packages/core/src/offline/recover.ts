@@ -47,8 +47,8 @@ export interface RecoveryReport {
 /** See `RaftNode.recoverCluster`. */
 export function recoverCluster(options: RecoverOptions): Promise<RecoveryReport> {
   const { storage, nodeId, clusterId = 'default', dryRun = false, random = systemRandom } = options;
-  return withStorage(storage, async () => {
-    const state = await readState(storage);
+  return withStorage(storage, async (opened) => {
+    const state = await readState(storage, opened);
     if (state.identity !== null) checkIdentity(state.identity, { nodeId, clusterId });
     requireLog(state);
     const { log, hardState } = state;
@@ -59,6 +59,7 @@ export function recoverCluster(options: RecoverOptions): Promise<RecoveryReport>
     const member = memberFor(state, options);
     const removed = report.formerMembers.filter((id) => id !== nodeId);
     await found(storage, { clusterId, member, last, term, clusterTime: log.clusterTime, removed, random }, []);
+    if (opened.lostWrites) await storage.acceptLoss?.();
     return report;
   });
 }

@@ -7,7 +7,8 @@ import { setRecord } from '../disk/record.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
 import { RaftError } from '../errors.js';
 import { systemRandom } from '../node/system-clock.js';
-import { type BackupHeader, decodeBackup } from './backup-format.js';
+import { checkStateVersion } from '../sessions/state-stream.js';
+import { type BackupHeader, withBackup } from './backup-format.js';
 import { found } from './found.js';
 import { refuseState, withStorage } from './open.js';
 
@@ -38,29 +39,30 @@ export function restore(
   options: RestoreOptions = {},
 ): Promise<RestoreResult> {
   const { random = systemRandom } = options;
-  return withStorage(storage, async () => {
-    await refuseState(storage);
-    const { header, snapshot } = await decodeBackup(backup);
-    const { nodeId, clusterId, address, port } = settle(header, options);
-    const { index, term, clusterTime, size, configuration } = header.snapshot;
-    const key: SnapshotKey = { origin: 'received', index, term };
-    await write(storage, key, snapshot);
-    // Nothing of it counts before this: a restore that was interrupted left an empty storage behind.
-    await found(
-      storage,
-      {
-        clusterId,
-        member: { id: nodeId, address, port },
-        last: { index, term },
-        term: laterGeneration(term, random),
-        clusterTime,
-        removed: configuration.members.map(({ id }) => id).filter((id) => id !== nodeId),
-        random,
-      },
-      [setRecord(logStartKey, { index, term }), setRecord(snapshotKey, { key, metadata: header.snapshot })],
-    );
-    return { nodeId, clusterId, index, bytes: size };
-  });
+  return withBackup(backup, ({ header, snapshot }) =>
+    withStorage(storage, async (opened) => {
+      await refuseState(storage, opened);
+      const { nodeId, clusterId, address, port } = settle(header, options);
+      const { index, term, clusterTime, size, configuration } = header.snapshot;
+      const key: SnapshotKey = { origin: 'received', index, term };
+      await write(storage, key, snapshot);
+      // Nothing of it counts before this: a restore that was interrupted left an empty storage behind.
+      await found(
+        storage,
+        {
+          clusterId,
+          member: { id: nodeId, address, port },
+          last: { index, term },
+          term: laterGeneration(term, random),
+          clusterTime,
+          removed: configuration.members.map(({ id }) => id).filter((id) => id !== nodeId),
+          random,
+        },
+        [setRecord(logStartKey, { index, term }), setRecord(snapshotKey, { key, metadata: header.snapshot })],
+      );
+      return { nodeId, clusterId, index, bytes: size };
+    }),
+  );
 }
 
 function settle(header: BackupHeader, options: RestoreOptions): Required<Omit<RestoreOptions, 'random'>> {
@@ -78,6 +80,7 @@ async function write(storage: Storage, key: SnapshotKey, snapshot: AsyncIterable
   const store = new SnapshotStore(storage);
   let offset = 0;
   for await (const chunk of snapshot) {
+    if (offset === 0) checkStateVersion(chunk);
     await store.putChunk(key, offset, chunk);
     offset += chunk.length;
   }

@@ -31,7 +31,8 @@ export function answerOf<R>(verdict: Verdict, question: Question, codec: Codec<R
       throw problem('RAFT_SESSION_CONFLICT', `${what}: its answer is not kept, and it is not applied`, question, true);
     }
     case 'opened':
-      throw RaftError.internal('a command was answered like an opening');
+    case 'full':
+      throw RaftError.internal(`a command was answered with '${verdict.type}'`);
   }
 }
 

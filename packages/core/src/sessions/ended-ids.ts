@@ -1,42 +1,69 @@
-/** Ids in each of the two generations. */
+/** Ids in one generation. Like the other bound, it is part of what the log means. */
 const generationSize = 50_000;
+/** About 100 MiB of memory with ids like UUIDs. */
+const maxGenerations = 20;
 
 type Ended = readonly [id: string, highest: number];
 
+interface Generation {
+  readonly ids: Map<string, number>;
+  /** Cluster time until which it must stay; 0 when it holds no session that ended early. */
+  keepUntil: number;
+}
+
 /**
- * The sessions that have ended, and the highest number that each has used, so that a late repetition does not act a
- * second time: neither by opening a new session, nor in one that was opened again under the same id. The last 50,000 are
- * remembered at least, and 100,000 at most.
+ * Tombstones of the sessions that have ended, with the highest sequence number of each, so that a late retry is not
+ * applied a second time: neither by opening a new session, nor in one that was opened again under the same id.
+ *
+ * The last 50,000 are always kept. A tombstone with a `keepUntil` also stays until that time.
  */
 export class EndedIds {
-  private older: Map<string, number>;
-  private recent: Map<string, number>;
+  /** The oldest first; at least two. */
+  private readonly list: Generation[];
 
-  constructor([older, recent]: readonly (readonly Ended[])[] = []) {
-    this.older = new Map(older);
-    this.recent = new Map(recent);
+  constructor(generations: readonly (readonly Ended[])[] = [[], []], keptUntil: readonly number[] = []) {
+    this.list = generations.map((ids, i) => ({ ids: new Map(ids), keepUntil: keptUntil[i] ?? 0 }));
   }
 
-  /** What to make an equal one of. */
+  /** With `keptUntil`, what to make an equal one of. */
   get generations(): readonly (readonly Ended[])[] {
-    return [[...this.older], [...this.recent]];
+    return this.list.map(({ ids }) => [...ids]);
+  }
+
+  get keptUntil(): readonly number[] {
+    return this.list.map(({ keepUntil }) => keepUntil);
+  }
+
+  /** No session may be opened until the oldest generation can go. */
+  get isFull(): boolean {
+    return this.list.length > maxGenerations;
   }
 
   /** Undefined when no such session has ended. */
   highestOf(id: string): number | undefined {
-    return this.recent.get(id) ?? this.older.get(id);
+    for (let i = this.list.length - 1; i >= 0; i--) {
+      const highest = this.list[i]!.ids.get(id);
+      if (highest !== undefined) return highest;
+    }
+    return undefined;
   }
 
-  add(id: string, highest: number): void {
-    if (this.recent.size >= generationSize) {
-      this.older = this.recent;
-      this.recent = new Map();
+  add(id: string, highest: number, time = 0, keepUntil = 0): void {
+    if (this.list.at(-1)!.ids.size >= generationSize) {
+      this.list.push({ ids: new Map(), keepUntil: 0 });
+      this.expire(time);
     }
-    this.recent.set(id, highest);
+    const recent = this.list.at(-1)!;
+    recent.ids.set(id, highest);
+    recent.keepUntil = Math.max(recent.keepUntil, keepUntil);
+  }
+
+  /** Drops the generations that need not stay at this cluster time. */
+  expire(time: number): void {
+    while (this.list.length > 2 && this.list[0]!.keepUntil <= time) this.list.shift();
   }
 
   delete(id: string): void {
-    this.recent.delete(id);
-    this.older.delete(id);
+    for (const { ids } of this.list) ids.delete(id);
   }
 }

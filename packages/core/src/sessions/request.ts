@@ -1,4 +1,4 @@
-import { RaftError } from '../errors.js';
+import { newerFormat } from '../log/newer-format.js';
 
 /** What a session entry asks for: it is all that decides, on every node alike. */
 export interface SessionRequest {
@@ -13,6 +13,8 @@ export interface SessionRequest {
   /** The client has seen the answers to all commands up to this number. */
   readonly acknowledged: number;
   readonly command: Uint8Array;
+  /** Version 2, of feature level 2: from this entry on, the table keeps the tombstones of evicted sessions. */
+  readonly keepsEvicted?: boolean;
 }
 
 /*
@@ -26,14 +28,23 @@ export interface SessionRequest {
  *   26      id, command
  */
 const version = 1;
+const keepsEvictedVersion = 2;
 const headerBytes = 26;
 
 /** Holders and sequences are below this. */
 export const sequenceLimit = 2 ** 48;
 
-export function encodeRequest({ id, ttlMs, holder, sequence, acknowledged, command }: SessionRequest): Buffer {
+export function encodeRequest({
+  id,
+  ttlMs,
+  holder,
+  sequence,
+  acknowledged,
+  command,
+  keepsEvicted,
+}: SessionRequest): Buffer {
   const bytes = Buffer.allocUnsafe(headerBytes + id.length + command.length);
-  bytes[0] = version;
+  bytes[0] = keepsEvicted === true ? keepsEvictedVersion : version;
   bytes.writeUIntLE(Math.min(Math.ceil(ttlMs), sequenceLimit - 1), 1, 6);
   bytes.writeUIntLE(holder, 7, 6);
   bytes.writeUIntLE(sequence, 13, 6);
@@ -44,12 +55,15 @@ export function encodeRequest({ id, ttlMs, holder, sequence, acknowledged, comma
   return bytes;
 }
 
+/** Throws `RAFT_UNSUPPORTED_VERSION` for the data of a session entry of a newer format. */
+export function checkRequestVersion(data: Uint8Array): void {
+  if (data[0] !== version && data[0] !== keepsEvictedVersion)
+    throw newerFormat(`a session entry has version ${data[0]}`);
+}
+
 export function decodeRequest(data: Uint8Array): SessionRequest {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
-  if (bytes[0] !== version) {
-    const message = `a session entry has version ${bytes[0]}, and this node knows version ${version}; upgrade it`;
-    throw new RaftError('RAFT_UNSUPPORTED_VERSION', message);
-  }
+  checkRequestVersion(bytes);
   const end = headerBytes + bytes[25]!;
   return {
     id: bytes.toString('latin1', headerBytes, end),
@@ -58,6 +72,7 @@ export function decodeRequest(data: Uint8Array): SessionRequest {
     sequence: bytes.readUIntLE(13, 6),
     acknowledged: bytes.readUIntLE(19, 6),
     command: bytes.subarray(end),
+    ...(bytes[0] === keepsEvictedVersion && { keepsEvicted: true }),
   };
 }
 

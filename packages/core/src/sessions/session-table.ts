@@ -13,11 +13,12 @@ import { type Outcome, Session } from './session.js';
  * - `resumed`: another `ClientSession` has taken the session over.
  * - `forgotten`: the client has said that it has seen the answer, or that it needs it no more.
  * - `mismatched`: the number belongs to another command.
+ * - `full`: no session can be opened without forgetting one that a client may still retry.
  */
 export type Verdict =
   | { readonly type: 'opened'; readonly next: number }
   | { readonly type: 'done'; readonly outcome: Outcome }
-  | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' };
+  | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'full' };
 
 /** A caller that numbers its commands itself opens a session by using it, with a number up to this. */
 export const openingNumbers = 128;
@@ -37,6 +38,8 @@ type SessionImage = Pick<
 
 interface TableImage {
   readonly ended: EndedIds['generations'];
+  /** Present once the table keeps evicted sessions. */
+  readonly keptUntil?: EndedIds['keptUntil'];
   /** The one that was heard of longest ago first. */
   readonly sessions: readonly SessionImage[];
 }
@@ -46,7 +49,14 @@ interface TableImage {
  * included, so it is the same on every node at the same index.
  */
 export class SessionTable {
+  /**
+   * An evicted session's tombstone stays for the rest of its time to live. The first release drops it after 50,000 more,
+   * so this is switched on by an entry, and never off.
+   */
+  keepsEvicted: boolean;
   private readonly sessions = new Map<string, Session>();
+  /** Cluster time of the entry being applied. */
+  private time = 0;
   private readonly recency = new Recency();
   private readonly ended: EndedIds;
   private sessionBytes = 0;
@@ -58,7 +68,8 @@ export class SessionTable {
     text?: string,
   ) {
     const image = text === undefined ? undefined : (JSON.parse(text) as TableImage);
-    this.ended = new EndedIds(image?.ended);
+    this.ended = new EndedIds(image?.ended, image?.keptUntil);
+    this.keepsEvicted = image?.keptUntil !== undefined;
     for (const session of image?.sessions ?? []) this.add(restored(session));
   }
 
@@ -71,8 +82,15 @@ export class SessionTable {
     return this.sessionBytes + this.answerBytes;
   }
 
+  /** Evictions are near, and early enough for a node that lags to notice before they begin. */
+  get isCrowded(): boolean {
+    return this.sessionBytes > maxTableBytes / 4;
+  }
+
   /** Ends the sessions that have been silent for too long at this cluster time. */
   expire(time: number): void {
+    this.time = time;
+    this.ended.expire(time);
     for (let { oldest } = this.recency; oldest !== null && oldest.expiresAt <= time; { oldest } = this.recency) {
       this.end(oldest);
     }
@@ -81,8 +99,10 @@ export class SessionTable {
   /** Decides about a request; null for a new command: it is to be applied, and then recorded. */
   decide(request: SessionRequest, time: number): Verdict | null {
     const { holder, sequence, acknowledged, command } = request;
+    this.time = time;
+    this.keepsEvicted ||= request.keepsEvicted === true;
     const session = this.find(request, time);
-    if (session === null) return { type: 'expired' };
+    if (typeof session === 'string') return { type: session };
     session.expiresAt = time + request.ttlMs;
     this.recency.renew(session);
     if (sequence === 0) {
@@ -121,17 +141,22 @@ export class SessionTable {
       const numbers = { acknowledged, highest, expiredUpTo, skippedUpTo };
       return { id, holder, expiresAt, ...numbers, outcomes: [...outcomes] };
     });
-    return piecesOf({ ended: this.ended.generations, sessions });
+    return piecesOf({
+      ended: this.ended.generations,
+      ...(this.keepsEvicted && { keptUntil: this.ended.keptUntil }),
+      sessions,
+    });
   }
 
-  /** The session that is meant; one that the request may open is made. Null when it has ended, or never was. */
-  private find({ id, holder, sequence, ttlMs }: SessionRequest, time: number): Session | null {
+  /** The session that is meant; one that the request may open is made. `expired` when it has ended, or never was. */
+  private find({ id, holder, sequence, ttlMs }: SessionRequest, time: number): Session | 'expired' | 'full' {
     const known = this.sessions.get(id);
     if (known !== undefined && known.expiresAt > time) return known;
     if (known !== undefined) this.end(known);
     const usedBefore = this.ended.highestOf(id);
     const opens = sequence === 0 || (holder === 0 && sequence <= openingNumbers && usedBefore === undefined);
-    if (!opens) return null;
+    if (!opens) return 'expired';
+    if (this.ended.isFull) return 'full';
     this.ended.delete(id);
     const session = new Session(id, holder, time + ttlMs);
     session.highest = usedBefore ?? 0;
@@ -174,7 +199,8 @@ export class SessionTable {
     this.sessions.delete(session.id);
     this.recency.remove(session);
     this.count(session, -1);
-    this.ended.add(session.id, session.highest);
+    const keepUntil = this.keepsEvicted && session.expiresAt > this.time ? session.expiresAt : 0;
+    this.ended.add(session.id, session.highest, this.time, keepUntil);
     this.onEnded(session.id);
   }
 }
@@ -182,8 +208,9 @@ export class SessionTable {
 /** Written in a few milliseconds. */
 const sessionsPerPiece = 1_000;
 
-function* piecesOf({ ended, sessions }: TableImage): Generator<string> {
-  yield `{"ended":${JSON.stringify(ended)},"sessions":[`;
+function* piecesOf({ ended, keptUntil, sessions }: TableImage): Generator<string> {
+  for (const [i, generation] of ended.entries()) yield `${i === 0 ? '{"ended":[' : ','}${JSON.stringify(generation)}`;
+  yield `]${keptUntil === undefined ? '' : `,"keptUntil":${JSON.stringify(keptUntil)}`},"sessions":[`;
   for (let from = 0; from < sessions.length; from += sessionsPerPiece) {
     const piece = JSON.stringify(sessions.slice(from, from + sessionsPerPiece)).slice(1, -1);
     yield from === 0 ? piece : `,${piece}`;

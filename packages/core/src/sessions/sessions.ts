@@ -33,6 +33,16 @@ export class Sessions<R> {
     return this.table.bytes;
   }
 
+  /** See `SessionTable.keepsEvicted`. */
+  get keepsEvicted(): boolean {
+    return this.table.keepsEvicted;
+  }
+
+  /** Whether the next session entry should switch `keepsEvicted` on. */
+  get shouldKeepEvicted(): boolean {
+    return !this.table.keepsEvicted && this.table.isCrowded;
+  }
+
   /** Settles when what was applied so far can be told: after a restart the answers have to be the same. */
   get written(): Promise<void> | undefined {
     return this.journal?.written;
@@ -40,7 +50,7 @@ export class Sessions<R> {
 
   /** To be called before every entry, with its cluster time: members cut the log into pieces of their own. */
   expire(clusterTime: number): void {
-    if (this.table.size > 0) this.table.expire(clusterTime);
+    if (this.table.size > 0 || this.table.keepsEvicted) this.table.expire(clusterTime);
   }
 
   /** `run` has a new command applied by the state machine. */

@@ -1,4 +1,5 @@
 import { RaftError } from '../errors.js';
+import { newerFormat } from '../log/newer-format.js';
 
 /*
  * The bytes of a snapshot:
@@ -8,6 +9,8 @@ import { RaftError } from '../errors.js';
  *           the state machine's own bytes
  */
 const version = 1;
+/** The same layout, with a session table that keeps evicted sessions: the first release would misread it. */
+const keepsEvictedVersion = 2;
 const headerBytes = 5;
 
 /** The state of a node at one index. */
@@ -32,8 +35,10 @@ export function begun(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Arr
     first = null;
     return result;
   };
+  let closing: Promise<unknown> | undefined;
   const end = async (): Promise<IteratorResult<Uint8Array>> => {
-    await parts.return?.();
+    closing ??= Promise.resolve(parts.return?.());
+    await closing;
     return { done: true, value: undefined };
   };
   return { [Symbol.asyncIterator]: () => ({ next, return: end }) };
@@ -44,6 +49,7 @@ export async function* joinState(
   sessions: Iterable<string>,
   machine: AsyncIterable<Uint8Array>,
   turn: () => Promise<void> = () => Promise.resolve(),
+  keepsEvicted = false,
 ): AsyncGenerator<Uint8Array> {
   const pieces: Buffer[] = [];
   for (const piece of sessions) {
@@ -51,7 +57,7 @@ export async function* joinState(
     await turn();
   }
   const header = Buffer.alloc(headerBytes);
-  header[0] = version;
+  header[0] = keepsEvicted ? keepsEvictedVersion : version;
   header.writeUInt32LE(
     pieces.reduce((bytes, { length }) => bytes + length, 0),
     1,
@@ -59,6 +65,11 @@ export async function* joinState(
   yield header;
   yield* pieces;
   yield* machine;
+}
+
+/** Throws `RAFT_UNSUPPORTED_VERSION` when the snapshot that begins with these bytes has a newer format. */
+export function checkStateVersion(first: Uint8Array): void {
+  if (first[0] !== version && first[0] !== keepsEvictedVersion) throw newerFormat(`a snapshot has version ${first[0]}`);
 }
 
 /** Takes the stream of a snapshot apart. What is left of it is read, or closed, through `machine`. */
@@ -77,10 +88,7 @@ export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<Sta
     return joined;
   };
   const header = await atLeast(headerBytes);
-  if (header[0] !== version) {
-    const message = `a snapshot has version ${header[0]}, and this node knows version ${version}; upgrade it`;
-    throw new RaftError('RAFT_UNSUPPORTED_VERSION', message);
-  }
+  checkStateVersion(header);
   const end = headerBytes + header.readUInt32LE(1);
   const section = await atLeast(end);
   return { sessions: section.toString('utf8', headerBytes, end), machine: rest(section.subarray(end), chunks) };

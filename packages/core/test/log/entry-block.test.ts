@@ -155,12 +155,15 @@ describe('damage', () => {
   });
 
   it.each([
-    ['entry type 9 is not known', 9, blockHeaderBytes],
-    ['version 2 is not known', 2, 4],
+    ['a log entry has type 9', 9, blockHeaderBytes],
+    ['a log block has version 2', 2, 4],
   ])('mixed versions: refused because %s', (reason, value, offset) => {
     const newer = Buffer.from(bytes);
     newer.writeUInt8(value, offset);
-    expect(corrupt(resealed(newer))).toMatchObject({ message: expect.stringContaining(reason) });
+    expect(corrupt(resealed(newer))).toMatchObject({
+      code: 'RAFT_UNSUPPORTED_VERSION',
+      message: expect.stringContaining(reason),
+    });
   });
 
   it('any bytes at all are read or refused, nothing else', () => {
@@ -168,7 +171,8 @@ describe('damage', () => {
       fc.property(fc.uint8Array({ maxLength: 120 }), (noise) => {
         const sealed = Buffer.concat([Buffer.alloc(4), Buffer.from([1, 0, 0, 0]), Buffer.from(noise)]);
         const error = corrupt(resealed(sealed));
-        if (error !== undefined) expect(error).toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+        if (error !== undefined)
+          expect(error).toMatchObject({ code: expect.stringMatching(/^RAFT_(STORAGE_CORRUPT|UNSUPPORTED_VERSION)$/) });
       }),
       { numRuns: 500 },
     );

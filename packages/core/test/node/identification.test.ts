@@ -5,11 +5,13 @@ import type { Replica } from '../../src/consensus/replica.js';
 import { memoryStorage, silentLogger } from '../../src/index.js';
 import { Identification, type IdentificationParts } from '../../src/node/identification.js';
 import { heartbeat, voteRequest } from '../consensus/harness/index.js';
+import { capabilities } from './support/capabilities.js';
 import { clock } from './support/clock.js';
 import { addressOf } from './support/cluster.js';
 
 function identificationOf(replica: object): Identification {
   return new Identification({
+    capabilities,
     options: { storage: memoryStorage(), logger: silentLogger, syncWrites: true },
     identity: { clusterId: 'c', nodeId: 'a', formerly: [], previous: null, life: { name: 'a.1.x', boot: 1 } },
     replica: replica as unknown as Replica,

@@ -4,6 +4,7 @@ import { Calls } from '../../src/node/calls.js';
 import { LeaderCalls, type LeaderCallsParts } from '../../src/node/leader-calls.js';
 import { RequestIds } from '../../src/node/request-ids.js';
 import { Watches } from '../../src/node/watches.js';
+import { capabilities } from './support/capabilities.js';
 import { after, clock, until } from './support/clock.js';
 
 /** A follower of `a`, which never answers. */
@@ -13,6 +14,7 @@ function follower() {
   const replica: { id: string; leader: string | null; term: number } = { id: 'b', leader: 'a', term: 1 };
   const asked: string[] = [];
   const leaderCalls = new LeaderCalls({
+    capabilities,
     replica,
     transport: { send: (peer: string) => asked.push(peer) },
     calls,

@@ -4,7 +4,14 @@ import { LeadershipTasks, type LeadershipTasksParts } from '../../src/node/leade
 import { after, clock } from './support/clock.js';
 
 function leader() {
-  const replica = { leadership: {} as object | null, term: 1, leaseUntil: Number.POSITIVE_INFINITY };
+  const replica = {
+    leadership: {} as object | null,
+    term: 1,
+    leaseUntil: Number.POSITIVE_INFINITY,
+    tasksUntil() {
+      return this.leaseUntil;
+    },
+  };
   const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } }, clock, logger: silentLogger };
   const tasks = new LeadershipTasks({ ...parts, onThrow: () => {} } as unknown as LeadershipTasksParts);
   return { replica: parts.replica, tasks };

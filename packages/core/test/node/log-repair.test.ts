@@ -7,6 +7,7 @@ import { RaftLog } from '../../src/log/raft-log.js';
 import { LogRepair } from '../../src/node/log-repair.js';
 import { OthersEntries } from '../../src/node/others-entries.js';
 import type { PeerCalls } from '../../src/node/peer-calls.js';
+import { capabilities } from './support/capabilities.js';
 
 function block(firstIndex: number, term: number, count: number): EntryBlock {
   const entry = { type: EntryType.normal, data: Buffer.from(`of term ${term}`) };
@@ -46,7 +47,7 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
     options: { storage, logger: silentLogger, electionTimeoutMinMs: 1_000 },
     cover: async () => false,
   };
-  const repair = new LogRepair(parts, new OthersEntries(parts));
+  const repair = new LogRepair(parts, new OthersEntries({ ...parts, capabilities }));
   const entries = async (): Promise<string[]> => {
     const read = await durable.read(1, 100, 1e6);
     return read.flatMap((one) => one.entries().map(({ index, term }) => `${index} of term ${term}`));

@@ -9,6 +9,7 @@ import type { CallFigures } from '../../src/node/observing/call-figures.js';
 import { Proposals } from '../../src/node/proposals.js';
 import { overloaded, tooLarge } from '../../src/node/refusals.js';
 import { RequestIds } from '../../src/node/request-ids.js';
+import { capabilities } from './support/capabilities.js';
 import { after, clock } from './support/clock.js';
 
 const limits = {
@@ -17,6 +18,7 @@ const limits = {
   replicationBatchSize: 10,
   maxBatchDelayMs: 0,
   maxUncommittedBytes: 1_000,
+  maxCommandBytes: 1024,
   maxPendingProposals: 100,
   maxAppendBytes: 1_000,
 };
@@ -38,7 +40,17 @@ class Follower {
     const wake = (): void => {
       this.woken = true;
     };
-    this.proposals = new Proposals(new Calls(clock), clock, transport, limits, wake, ids, figures, memory);
+    this.proposals = new Proposals(
+      new Calls(clock),
+      clock,
+      transport,
+      limits,
+      wake,
+      ids,
+      figures,
+      memory,
+      capabilities,
+    );
   }
 
   /** Resolves with what the command ends with. */

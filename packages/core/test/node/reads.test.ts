@@ -228,9 +228,11 @@ it('an answer comes with the index of the state that it was read from', async ()
   let answer = (_: number): void => {};
   Object.assign(cluster.machine('a'), { query: () => new Promise<number>((resolve) => (answer = resolve)) });
   const read = node.read('total', { consistency: 'local' });
-  await node.apply({ add: 1 });
+  const write = node.apply({ add: 1 });
+  await until(() => node.stats().commitIndex > index);
   answer(1);
   expect(await read).toEqual({ value: 1, index });
+  expect((await write).value).toBe(2);
 });
 
 describe('a state machine that does not answer', () => {

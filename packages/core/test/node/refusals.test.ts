@@ -11,6 +11,7 @@ import {
   TimeoutError,
 } from '../../src/index.js';
 import { LeaderCalls, type LeaderCallsParts } from '../../src/node/leader-calls.js';
+import { capabilities } from './support/capabilities.js';
 import { placeOf, TestCluster, until } from './support/cluster.js';
 import { Counter } from './support/counter.js';
 
@@ -67,6 +68,7 @@ describe('a request to the leader of a term that is over', () => {
   it('is refused: nobody wanted the present leader to do it', () => {
     const sent: CallResponse[] = [];
     const calls = new LeaderCalls({
+      capabilities,
       replica: { term: 5, leadership: {} },
       transport: { send: (_: string, message: CallResponse) => sent.push(message) },
       methods: { transferLeadership: () => Promise.reject(new Error('was done')) },

@@ -3,6 +3,7 @@ import type { SnapshotRequest } from '../../src/contracts/messages.js';
 import { silentLogger } from '../../src/index.js';
 import { SnapshotSender, type SnapshotSenderParts } from '../../src/node/snapshot-sender.js';
 import { snapshotAt } from '../consensus/harness/index.js';
+import { capabilities } from './support/capabilities.js';
 import { after, clock } from './support/clock.js';
 
 /** Sends 40 bytes in chunks of 4, and notes the offsets. */
@@ -11,6 +12,7 @@ function bench() {
   const failed: string[] = [];
   const replica = { term: 2, leadership: { round: 1 } as object | null };
   const sender = new SnapshotSender({
+    capabilities,
     replica,
     // Taken when chunks were larger.
     store: { readFrom: async () => Buffer.alloc(9) },

@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Replica } from '../../src/consensus/replica.js';
 import type { RaftError, Transport } from '../../src/index.js';
+import { AppliedIndex } from '../../src/node/applied-index.js';
 import { ApplyCall } from '../../src/node/apply-call.js';
 import { Calls } from '../../src/node/calls.js';
 import { LoggedCalls } from '../../src/node/logged-calls.js';
 import type { CallFigures } from '../../src/node/observing/call-figures.js';
 import { Proposals } from '../../src/node/proposals.js';
-import { AppliedIndex, ReadIndexes } from '../../src/node/reads.js';
+import { ReadIndexes } from '../../src/node/reads.js';
 import { RequestIds } from '../../src/node/request-ids.js';
+import { capabilities } from './support/capabilities.js';
 import { after, clock } from './support/clock.js';
 import { CountingClock } from './support/counting-clock.js';
 
@@ -208,9 +210,19 @@ describe('commands that are in a log', () => {
       maxAppendBytes: 1_000,
     };
     const ids = new RequestIds(() => 0);
-    const proposals = new Proposals<number>(calls, clock, transport, limits, () => {}, ids, figures, {
-      admits: () => true,
-    });
+    const proposals = new Proposals<number>(
+      calls,
+      clock,
+      transport,
+      limits,
+      () => {},
+      ids,
+      figures,
+      {
+        admits: () => true,
+      },
+      capabilities,
+    );
     const begun = clock.now();
     const lost = new Promise((resolve) => proposals.add(applyCall(resolve), undefined, 30_000));
     const follower = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;

@@ -6,6 +6,7 @@ import { Admission } from '../../src/node/admission.js';
 import type { PeerCalls } from '../../src/node/peer-calls.js';
 import { Registry } from '../../src/node/registry.js';
 import { type Answer, type Application, Rulings } from '../../src/node/rulings.js';
+import { capabilities } from '../node/support/capabilities.js';
 import { addressOf } from '../node/support/cluster.js';
 
 /**
@@ -19,6 +20,7 @@ it('a node goes on when its former boot number arrives after the present one', (
   const configuration = votersOnly(['a', 'b', 'c'].map((id) => ({ ...addressOf(id), incarnation: '' })));
   const log = { lastIndex: 1, promised: null, termAt: () => 1 };
   const admission = new Admission({
+    capabilities,
     replica: { id: 'a', admitted: true, configuration, log, term: 2, others: () => ['b'] } as unknown as Replica,
     peerCalls: {
       ask: (_: string, __: string, ___: unknown, answered: (answer: Answer) => void) => answers.push(answered),
@@ -65,7 +67,7 @@ it('what others have said of the former boot number is not passed on as said of 
       answered({ ruling: boot === 4 ? 'outdated' : 'accepted' }),
   } as unknown as PeerCalls;
   const registry = new Registry({ storage, replica: replica as unknown as Replica, onFailure: () => {} });
-  new Rulings({ replica: replica as unknown as Replica, registry, peerCalls, onForgotten: () => {} });
+  new Rulings({ capabilities, replica: replica as unknown as Replica, registry, peerCalls, onForgotten: () => {} });
   const data = { id: 'a', life: 'data.4.run', previous: null, term: 2, formerly: [], memberSince: null, origin: '' };
   expect((await rule({ ...data, boot: 4, relay: true })).others).toEqual({ c: 'outdated' });
   expect((await rule({ ...data, boot: 5, relay: false })).others).toEqual({});

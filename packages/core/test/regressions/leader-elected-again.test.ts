@@ -3,6 +3,7 @@ import { Calls } from '../../src/node/calls.js';
 import { LeaderCalls, type LeaderCallsParts } from '../../src/node/leader-calls.js';
 import { RequestIds } from '../../src/node/request-ids.js';
 import { Watches } from '../../src/node/watches.js';
+import { capabilities } from '../node/support/capabilities.js';
 import { after, clock } from '../node/support/clock.js';
 
 /**
@@ -14,6 +15,7 @@ it('a call is repeated when the leader it was made to has been elected again', a
   const replica = { id: 'b', leader: 'a', term: 1 };
   const terms: number[] = [];
   const leaderCalls = new LeaderCalls({
+    capabilities,
     replica,
     transport: { send: (_: string, { body }: { body: string }) => terms.push(JSON.parse(body).term) },
     calls,

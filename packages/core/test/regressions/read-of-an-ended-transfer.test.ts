@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { StoredSnapshot } from '../../src/disk/snapshot-store.js';
 import { SnapshotSender, type SnapshotSenderParts } from '../../src/node/snapshot-sender.js';
+import { capabilities } from '../node/support/capabilities.js';
 
 /** Found by the simulator: leadership ended while a chunk was being read, the snapshot was replaced, and the read failed. */
 it('a chunk that cannot be read any more fails the node only while its transfer goes on', async () => {
@@ -8,6 +9,7 @@ it('a chunk that cannot be read any more fails the node only while its transfer 
   let fail = (): void => {};
   const snapshot = { key: {}, metadata: { index: 5, size: 10 } } as unknown as StoredSnapshot;
   const sender = new SnapshotSender({
+    capabilities,
     replica: { term: 1, leadership: null },
     store: { readFrom: () => new Promise((_, reject) => (fail = () => reject(new Error('gone')))) },
     clock: { now: () => 0, setTimer: () => ({ cancel: () => {} }) },

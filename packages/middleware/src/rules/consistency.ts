@@ -62,7 +62,9 @@ function wanted(
   const chosen = Object.hasOwn(levels, asked) ? levels[asked] : undefined;
   if (chosen === undefined) {
     const known = Object.keys(levels).join(', ');
-    throw new RaftError('RAFT_VALIDATION', `consistency '${asked}' is not known; ask for one of ${known}`);
+    throw new RaftError('RAFT_VALIDATION', `consistency '${asked}' is not known; ask for one of ${known}`, {
+      fatal: false,
+    });
   }
   const bound = boundOf(request) ?? maxStalenessMs;
   return {
@@ -78,5 +80,7 @@ function boundOf(request: Request): number | undefined {
   if (text === null) return undefined;
   const bound = Number(text);
   if (text.trim() !== '' && Number.isFinite(bound) && bound >= 0) return bound;
-  throw new RaftError('RAFT_VALIDATION', `X-Max-Staleness '${text}' must be a number of milliseconds, 0 or more`);
+  throw new RaftError('RAFT_VALIDATION', `X-Max-Staleness '${text}' must be a number of milliseconds, 0 or more`, {
+    fatal: false,
+  });
 }

@@ -25,5 +25,7 @@ export function readYourWrites(node: ConsensusNode, options: { readonly timeoutM
 function indexOf(token: string): number {
   const index = Number(token);
   if (/^\d+$/.test(token) && Number.isSafeInteger(index)) return index;
-  throw new RaftError('RAFT_VALIDATION', `${indexHeader} '${token}' must be the number that an earlier response had`);
+  throw new RaftError('RAFT_VALIDATION', `${indexHeader} '${token}' must be the number that an earlier response had`, {
+    fatal: false,
+  });
 }

@@ -1,6 +1,7 @@
 import type { AppendRequest } from '../../contracts/messages.js';
 import { RaftError } from '../../errors.js';
 import type { EntryBlock } from '../../log/entry-block.js';
+import { checkCommitted } from '../check-committed.js';
 import { commitTo } from '../commit.js';
 import { hearLeader } from '../following.js';
 import type { Replica } from '../replica.js';
@@ -11,6 +12,7 @@ export function handleAppendRequest(replica: Replica, from: string, message: App
   hearLeader(replica, from);
   const { log } = replica;
   const { prevIndex, prevTerm, blocks, term, round } = message;
+  checkCommitted(replica, prevIndex, prevTerm);
   // What is committed here is in every leader's log: there is nothing to check before the commit index.
   if (prevIndex > replica.commit && !log.matches(prevIndex, prevTerm)) {
     const hint = log.lastAtMost(prevIndex, prevTerm);
@@ -36,6 +38,8 @@ export function handleAppendRequest(replica: Replica, from: string, message: App
 /** Appends the part of the block that the log lacks. Entries that differ are removed first, and only those. */
 function appendNew(replica: Replica, block: EntryBlock): void {
   const { log } = replica;
+  if (block.firstIndex <= replica.commit)
+    checkCommitted(replica, Math.min(block.lastIndex, replica.commit), block.term);
   if (block.lastIndex <= replica.commit) return;
   const wanted = block.slice(Math.max(block.firstIndex, replica.commit + 1), block.lastIndex);
   const from = log.firstDifference(wanted);

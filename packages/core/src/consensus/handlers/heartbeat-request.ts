@@ -3,12 +3,14 @@ import { commitTo } from '../commit.js';
 import { hearLeader } from '../following.js';
 import type { Replica } from '../replica.js';
 
-/** The leader lives. Its commit index is never past what this node has acknowledged to it. */
+/**
+ * The leader is alive. Its commit index is never past what this node has acknowledged, but a restart may have lost that
+ * and brought back older entries. So it counts only at an entry of the leader's own term; appends carry the rest.
+ */
 export function handleHeartbeatRequest(replica: Replica, from: string, message: HeartbeatRequest): void {
   hearLeader(replica, from);
-  if (replica.installing === null) {
-    commitTo(replica, Math.min(message.commit, replica.log.lastIndex));
-  }
+  const commit = Math.min(message.commit, replica.log.lastIndex);
+  if (replica.installing === null && replica.log.matches(commit, message.term)) commitTo(replica, commit);
   const { term, round } = message;
   const { leaderStickinessMs, promisedStickinessMs } = replica.options;
   const stickinessMs = Math.min(leaderStickinessMs, promisedStickinessMs);

@@ -7,6 +7,7 @@ export function handleSnapshotResponse(replica: Replica, from: string, message: 
   const progress = leadership?.progress.get(from);
   if (leadership === null || progress === undefined) return;
   progress.lastContact = time.now;
+  progress.snapshotOffset = message.offset;
   replica.outbox.snapshotAnswers.push({ from, response: message });
   if (!message.installed) return;
   progress.match = Math.max(progress.match, message.snapshotIndex);

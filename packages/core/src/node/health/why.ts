@@ -1,8 +1,9 @@
+import { laggingVoters, stalledForMs } from '../../consensus/check-commit.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { RaftError } from '../../errors.js';
 import type { NodeState } from '../api.js';
 import type { Formation } from '../formation.js';
-import { quorumLack, silenceOf, statusOf } from '../member-status.js';
+import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../member-status.js';
 import type { Vitals } from '../vitals/vitals.js';
 
 export interface Explained {
@@ -108,6 +109,13 @@ const cutOff: Explanation = ({ replica }, now) => {
   return `leads, but ${heard}, so nothing can be committed: bring back ${lack.missing.join(' or ')}`;
 };
 
+const stalled: Explanation = ({ replica }, now) => {
+  if (replica.leadership === null || !cannotCommit(replica, now)) return null;
+  const peers = laggingVoters(replica, replica.leadership).join(', ');
+  const waited = Math.round(stalledForMs(replica.leadership, now));
+  return `is the leader but cannot commit: entry ${replica.commit + 1} has not reached ${peers} for ${waited} ms; ${stallAdvice}`;
+};
+
 const leading: Explanation = ({ replica }) => {
   const { leadership, commit, options } = replica;
   if (leadership === null) return null;
@@ -141,6 +149,7 @@ const explanations: readonly Explanation[] = [
   notAdmitted,
   leaderless,
   cutOff,
+  stalled,
   leading,
   behind,
   learning,

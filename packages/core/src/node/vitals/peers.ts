@@ -1,4 +1,5 @@
 import type { Clock } from '../../contracts/clock.js';
+import type { StatedCapabilities } from '../capabilities.js';
 import type { PeerCalls } from '../peer-calls.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 
@@ -8,6 +9,7 @@ export interface Introduction extends ClockReading {
   readonly version: string;
   /** Where its administrators' interface is reached. */
   readonly adminUrl: string | null;
+  readonly capabilities?: StatedCapabilities;
 }
 
 /** A peer that is new, or does not answer, is asked this often; one that is known, every ten seconds. */
@@ -30,6 +32,7 @@ export interface PeersParts {
   self(): Introduction;
   /** The other members. */
   members(): readonly string[];
+  onIntroduced(id: string, introduction: Introduction): void;
 }
 
 /** What this node knows of the others apart from consensus: who can be reached, what runs there, and how its clocks go. */
@@ -39,7 +42,7 @@ export class Peers {
   constructor(private readonly parts: PeersParts) {
     const { peerCalls, members, self } = parts;
     peerCalls.on('introduce', (from, introduction: Introduction) => {
-      if (members().includes(from.id)) this.of(from.id).introduction = introduction;
+      if (members().includes(from.id)) this.introduced(from.id, introduction);
       return self();
     });
   }
@@ -84,11 +87,21 @@ export class Peers {
     }
   }
 
+  /** This node has news for every member. */
+  introduceAgain(): void {
+    for (const id of this.parts.members()) this.ask(id, this.of(id), this.parts.clock.now());
+  }
+
+  private introduced(id: string, introduction: Introduction): void {
+    this.of(id).introduction = introduction;
+    this.parts.onIntroduced(id, introduction);
+  }
+
   private ask(id: string, peer: Peer, askedAt: number): void {
     const { peerCalls, clock, self } = this.parts;
     peer.askedAt = askedAt;
     peerCalls.ask(id, 'introduce', self(), (introduction: Introduction) => {
-      peer.introduction = introduction;
+      this.introduced(id, introduction);
       peer.answeredAt = clock.now();
       peer.lost = null;
       peer.skew.compare(introduction, self(), peer.answeredAt - askedAt);

@@ -2,6 +2,7 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { QuorumStatus } from '../../events.js';
+import type { Capabilities } from '../capabilities.js';
 import type { Emitter } from '../events.js';
 import type { PeerCalls } from '../peer-calls.js';
 import { coreVersion } from '../version.js';
@@ -19,6 +20,7 @@ export interface VitalsParts {
   readonly clock: Clock;
   readonly emitter: Emitter;
   readonly peerCalls: PeerCalls;
+  readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
   readonly options: {
     readonly logger: Logger;
     readonly heartbeatIntervalMs: number;
@@ -69,6 +71,7 @@ export class Vitals {
       peerCalls,
       self: () => this.introduction(),
       members: () => replica.others(),
+      onIntroduced: (id, { capabilities }) => parts.capabilities.learn(id, capabilities),
     });
     this.pulse = new Pulse(
       clock,
@@ -123,6 +126,7 @@ export class Vitals {
   introduction(): Introduction {
     const { clock, options } = this.parts;
     const { adminUrl = null } = options;
-    return { version: coreVersion(), adminUrl, now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
+    const times = { now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
+    return { version: coreVersion(), adminUrl, capabilities: this.parts.capabilities.stated, ...times };
   }
 }

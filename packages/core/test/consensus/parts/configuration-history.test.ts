@@ -111,7 +111,7 @@ describe('a configuration as bytes', () => {
   it('is refused when it is something else', () => {
     const odd = [null, 5, [], {}, { members: [], voters: [1], oldVoters: null, learners: [] }];
     for (const value of odd) {
-      expect(() => decodeConfiguration(Buffer.from(JSON.stringify(value)))).toThrow(/cannot be read/);
+      expect(() => decodeConfiguration(Buffer.from(JSON.stringify(value)))).toThrow(/this release does not know/);
     }
   });
 

@@ -141,7 +141,7 @@ describe('append-entries table', () => {
     const solo = new Solo({ log: [1, 1, 2, 2] });
     solo.answer('b', appendRequest({ term: 3, prevIndex: 4, prevTerm: 2, commit: 3 }));
     const conflicting = appendRequest({ term: 3, prevIndex: 1, prevTerm: 1, blocks: [commandsAt(2, 3, 4)] });
-    solo.answer('b', conflicting);
+    expect(() => solo.answer('b', conflicting)).toThrow(expect.objectContaining({ code: 'RAFT_LOG_INCONSISTENT' }));
     expect(solo.replica.log.termAt(3)).toBe(2);
     const hostile = appendRequest({ term: 3, prevIndex: 9, prevTerm: 9, blocks: [commandsAt(3, 3)] });
     solo.answer('b', hostile);

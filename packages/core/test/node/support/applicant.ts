@@ -4,6 +4,7 @@ import { type RaftError, silentLogger } from '../../../src/index.js';
 import { Admission } from '../../../src/node/admission.js';
 import type { PeerCalls } from '../../../src/node/peer-calls.js';
 import type { Answer, Application, Ruling } from '../../../src/node/rulings.js';
+import { capabilities } from './capabilities.js';
 import { after, clock } from './clock.js';
 import { addressOf } from './cluster.js';
 
@@ -46,6 +47,7 @@ export async function applicant(
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
   const admission = new Admission({
+    capabilities,
     replica: replica as unknown as Replica,
     peerCalls: { ask } as unknown as PeerCalls,
     clock,

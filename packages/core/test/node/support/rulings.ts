@@ -4,6 +4,7 @@ import { memoryStorage } from '../../../src/index.js';
 import type { PeerCalls } from '../../../src/node/peer-calls.js';
 import { Registry } from '../../../src/node/registry.js';
 import { type Answer, type Application, Rulings } from '../../../src/node/rulings.js';
+import { capabilities } from './capabilities.js';
 import { addressOf } from './cluster.js';
 
 /** A follower of three, of which only what rules on those that have started is there; its entries are all of term 1. */
@@ -28,7 +29,7 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
     on: (_: string, answer: (from: null, application: Application) => Promise<Answer>) =>
       (rule = (application) => answer(null, application)),
   };
-  new Rulings({ replica, registry, peerCalls: peerCalls as unknown as PeerCalls, onForgotten: () => {} });
+  new Rulings({ capabilities, replica, registry, peerCalls: peerCalls as unknown as PeerCalls, onForgotten: () => {} });
   return { registry, rule: (application: Application) => rule(application) };
 }
 

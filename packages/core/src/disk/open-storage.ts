@@ -1,0 +1,31 @@
+import type { Storage } from '../contracts/storage.js';
+import { checkReadable } from './readable.js';
+import { isDamage } from './record.js';
+
+export interface OpenedStorage {
+  /** The store has lost synced writes, and shows an earlier state. It reports this again until `acceptLoss`. */
+  readonly lostWrites: boolean;
+}
+
+/** Opens a storage, also one that has lost writes, and checks that its data are readable. Stays closed on failure. */
+export async function openStorage(storage: Storage): Promise<OpenedStorage> {
+  const lostWrites = await open(storage);
+  try {
+    await checkReadable(storage);
+    return { lostWrites };
+  } catch (error) {
+    await storage.close().catch(() => {});
+    throw error;
+  }
+}
+
+async function open(storage: Storage): Promise<boolean> {
+  try {
+    await storage.open();
+    return false;
+  } catch (error) {
+    if (!isDamage(error) || error.details.lostWrites !== true || storage.openDamaged === undefined) throw error;
+    await storage.openDamaged();
+    return true;
+  }
+}
