@@ -1,10 +1,12 @@
 import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { StoreErrors } from '@raft/core/storage';
-import pg, { type Client, type QueryConfig } from 'pg';
-import type { PostgresSettings } from './options.js';
-import { countBatches, prepareSchema, type Visitor } from './schema.js';
-import { type Query, sql } from './statements.js';
+import type { Client, QueryConfig } from 'pg';
+import { type Claimant, claimSchema } from './claim.js';
+import { newClient } from './client.js';
+import { BatchRolledBack, isConnectionProblem, isFailedCount, SessionInDoubt } from './errors.js';
+import { ownBackend } from './pooler.js';
+import { prepareSchema, type StoreContext } from './schema.js';
+import type { Query } from './statements.js';
 
 /** A row of a query, by the names of its columns. */
 export type Row = Readonly<Record<string, unknown>>;
@@ -13,51 +15,47 @@ export type Row = Readonly<Record<string, unknown>>;
 const goodbyeMs = 2_000;
 const hourMs = 3_600_000;
 
-/** A client that is not connected yet, over a socket that its owner can end. */
-export function newClient({ dsn, tls, schema, timeoutMs }: PostgresSettings, socket = new Socket()): Client {
-  return new pg.Client({
-    connectionString: dsn,
-    ...(tls !== undefined && { ssl: tls }),
-    stream: () => socket,
-    application_name: `raft ${schema}`,
-    connectionTimeoutMillis: timeoutMs,
-    // An answer that does not come ends the connection, and with it every query that waits.
-    query_timeout: timeoutMs,
-    keepAlive: true,
-    // The statements of a batch are sent together: one way there and back instead of one for each.
-    pipeline: true,
-  });
-}
-
 /** A session on the server, which holds the lock of the schema. */
 export class Connection {
-  /** How many batches the schema has taken. */
-  batches = 0;
+  readonly #context: StoreContext;
+  readonly #owner: string;
   readonly #client: Client;
   readonly #socket = new Socket();
+  #backend = 0;
+  #batches = 0;
   #isLost = false;
 
-  private constructor(settings: PostgresSettings) {
-    this.#client = newClient(settings, this.#socket);
+  private constructor(context: StoreContext, owner: string) {
+    this.#context = context;
+    this.#owner = owner;
+    this.#client = newClient(context.settings, this.#socket);
     this.#client.once('end', () => {
       this.#isLost = true;
     });
-    this.#client.on('error', () => {
-      // What it does to queries shows there, and without one at the next.
-    });
   }
 
-  static async open(settings: PostgresSettings, visitor: Visitor, errors: StoreErrors): Promise<Connection> {
-    const connection = new Connection(settings);
+  static async open(context: StoreContext, claimant: Claimant): Promise<Connection> {
+    const connection = new Connection(context, claimant.id);
     try {
-      await connection.#client.connect();
-      await prepareSchema(connection.#client, settings, errors);
-      connection.batches = await countBatches(connection.#client, visitor, errors);
+      await connection.#connect(claimant);
       return connection;
     } catch (error) {
       connection.abandon();
       throw error;
     }
+  }
+
+  async #connect(claimant: Claimant): Promise<void> {
+    const [client, context] = [this.#client, this.#context];
+    await client.connect();
+    this.#backend = await ownBackend(client, context.settings, context.errors);
+    await prepareSchema(client, context, claimant.batches !== undefined);
+    this.#batches = await claimSchema(client, claimant, context);
+  }
+
+  /** How many batches the schema has taken. */
+  get batches(): number {
+    return this.#batches;
   }
 
   /** It has ended, or was given up. */
@@ -70,17 +68,54 @@ export class Connection {
     return rows;
   }
 
-  /** Runs all or none of them. */
-  async transaction(queries: readonly QueryConfig[]): Promise<void> {
-    const results = await Promise.allSettled([sql.begin(), ...queries, sql.commit()].map((query) => this.query(query)));
-    // The server ignores what follows a failure, and takes the whole back when it is asked to commit it.
+  /** Runs a query, and verifies that the schema was not replaced under this session, as by a restore. */
+  async read(query: QueryConfig): Promise<readonly Row[]> {
+    const verify = this.#context.sql.verify(this.#owner, this.#batches);
+    const [rows, verified] = await Promise.all([this.query(query), this.query(verify)]);
+    if (verified.length === 0) throw new SessionInDoubt('the schema has changed under the store');
+    return rows;
+  }
+
+  /**
+   * Commits the statements as the next batch. Throws `BatchRolledBack` if it is certain that nothing was written. After any
+   * other error only the count of batches, read in a new session, tells.
+   */
+  async commit(queries: readonly QueryConfig[]): Promise<void> {
+    const { sql, errors } = this.#context;
+    const all = [
+      { text: 'BEGIN' },
+      ...queries,
+      sql.count(this.#owner, this.#batches, this.#backend),
+      { text: 'COMMIT' },
+    ];
+    const results = await Promise.allSettled(all.map((query) => this.#client.query(query)));
+    const [begin, count, commit] = [results[0], results.at(-2), results.at(-1)];
     const failure = results.find((result) => result.status === 'rejected');
-    if (failure !== undefined) throw failure.reason;
+    if (failure === undefined) {
+      if (count?.status !== 'fulfilled' || count.value.rowCount !== 1)
+        throw errors.corrupt('the table state has lost its row');
+      this.#batches++;
+      return;
+    }
+    const cause: unknown = failure.reason;
+    if (begin === failure && !isConnectionProblem(cause) && results.some(({ status }) => status === 'fulfilled')) {
+      // Outside a transaction, each statement has committed by itself.
+      throw errors.make(
+        'RAFT_STORAGE_FAILED',
+        'BEGIN failed, so a part of the batch may be written. Check the server log',
+        { cause },
+      );
+    }
+    // The server answers ROLLBACK to the COMMIT of a failed transaction. An error from COMMIT itself proves nothing: after a
+    // PANIC, recovery may replay the commit.
+    const isRolledBack = commit?.status === 'fulfilled' && commit.value.command === 'ROLLBACK';
+    if (isRolledBack && !(failure === count && isFailedCount(cause))) throw new BatchRolledBack(cause);
+    throw new SessionInDoubt(cause);
   }
 
   /** Writes the table anew, however long that takes. */
   async vacuum(): Promise<void> {
-    await this.query({ text: 'VACUUM FULL kv', query_timeout: hourMs });
+    await this.query({ text: `VACUUM FULL ${this.#context.sql.names.kv}`, query_timeout: hourMs });
   }
 
   abandon(): void {

@@ -1,35 +1,34 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
-import type { StoreErrors } from '@raft/core/storage';
 import { Connection } from './connection.js';
-import { isConnectionProblem, NoSession, ServerAway } from './errors.js';
-import type { PostgresSettings } from './options.js';
+import { isConnectionProblem, ServerAway, SessionInDoubt } from './errors.js';
+import type { StoreContext } from './schema.js';
 
 const reconnectEveryMs = 100;
 
-export interface ConnectionsOptions {
-  readonly settings: PostgresSettings;
-  readonly errors: StoreErrors;
-}
-
 /** One connection at a time, and the next one when it is lost. */
 export class Connections {
-  readonly #options: ConnectionsOptions;
+  /** Batches that the store knows to be committed. A new connection to a server that has fewer is rejected. */
+  batches: number;
+  readonly #context: StoreContext;
   /** Under which the server knows the store that these belong to. */
   readonly #id: string;
   #current: Connection;
+  /** Why the schema could not be used again. Final: the server that showed it may not be the one that answers next. */
+  #failure: RaftError | undefined;
 
-  private constructor(first: Connection, id: string, options: ConnectionsOptions) {
+  private constructor(first: Connection, id: string, context: StoreContext) {
     this.#current = first;
+    this.batches = first.batches;
     this.#id = id;
-    this.#options = options;
+    this.#context = context;
   }
 
-  static async open(options: ConnectionsOptions): Promise<Connections> {
+  static async open(context: StoreContext): Promise<Connections> {
     const id = randomUUID();
-    const first = await Connection.open(options.settings, { id, isBack: false }, options.errors);
-    return new Connections(first, id, options);
+    const first = await Connection.open(context, { id, batches: undefined });
+    return new Connections(first, id, context);
   }
 
   get current(): Connection {
@@ -41,7 +40,7 @@ export class Connections {
    * long, and what the task throws otherwise.
    */
   async run<T>(task: (connection: Connection) => Promise<T>): Promise<T> {
-    const { settings, errors } = this.#options;
+    const { settings, errors } = this.#context;
     let giveUpAt = Number.POSITIVE_INFINITY;
     for (;;) {
       try {
@@ -60,14 +59,15 @@ export class Connections {
   }
 
   async #working(): Promise<Connection> {
-    const { settings, errors } = this.#options;
+    if (this.#failure !== undefined) throw this.#failure;
     if (!this.#current.isLost) return this.#current;
     try {
-      this.#current = await Connection.open(settings, { id: this.#id, isBack: true }, errors);
+      this.#current = await Connection.open(this.#context, { id: this.#id, batches: this.batches });
       return this.#current;
     } catch (error) {
+      if (error instanceof RaftError) this.#failure = error;
       // Whatever a server has against a new session while it comes back, it may not have for long.
-      throw error instanceof RaftError ? error : new NoSession(error);
+      throw this.#failure ?? new SessionInDoubt(error);
     }
   }
 }

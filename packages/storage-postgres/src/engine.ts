@@ -1,4 +1,4 @@
-import type { BatchOp, RaftError, RangeOptions } from '@raft/core';
+import { type BatchOp, RaftError, type RangeOptions } from '@raft/core';
 import {
   claimName,
   type KeyRange,
@@ -8,10 +8,12 @@ import {
   type StoreErrors,
 } from '@raft/core/storage';
 import type { QueryConfig } from 'pg';
-import { newClient, type Row } from './connection.js';
-import { Connections, type ConnectionsOptions } from './connections.js';
-import { batchRefused, connectFailed, ServerAway, unreachable } from './errors.js';
-import { sql, statementOf } from './statements.js';
+import { newClient } from './client.js';
+import type { Connection, Row } from './connection.js';
+import { Connections } from './connections.js';
+import { BatchRolledBack, batchRefused, connectFailed, outcomeUnknown, ServerAway, unreachable } from './errors.js';
+import type { StoreContext } from './schema.js';
+import type { Statements } from './statements.js';
 
 /** `bigint` arrives as text, and `bytea` as `Buffer`; no column is ever null. */
 const recordOf = ({ key, value, sum }: Row): StoredRecord => ({ key, value, sum: Number(sum) }) as StoredRecord;
@@ -37,23 +39,22 @@ export class PostgresEngine implements StorageEngine {
   readonly #errors: StoreErrors;
   readonly #connections: Connections;
   readonly #release: () => void;
-  /** Batches of which this store knows that they are committed. */
-  #batches: number;
+  readonly #sql: Statements;
 
-  private constructor(connections: Connections, errors: StoreErrors, release: () => void) {
+  private constructor(connections: Connections, { errors, sql }: StoreContext, release: () => void) {
     this.#connections = connections;
-    this.#batches = connections.current.batches;
     this.#errors = errors;
+    this.#sql = sql;
     this.#release = release;
   }
 
-  static async open(options: ConnectionsOptions): Promise<PostgresEngine> {
-    const { settings, errors } = options;
+  static async open(context: StoreContext): Promise<PostgresEngine> {
+    const { settings, errors } = context;
     const { host, port, database } = newClient(settings);
     // The lock would tell as well, after a while.
     const release = claimName(`${host}:${port}/${database} ${settings.schema}`, errors);
     try {
-      return new PostgresEngine(await Connections.open(options), errors, release);
+      return new PostgresEngine(await Connections.open(context), context, release);
     } catch (error) {
       release();
       throw connectFailed(error, errors);
@@ -61,12 +62,12 @@ export class PostgresEngine implements StorageEngine {
   }
 
   async get(key: Uint8Array): Promise<StoredRecord | undefined> {
-    const [row] = await this.#read(sql.get(key));
+    const [row] = await this.#read(this.#sql.get(key));
     return row && recordOf(row);
   }
 
   async getRange({ start, end }: KeyRange, { limit, reverse = false }: RangeOptions): Promise<StoredRecord[]> {
-    const rows = await this.#read((reverse ? sql.descending : sql.ascending)(start, end, limit ?? null));
+    const rows = await this.#read((reverse ? this.#sql.descending : this.#sql.ascending)(start, end, limit ?? null));
     return rows.map(recordOf);
   }
 
@@ -75,32 +76,37 @@ export class PostgresEngine implements StorageEngine {
    * on it.
    */
   async write(ops: readonly BatchOp[]): Promise<void> {
-    const number = this.#batches + 1;
-    const queries = [...planSql(withoutOverwritten(ops)).map(statementOf), sql.count(number)];
+    const number = this.#connections.batches + 1;
+    const queries = planSql(withoutOverwritten(ops)).map((step) => this.#sql.step(step));
     let isUnknown = false;
     try {
       await this.#connections.run(async (connection) => {
-        isUnknown = false;
-        // The last attempt was committed, and only the answer was lost.
-        if (connection.batches === number) return;
-        if (connection.batches !== number - 1) throw this.#batchesLost(connection.batches);
+        // The last attempt at this very batch was committed, and only the answer was lost.
+        if (isUnknown && connection.batches === number) return;
+        if (connection.batches !== number - 1) {
+          const message = `the schema has ${connection.batches} batches instead of ${number - 1}: something else writes to it. Give each node a schema of its own`;
+          throw this.#errors.make('RAFT_STORAGE_FAILED', message);
+        }
         isUnknown = true;
-        await connection.transaction(queries);
-        connection.batches = number;
+        await connection.commit(queries);
       });
     } catch (error) {
-      if (!(error instanceof ServerAway)) throw batchRefused(error, this.#errors);
-      throw isUnknown ? error : unreachable(error, this.#errors);
+      if (error instanceof BatchRolledBack) throw batchRefused(error.cause, this.#errors);
+      if (error instanceof RaftError) throw error;
+      throw isUnknown ? outcomeUnknown(error, this.#errors) : unreachable(error, this.#errors);
     }
-    this.#batches = number;
+    this.#connections.batches = number;
   }
 
-  async compact(): Promise<void> {
-    try {
-      await this.#connections.run((connection) => connection.vacuum());
-    } catch (error) {
-      throw error instanceof ServerAway ? unreachable(error, this.#errors) : batchRefused(error, this.#errors);
-    }
+  compact(): Promise<void> {
+    return this.#maintain((connection) => connection.vacuum());
+  }
+
+  /** Removes the record of lost batches. */
+  acceptLoss(): Promise<void> {
+    return this.#maintain((connection) =>
+      connection.query({ text: `DROP TABLE IF EXISTS ${this.#sql.names.lostWrites}` }),
+    );
   }
 
   async close(): Promise<void> {
@@ -113,18 +119,18 @@ export class PostgresEngine implements StorageEngine {
 
   async #read(query: QueryConfig): Promise<readonly Row[]> {
     try {
-      return await this.#connections.run((connection) => {
-        // One more than is known of was committed, and only the answer was lost.
-        if (connection.batches < this.#batches) throw this.#batchesLost(connection.batches);
-        return connection.query(query);
-      });
+      return await this.#connections.run((connection) => connection.read(query));
     } catch (error) {
       throw error instanceof ServerAway ? unreachable(error, this.#errors) : error;
     }
   }
 
-  #batchesLost(batches: number): RaftError {
-    const message = `the server has lost committed batches: ${batches} are there instead of ${this.#batches}`;
-    return this.#errors.make('RAFT_STORAGE_FAILED', message);
+  /** Runs a task that changes no record, and can be repeated. */
+  async #maintain(task: (connection: Connection) => Promise<unknown>): Promise<void> {
+    try {
+      await this.#connections.run(task);
+    } catch (error) {
+      throw error instanceof ServerAway ? unreachable(error, this.#errors) : batchRefused(error, this.#errors);
+    }
   }
 }

@@ -23,15 +23,25 @@ export const diagnose = (error: unknown): Trouble | undefined => troubles[sqlSta
  * starting or stopping (class 08, and 57P01 to 57P03), or has no room for another session (53300).
  */
 export function isConnectionProblem(error: unknown): boolean {
-  if (error instanceof RaftError) return false;
+  if (error instanceof RaftError || error instanceof BatchRolledBack) return false;
   const state = sqlState(error);
   return state === undefined || /^(08...|57P0[123]|53300)$/.test(state);
 }
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** The server did not take up a session again. */
-export class NoSession extends Error {
+/** The conditions of `Statements.count` did not hold: not_null_violation. */
+export const isFailedCount = (error: unknown): boolean => sqlState(error) === '23502';
+
+/** The session could not be opened, or what it knows of the schema is in doubt. A new session will tell. */
+export class SessionInDoubt extends Error {
+  constructor(cause: unknown) {
+    super(reasonOf(cause), { cause });
+  }
+}
+
+/** The server rejected a statement of a batch, and has confirmed the rollback. */
+export class BatchRolledBack extends Error {
   constructor(cause: unknown) {
     super(reasonOf(cause), { cause });
   }
@@ -47,9 +57,19 @@ export class ServerAway extends Error {
 export const unreachable = (error: unknown, errors: StoreErrors): RaftError =>
   errors.unavailable(`the server cannot be reached (${reasonOf(error)}). Look at it and at the network`, error);
 
+/** A batch was sent, and the server has confirmed neither its commit nor its rollback. */
+export function outcomeUnknown(cause: unknown, errors: StoreErrors): RaftError {
+  const message = `it is unknown whether the batch was committed: ${reasonOf(cause)}. Check the server, then open the store again`;
+  return errors.make('RAFT_STORAGE_FAILED', message, { cause });
+}
+
 /** Why the first connection failed. */
 export function connectFailed(error: unknown, errors: StoreErrors): unknown {
   if (isConnectionProblem(error)) return unreachable(error, errors);
+  if (sqlState(error) === '42501') {
+    const message = `${reasonOf(error)}. Create the schema with AUTHORIZATION for this role, or grant the role CREATE on the database`;
+    return errors.unavailable(message, error);
+  }
   // Wrong credentials, and a database that does not exist.
   if (!/^(28...|3D000)$/.test(sqlState(error) ?? '')) return error;
   return errors.make('RAFT_INVALID_CONFIG', `${reasonOf(error)}. Check the DSN`, { cause: error });

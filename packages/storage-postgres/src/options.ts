@@ -1,19 +1,20 @@
 import type { ConnectionOptions } from 'node:tls';
 import { type Logger, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, type OptionRule, withDefaults } from '@raft/core/storage';
+import { hasValidTls, isDsn } from './dsn.js';
 
 /** What `postgresStorage` takes. A wrong value throws `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface PostgresStorageOptions {
   /**
-   * Where the database is: `postgres://user:password@host:5432/database`. Required. Straight to the server: a pooler that
-   * shares sessions, such as PgBouncer in transaction mode, loses the lock.
+   * Where the database is: `postgres://user:password@host:5432/database`. Required; one host. A pooler that shares
+   * sessions, such as PgBouncer in transaction mode, is rejected by `open`.
    */
   readonly dsn: string;
   /** The schema that holds this node's records, and nothing else. Created when it is missing. Required; 1 to 63 bytes. */
   readonly schema: string;
   /**
    * Encrypts the connection: options of `tls.connect`, such as `{ ca }`, and `{ cert, key }` for a client certificate.
-   * Default: what the DSN says with `sslmode`, or none.
+   * It overrides the DSN's `sslmode`. Default: what the DSN says, or none.
    */
   readonly tls?: ConnectionOptions;
   /**
@@ -38,9 +39,6 @@ export interface PostgresStorageOptions {
 /** The options with defaults, checked. */
 export type PostgresSettings = Required<Omit<PostgresStorageOptions, 'tls'>> & Pick<PostgresStorageOptions, 'tls'>;
 
-const isDsn: OptionRule = (dsn) =>
-  typeof dsn === 'string' && /^postgres(ql)?:\/\//.test(dsn) ? undefined : 'must begin with postgres://';
-
 const isSchema: OptionRule = (schema) => {
   const bytes = typeof schema === 'string' ? Buffer.byteLength(schema) : 0;
   return bytes > 0 && bytes < 64 ? undefined : 'must be a name of 1 to 63 bytes';
@@ -50,8 +48,7 @@ const isTls: OptionRule = (tls) => (typeof tls === 'object' && tls !== null ? un
 
 const hourMs = 3_600_000;
 
-const rules: Readonly<Record<keyof PostgresStorageOptions, OptionRule>> = {
-  dsn: isDsn,
+const rules: Readonly<Record<Exclude<keyof PostgresStorageOptions, 'dsn'>, OptionRule>> = {
   schema: isSchema,
   tls: isTls,
   sync: isBoolean,
@@ -66,6 +63,7 @@ const defaults = { sync: true, timeoutMs: 30_000, lockTimeoutMs: 15_000, logger:
 
 /** Checks everything, reports every problem at once, and fills in the defaults. */
 export function settingsFrom(options: PostgresStorageOptions): PostgresSettings {
-  checkOptions('postgresStorage', options, { rules, required });
+  const dsn: OptionRule = (value) => isDsn(value) ?? (options.tls === undefined ? hasValidTls(value) : undefined);
+  checkOptions('postgresStorage', options, { rules: { dsn, ...rules }, required });
   return withDefaults(options, defaults);
 }

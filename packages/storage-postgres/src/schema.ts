@@ -1,24 +1,21 @@
 import type { StoreErrors } from '@raft/core/storage';
 import type { Client } from 'pg';
+import { oneValue } from './client.js';
 import type { PostgresSettings } from './options.js';
-import { createTables, type Query } from './statements.js';
+import { durabilitySettings, type Query, type Statements } from './statements.js';
 
-/** A store, by a name that no other has. */
-export interface Visitor {
-  readonly id: string;
-  /** It has opened the schema before, and its connection was lost. */
-  readonly isBack: boolean;
-}
-
-/** The one value of a query's one row. */
-async function oneValue(client: Client, text: string, ...values: unknown[]): Promise<unknown> {
-  const { rows } = await client.query<Record<string, unknown>>(text, values);
-  return Object.values(rows[0] ?? {})[0];
+/** What all connections of an open store share. */
+export interface StoreContext {
+  readonly settings: PostgresSettings;
+  readonly errors: StoreErrors;
+  readonly sql: Statements;
+  /** Opens a schema in which a loss of batches is recorded. */
+  readonly allowsLoss: boolean;
 }
 
 /** Timeouts that a role or database may have, and that would end a session which is only waiting for work. */
 const liftTimeouts = `SELECT set_config(name, '0', false) FROM pg_settings
-  WHERE name IN ('statement_timeout', 'idle_session_timeout', 'idle_in_transaction_session_timeout')`;
+  WHERE name IN ('statement_timeout', 'idle_session_timeout', 'idle_in_transaction_session_timeout', 'transaction_timeout')`;
 
 /**
  * A machine that has lost its power says no goodbye: within some ten seconds the server notices by itself, and lets go of the
@@ -45,7 +42,7 @@ async function lock(client: Client, { schema, lockTimeoutMs, timeoutMs }: Postgr
 /** Every commit waits for the server's disk, as far as the server lets us say so. */
 async function requireSync(client: Client, errors: StoreErrors): Promise<void> {
   await client.query('SET synchronous_commit = on');
-  for (const setting of ['synchronous_commit', 'fsync', 'full_page_writes']) {
+  for (const setting of durabilitySettings) {
     const value = await oneValue(client, 'SELECT current_setting($1)', setting);
     if (value === 'on') continue;
     const message = `the server has ${setting} = ${String(value)}: a power cut loses acknowledged writes. Turn it on`;
@@ -53,40 +50,44 @@ async function requireSync(client: Client, errors: StoreErrors): Promise<void> {
   }
 }
 
-/** Creates the schema and its tables unless they are there. Refuses a schema that holds something else. */
-async function create(client: Client, { schema }: PostgresSettings, errors: StoreErrors): Promise<void> {
-  const name = client.escapeIdentifier(schema);
-  await client.query(`CREATE SCHEMA IF NOT EXISTS ${name}`);
-  await client.query(`SET search_path = ${name}`);
-  if ((await oneValue(client, "SELECT to_regclass('state')")) !== null) return;
-  const others = await oneValue(client, 'SELECT count(*) FROM pg_class WHERE relnamespace = $1::regnamespace', name);
+/** Creates the schema and its tables. Refuses a schema that holds something else. */
+async function create(client: Client, { sql, errors }: StoreContext): Promise<void> {
+  const { schema } = sql.names;
+  // CREATE SCHEMA IF NOT EXISTS needs the right to create one, also when it exists.
+  if ((await oneValue(client, 'SELECT to_regnamespace($1)', schema)) === null)
+    await client.query(`CREATE SCHEMA ${schema}`);
+  const others = await oneValue(client, 'SELECT count(*) FROM pg_class WHERE relnamespace = $1::regnamespace', schema);
   if (others !== '0') throw errors.foreign('the schema has tables of another application');
-  await client.query(`BEGIN; ${createTables} COMMIT`);
+  await client.query(`BEGIN; ${sql.createTables} COMMIT`);
 }
 
-/** Makes a new session the one that uses the schema. */
-export async function prepareSchema(client: Client, settings: PostgresSettings, errors: StoreErrors): Promise<void> {
+/** The server empties an unlogged table when it recovers from a crash, and does not replicate it. */
+async function requireLogged(client: Client, { sql, errors }: StoreContext): Promise<void> {
+  const query = `SELECT oid::regclass::text FROM pg_class WHERE oid IN (to_regclass($1), to_regclass($2)) AND relpersistence <> 'p'`;
+  const table = await oneValue(client, query, sql.names.kv, sql.names.state);
+  if (table === undefined) return;
+  const message = `the table ${String(table)} is unlogged: a crash of the server empties it. Run ALTER TABLE ${String(table)} SET LOGGED`;
+  throw errors.make('RAFT_INVALID_CONFIG', message);
+}
+
+/** Makes a new session the one that uses the schema. `isBack`: the store has used the schema before, in a lost session. */
+export async function prepareSchema(client: Client, context: StoreContext, isBack: boolean): Promise<void> {
+  const { settings, errors, sql } = context;
   await client.query(liftTimeouts);
   await client.query(noticeSilence);
   await lock(client, settings);
   if (settings.sync) await requireSync(client, errors);
   else await client.query('SET synchronous_commit = off');
-  await create(client, settings, errors);
+  if ((await oneValue(client, 'SELECT to_regclass($1)', sql.names.state)) === null) {
+    const message =
+      'the tables of the store are gone: the server was replaced or restored from a backup. Check the server';
+    if (isBack) throw errors.make('RAFT_STORAGE_FAILED', message);
+    await create(client, context);
+  }
+  if (settings.sync || isBack) await requireLogged(client, context);
   // Statistics are of no use to a log that is written at one end and removed at the other: always by the index.
   await client.query('SET enable_seqscan = off');
-  const format = Number(await oneValue(client, 'SELECT format FROM state'));
-  if (format !== 1) throw errors.tooNew(format);
-}
-
-/**
- * Answers how many batches the schema has taken, for a store that opens it, or that comes back to it: then nobody may have
- * opened it in the meantime. It is a write, so that what was committed before, and is about to be read, is on disk.
- */
-export async function countBatches(client: Client, { id, isBack }: Visitor, errors: StoreErrors): Promise<number> {
-  const condition = isBack ? 'WHERE owner = $1' : '';
-  const batches = await oneValue(client, `UPDATE state SET owner = $1 ${condition} RETURNING batches`, id);
-  if (batches !== undefined) return Number(batches);
-  const message =
-    'another store has opened the schema while the connection was lost. Give each node a schema of its own';
-  throw errors.make('RAFT_STORAGE_FAILED', message);
+  const format = await oneValue(client, `SELECT format FROM ${sql.names.state}`);
+  if (format === undefined) throw errors.corrupt('the table state has lost its row');
+  if (format !== 1) throw errors.tooNew(Number(format));
 }

@@ -1,54 +1,90 @@
+import { createHash } from 'node:crypto';
 import type { SqlStep } from '@raft/core/storage';
-import type { QueryConfig } from 'pg';
+import pg, { type QueryConfig } from 'pg';
+import type { PostgresSettings } from './options.js';
 
 export interface Query extends QueryConfig {
   /** Milliseconds until the connection is given up; overrides `timeoutMs`. Known to the library, not to its types. */
   readonly query_timeout?: number;
 }
 
-/**
- * `bytea` is ordered by unsigned bytes, whatever the collation. EXTERNAL: values are not compressed, which costs more time
- * than the disk would take. `state` has who opened the schema last, and counts the batches in their own transactions: after a lost
- * connection that tells whether the last one was committed.
- */
-export const createTables = `
-  CREATE TABLE kv (key bytea PRIMARY KEY, sum bigint NOT NULL, value bytea NOT NULL);
-  ALTER TABLE kv ALTER COLUMN value SET STORAGE EXTERNAL;
-  CREATE TABLE state (format integer NOT NULL, owner uuid, batches bigint NOT NULL);
-  INSERT INTO state VALUES (1, NULL, 0);`;
-
 /** What the server parses once for each connection. */
 type Prepared = (...values: unknown[]) => QueryConfig;
 
-const prepared =
-  (name: string, text: string): Prepared =>
-  (...values) => ({ name, text, values });
+/** Server settings without which a commit may not survive a power cut. */
+export const durabilitySettings = ['synchronous_commit', 'fsync', 'full_page_writes'] as const;
 
 const columns = 'key, sum, value';
 const range = 'key >= $1 AND key < $2';
 
-export const sql = Object.freeze({
-  begin: prepared('begin', 'BEGIN'),
-  commit: prepared('commit', 'COMMIT'),
-  count: prepared('count', 'UPDATE state SET batches = $1'),
-  get: prepared('get', `SELECT ${columns} FROM kv WHERE key = $1`),
-  ascending: prepared('ascending', `SELECT ${columns} FROM kv WHERE ${range} ORDER BY key LIMIT $3`),
-  descending: prepared('descending', `SELECT ${columns} FROM kv WHERE ${range} ORDER BY key DESC LIMIT $3`),
-  delete: prepared('delete', 'DELETE FROM kv WHERE key = $1'),
-  deleteRange: prepared('deleteRange', `DELETE FROM kv WHERE ${range}`),
-});
+/** The statements of one store. Tables and prepared statements are named with its schema, so none can reach another's. */
+export class Statements {
+  /** The quoted names of the schema and its tables. */
+  readonly names: Readonly<Record<'schema' | 'kv' | 'state' | 'lostWrites', string>>;
+  readonly get: Prepared;
+  readonly ascending: Prepared;
+  readonly descending: Prepared;
+  /** Returns a row if the schema has this owner and this number of batches. */
+  readonly verify: Prepared;
+  /**
+   * Counts a batch; takes the owner, the number of batches before it, and the session's process id. If one of them differs,
+   * or the server has stopped syncing, it violates NOT NULL, and the transaction is rolled back.
+   */
+  readonly count: Prepared;
+  readonly #prefix: string;
+  readonly #deletes: Readonly<Record<'delete' | 'deleteRange', Prepared>>;
+  readonly #upserts: Prepared[] = [];
 
-const upserts: string[] = [];
+  constructor({ schema: name, sync }: PostgresSettings) {
+    const schema = pg.escapeIdentifier(name);
+    const [kv, state] = [`${schema}.kv`, `${schema}.state`];
+    this.names = { schema, kv, state, lostWrites: `${schema}.lost_writes` };
+    this.#prefix = createHash('sha256').update(`${sync} ${name}`).digest('hex').slice(0, 16);
+    const select = `SELECT ${columns} FROM ${kv} WHERE`;
+    this.get = this.#prepared('get', `${select} key = $1`);
+    this.ascending = this.#prepared('ascending', `${select} ${range} ORDER BY key LIMIT $3`);
+    this.descending = this.#prepared('descending', `${select} ${range} ORDER BY key DESC LIMIT $3`);
+    this.#deletes = {
+      delete: this.#prepared('delete', `DELETE FROM ${kv} WHERE key = $1`),
+      deleteRange: this.#prepared('deleteRange', `DELETE FROM ${kv} WHERE ${range}`),
+    };
+    const unchanged = 'owner = $1 AND batches = $2';
+    const durable = sync ? durabilitySettings.map((setting) => `current_setting('${setting}') = 'on'`) : [];
+    const conditions = [unchanged, 'pg_backend_pid() = $3', ...durable].join(' AND ');
+    this.verify = this.#prepared('verify', `SELECT 1 FROM ${state} WHERE ${unchanged}`);
+    this.count = this.#prepared('count', `UPDATE ${state} SET batches = CASE WHEN ${conditions} THEN batches + 1 END`);
+  }
 
-function upsertText(rows: number): string {
-  const places = Array.from({ length: rows }, (_, row) => `($${3 * row + 1},$${3 * row + 2},$${3 * row + 3})`);
-  const update = 'ON CONFLICT (key) DO UPDATE SET sum = excluded.sum, value = excluded.value';
-  return `INSERT INTO kv (${columns}) VALUES ${places.join(',')} ${update}`;
-}
+  /**
+   * `bytea` is ordered by unsigned bytes, whatever the collation. EXTERNAL: values are not compressed, which costs more time
+   * than the disk would take. `state` has who opened the schema last, and counts the batches in their own transactions: after
+   * a lost connection that tells whether the last one was committed.
+   */
+  get createTables(): string {
+    const { kv, state } = this.names;
+    return `
+      CREATE TABLE ${kv} (key bytea PRIMARY KEY, sum bigint NOT NULL, value bytea NOT NULL);
+      ALTER TABLE ${kv} ALTER COLUMN value SET STORAGE EXTERNAL;
+      CREATE TABLE ${state} (format integer NOT NULL, owner uuid, batches bigint NOT NULL);
+      INSERT INTO ${state} VALUES (1, NULL, 0);`;
+  }
 
-/** The statement for one step of a batch. */
-export function statementOf({ type, rows, params }: SqlStep): QueryConfig {
-  if (type !== 'upsert') return sql[type](...params);
-  upserts[rows] ??= upsertText(rows);
-  return { name: `upsert${rows}`, text: upserts[rows], values: params };
+  /** The statement for one step of a batch. */
+  step({ type, rows, params }: SqlStep): QueryConfig {
+    if (type !== 'upsert') return this.#deletes[type](...params);
+    this.#upserts[rows] ??= this.#upsert(rows);
+    return this.#upserts[rows](...params);
+  }
+
+  #upsert(rows: number): Prepared {
+    const places = Array.from({ length: rows }, (_, row) => `($${3 * row + 1},$${3 * row + 2},$${3 * row + 3})`);
+    const update = 'ON CONFLICT (key) DO UPDATE SET sum = excluded.sum, value = excluded.value';
+    const text = `INSERT INTO ${this.names.kv} (${columns}) VALUES ${places.join(',')} ${update}`;
+    return this.#prepared(`upsert${rows}`, text);
+  }
+
+  #prepared(purpose: string, text: string): Prepared {
+    const name = `${this.#prefix} ${purpose}`;
+    return (...values) => ({ name, text, values });
+  }
 }

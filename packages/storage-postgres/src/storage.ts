@@ -1,8 +1,9 @@
 import { BaseStorage, type MaintainedStorage, StoreErrors } from '@raft/core/storage';
-import { newClient } from './connection.js';
+import { newClient } from './client.js';
 import { PostgresEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type PostgresSettings, type PostgresStorageOptions, settingsFrom } from './options.js';
+import { Statements } from './statements.js';
 
 /** A `Storage` in a schema of a PostgreSQL database, with what an operator needs besides. */
 export interface PostgresStorage extends MaintainedStorage {
@@ -24,8 +25,17 @@ class PostgresStore extends BaseStorage<PostgresEngine> implements PostgresStora
     return this.#settings.schema;
   }
 
-  protected openEngine(): Promise<PostgresEngine> {
-    return PostgresEngine.open({ settings: this.#settings, errors: this.errors });
+  openDamaged(): Promise<void> {
+    return this.openSessionWith(async () => this.sessionOverEngine(await this.openEngine(true)));
+  }
+
+  acceptLoss(): Promise<void> {
+    return this.whileOpen((session) => session.write((engine) => engine.acceptLoss()));
+  }
+
+  protected openEngine(allowsLoss = false): Promise<PostgresEngine> {
+    const settings = this.#settings;
+    return PostgresEngine.open({ settings, errors: this.errors, sql: new Statements(settings), allowsLoss });
   }
 }
 

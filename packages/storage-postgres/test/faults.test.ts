@@ -1,16 +1,16 @@
-import { randomBytes } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TlsCredentials } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
-import { type PostgresStorage, type PostgresStorageOptions, postgresStorage } from '@raft/storage-postgres';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { operatorOf, text } from './support/operator.js';
 
 const missing = await whyNoService('postgres');
 const patienceMs = 180_000;
 
-const text = (content: string): Uint8Array => new TextEncoder().encode(content);
 const all = [text(''), text('~')] as const;
 
 describe.skipIf(missing !== undefined)('postgresStorage', () => {
@@ -31,31 +31,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   }, patienceMs);
   afterAll(() => server.stop(), patienceMs);
 
-  /** The answer of the server to an operator. */
-  async function ask(...queries: string[]): Promise<unknown> {
-    const client = new pg.Client(server.url);
-    await client.connect();
-    try {
-      let rows: Record<string, unknown>[] = [];
-      for (const query of queries) ({ rows } = await client.query<Record<string, unknown>>(query));
-      return Object.values(rows[0] ?? {})[0];
-    } finally {
-      await client.end();
-    }
-  }
-
-  const newStore = (options: Partial<PostgresStorageOptions> = {}): PostgresStorage =>
-    postgresStorage({ dsn: server.url, schema: `s_${randomBytes(4).toString('hex')}`, ...options });
-
-  async function openStore(options?: Partial<PostgresStorageOptions>): Promise<PostgresStorage> {
-    const store = newStore(options);
-    await store.open();
-    onTestFinished(() => store.close());
-    return store;
-  }
-
-  const endSession = (schema: string): Promise<unknown> =>
-    ask(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'raft ${schema}'`);
+  const { ask, newStore, openStore, endSession, keysIn } = operatorOf(() => server);
 
   it(
     'tells a written batch from one that was not, also when the server has no room for the next session at first',
@@ -236,6 +212,53 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
       await store.set(text('a'), text('1'), { sync: true });
       await expect(newStore({ dsn, tls: {} }).open()).rejects.toThrow(/certificate/);
       await expect(newStore({ dsn }).open()).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
+    },
+    patienceMs,
+  );
+
+  it.each([
+    'sslmode=require',
+    'sslmode=verify-full',
+    'sslmode=disable',
+    'sslmode=no-verify',
+    'ssl=0',
+    'sslmode=require&uselibpqcompat=true',
+  ])(
+    'uses the option tls when the DSN has %s',
+    async (parameters) => {
+      // This role can connect by TLS only.
+      const dsn = `${server.url.replace('postgres@', 'guarded:secret@')}?${parameters}`;
+      await openStore({ dsn, tls: { ca: credentials.ca } });
+      await expect(newStore({ dsn, tls: {} }).open()).rejects.toThrow(/certificate/);
+    },
+    patienceMs,
+  );
+
+  it(
+    'takes the authority from the DSN when the option tls has none',
+    async () => {
+      const file = join(server.folder, 'authority.crt');
+      writeFileSync(file, credentials.ca);
+      const dsn = `${server.url.replace('postgres@', 'guarded:secret@')}?sslmode=verify-full&sslrootcert=${file}`;
+      await openStore({ dsn });
+      await openStore({ dsn, tls: { minVersion: 'TLSv1.3' } });
+      const checkServerIdentity = (): Error => new Error('not this server');
+      await expect(newStore({ dsn, tls: { checkServerIdentity } }).open()).rejects.toThrow('not this server');
+    },
+    patienceMs,
+  );
+
+  it(
+    'opens a schema that its role owns, and says what a role without one needs',
+    async () => {
+      const schema = 'Node "1".$1';
+      await ask('CREATE ROLE modest LOGIN', `CREATE SCHEMA ${pg.escapeIdentifier(schema)} AUTHORIZATION modest`);
+      const dsn = server.url.replace('postgres@', 'modest@');
+      const store = await openStore({ dsn, schema });
+      await store.set(text('a'), text('1'));
+      await store.compact();
+      expect(await keysIn(schema)).toBe('a');
+      await expect(newStore({ dsn }).open()).rejects.toThrow(/Create the schema with AUTHORIZATION/);
     },
     patienceMs,
   );

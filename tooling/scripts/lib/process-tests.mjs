@@ -24,6 +24,7 @@ export const processTests = {
   'packages/storage-level/test/conformance.test.ts': childProcessSuites,
   'packages/storage-lmdb/test/conformance.test.ts': childProcessSuites,
   'packages/storage-postgres/test/conformance.test.ts': all,
+  'packages/storage-postgres/test/durability.test.ts': all,
   'packages/storage-postgres/test/faults.test.ts': all,
   'packages/storage-sqlite/test/conformance.test.ts': childProcessSuites,
   'tooling/test/bench/run.test.ts': all,

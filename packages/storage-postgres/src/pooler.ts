@@ -1,0 +1,44 @@
+import { Socket } from 'node:net';
+import type { StoreErrors } from '@raft/core/storage';
+import type { Client } from 'pg';
+import { newClient, oneValue } from './client.js';
+import type { PostgresSettings } from './options.js';
+
+const rounds = 5;
+/** A pooler in session mode that has no session left lets the probe wait. */
+const probeTimeoutMs = 2_000;
+
+const backendOf = async (client: Client): Promise<number> => Number(await oneValue(client, 'SELECT pg_backend_pid()'));
+
+/**
+ * The process id of the client's session on the server. Rejects a pooler that shares sessions between clients, where the
+ * schema's lock would exclude nobody. It changes no setting, so a pooled session is left as it was.
+ */
+export async function ownBackend(client: Client, settings: PostgresSettings, errors: StoreErrors): Promise<number> {
+  const backend = await backendOf(client);
+  // A server announces the process id of the session at startup; a pooler makes one up.
+  const isDirect = 'processID' in client && client.processID === backend;
+  if (isDirect || !(await isShared(client, backend, settings))) return backend;
+  throw errors.make(
+    'RAFT_INVALID_CONFIG',
+    'the DSN leads to a pooler that shares sessions, such as PgBouncer in transaction mode, so the schema cannot be locked. Connect to the server directly, or use pool_mode = session',
+  );
+}
+
+/** Whether a second client gets this client's session, or this client gets another. */
+async function isShared(client: Client, backend: number, settings: PostgresSettings): Promise<boolean> {
+  const socket = new Socket();
+  const probe = newClient({ ...settings, timeoutMs: Math.min(settings.timeoutMs, probeTimeoutMs) }, socket);
+  try {
+    await probe.connect();
+    for (let round = 0; round < rounds; round++) {
+      if ((await backendOf(probe)) === backend || (await backendOf(client)) !== backend) return true;
+    }
+    return false;
+  } catch {
+    // No second session is to be had, which a pooler that shares them would not say. Every batch checks its session too.
+    return false;
+  } finally {
+    socket.destroy();
+  }
+}
