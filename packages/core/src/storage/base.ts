@@ -64,7 +64,11 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   protected async openSession(): Promise<Session<Engine>> {
-    const session = new Session(await this.openEngine(), this.errors, this.sync);
+    return this.sessionOverEngine(await this.openEngine());
+  }
+
+  protected sessionOverEngine(engine: Engine): Session<Engine> {
+    const session = new Session(engine, this.errors, this.sync);
     if (!this.sync)
       this.errors.warn(this.logger, 'writes do not wait for the disk: a power cut loses acknowledged ones');
     return session;

@@ -36,10 +36,15 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
   }
 
   open(): Promise<void> {
+    return this.openSessionWith(() => this.openSession());
+  }
+
+  /** As `open`, with another way to make the session. */
+  protected openSessionWith(make: () => Promise<Session>): Promise<void> {
     if (this.#opening !== undefined) return Promise.reject(this.errors.inUse());
     const opening = Symbol('open');
     this.#opening = opening;
-    return this.#next(() => this.#open(opening));
+    return this.#next(() => this.#open(opening, make));
   }
 
   /** Refuses new operations from this call on. */
@@ -81,9 +86,9 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     }
   }
 
-  async #open(opening: symbol): Promise<void> {
+  async #open(opening: symbol, make: () => Promise<Session>): Promise<void> {
     try {
-      this.#session = await this.openSession();
+      this.#session = await make();
     } catch (error) {
       if (this.#opening === opening) this.#opening = undefined;
       throw this.errors.openFailed(error);
