@@ -66,5 +66,8 @@ export async function goldenNode(load, storage, { number = 1, network } = {}) {
     heartbeatIntervalMs: 10,
     electionTimeoutMinMs: 50,
     electionTimeoutMaxMs: 100,
+    // These default to the election timeout, and a busy machine must not make the leader step down.
+    diskStallTimeoutMs: 60_000,
+    loopStallTimeoutMs: 60_000,
   });
 }
