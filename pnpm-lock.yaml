@@ -418,6 +418,9 @@ importers:
       classic-level:
         specifier: ^3.0.0
         version: 3.0.0
+      snappyjs:
+        specifier: ^0.7.0
+        version: 0.7.0
     devDependencies:
       '@nxtedition/rocksdb':
         specifier: ^12.2.12
@@ -438,7 +441,7 @@ importers:
         specifier: 1.5.1
         version: 1.5.1(bare-url@2.7.0)
       lmdb:
-        specifier: ^3.5.0
+        specifier: ^3.5.9
         version: 3.5.9
     devDependencies:
       '@raft/core':
@@ -3313,6 +3316,9 @@ packages:
   smol-toml@1.9.1:
     resolution: {integrity: sha512-j7WyPdf0CJoutMzMoPLF/bVXHtKZIT9Rb4eGeEbWw8X2t5oirjPgpL+OpaENZrILYaXqYwnVH+qgUwVbl+pUJQ==}
     engines: {node: '>= 18'}
+
+  snappyjs@0.7.0:
+    resolution: {integrity: sha512-u5iEEXkMe2EInQio6Wv9LWHOQYRDbD2O9hzS27GpT/lwfIQhTCnHCTqedqHIHe9ZcvQo+9au6vngQayipz1NYw==}
 
   socks-proxy-agent@8.0.5:
     resolution: {integrity: sha512-HehCEsotFqbPW9sJ8WVYB6UbmIMv7kUUORIF2Nncq4VQvBfNBLibW9YZR5dlYCSUhwcD628pRllm7n+E+YTzJw==}
@@ -6484,6 +6490,8 @@ snapshots:
   smart-buffer@4.2.0: {}
 
   smol-toml@1.9.1: {}
+
+  snappyjs@0.7.0: {}
 
   socks-proxy-agent@8.0.5(supports-color@7.2.0):
     dependencies:

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
   type BatchSize,
@@ -9,6 +10,7 @@ import {
   type KeyRange,
   type PointOp,
   rangesOf,
+  SideFiles,
   type StorageEngine,
   type StoredRecord,
   type StoreErrors,
@@ -18,9 +20,11 @@ import {
   unseal,
 } from '@raft/core/storage';
 import { type LevelDatabase, type LevelOp, type LevelRange, raw } from './database.js';
-import { assertLogsIntact } from './log-files.js';
+import { inspectDirectory } from './inspect-directory.js';
+import { LogTracker } from './log-tracker.js';
 import { makeDatabase } from './make-database.js';
-import type { LevelSettings } from './options.js';
+import { readManifest } from './manifest.js';
+import type { LevelPlace, LevelSettings } from './options.js';
 
 /** Databases that were handed in and are in use: they have no lock of their own. */
 const handedIn = new WeakSet<LevelDatabase>();
@@ -43,41 +47,53 @@ function closed(database: LevelDatabase): Promise<void> {
 
 /** An `abstract-level` database, which it owns. */
 export class LevelEngine implements StorageEngine {
+  /** `undefined` for a database that was handed in: its files are not known. */
+  readonly sideFiles: SideFiles | undefined;
+  #tracker: LogTracker | undefined;
   readonly #database: LevelDatabase;
   readonly #claim: Claim;
   readonly #sync: boolean;
+  readonly #isRocksDb: boolean;
   /** One that was handed in may keep, and give away, the very arrays that it is given (`memory-level`). */
   readonly #keepsArrays: boolean;
   /** The last record of the log is the format's, or a write has failed. */
   #isMarked = true;
 
-  private constructor(database: LevelDatabase, owned: Claim, { place, sync }: LevelSettings) {
+  private constructor(database: LevelDatabase, owned: Claim, { place, sync }: LevelSettings, sideFiles?: SideFiles) {
+    this.sideFiles = sideFiles;
     this.#database = database;
     this.#claim = owned;
     this.#sync = sync;
+    this.#isRocksDb = 'engine' in place && place.engine === 'rocksdb';
     this.#keepsArrays = 'database' in place;
   }
 
-  static async open(settings: LevelSettings, errors: StoreErrors): Promise<LevelEngine> {
-    const { place, sync } = settings;
+  static async open(settings: LevelSettings, errors: StoreErrors, allowsLoss: boolean): Promise<LevelEngine> {
+    const { place, sync, logger } = settings;
     const owned = 'path' in place ? claim(place.path, 'directory', errors) : claimDatabase(place.database, errors);
+    const directory = owned.path;
+    let sideFiles: SideFiles | undefined;
     let database: LevelDatabase | undefined;
     try {
-      if ('path' in place && sync) assertLogsIntact(owned.path, errors);
-      database = 'path' in place ? await makeDatabase(owned.path, place.engine, settings) : place.database;
+      if ('path' in place) {
+        sideFiles = new SideFiles({ mark: join(directory, 'SYNCED'), lost: join(directory, 'LOST'), errors, logger });
+        inspectDirectory({ directory, engine: place.engine, sideFiles, errors, sync, allowsLoss });
+      }
+      database = 'path' in place ? await makeDatabase(directory, place.engine, settings) : place.database;
       await database.open();
-      const engine = new LevelEngine(database, owned, settings);
-      await engine.#inspect(errors);
+      const engine = new LevelEngine(database, owned, settings, sideFiles);
+      await engine.#prepare(place, errors);
       return engine;
     } catch (error) {
       if (database !== undefined) await closed(database).catch(() => {});
+      sideFiles?.close();
       owned.release();
       throw error;
     }
   }
 
   async get(key: Uint8Array): Promise<StoredRecord | undefined> {
-    const [value] = await this.#database.getMany<Uint8Array, Buffer>([key], raw);
+    const value = await this.#get(key);
     return value && this.#record(key, value);
   }
 
@@ -105,8 +121,17 @@ export class LevelEngine implements StorageEngine {
     try {
       if (!this.#isMarked) await this.#writeFormat();
     } finally {
+      this.sideFiles?.close();
       await closed(this.#database).finally(this.#claim.release);
     }
+  }
+
+  async #get(key: Uint8Array): Promise<Buffer | undefined> {
+    if (!this.#isRocksDb) return (await this.#database.getMany<Uint8Array, Buffer>([key], raw))[0];
+    // On a corrupt block, `getMany` of RocksDB's binding throws an uncaught exception; an iterator rejects.
+    const range = { ...raw, gte: key, lt: Buffer.concat([key], key.length + 1), limit: 1 };
+    const [pair] = await this.#database.iterator<Buffer, Buffer>(range).all();
+    return pair?.[1];
   }
 
   /** The library removes single keys only. */
@@ -125,10 +150,14 @@ export class LevelEngine implements StorageEngine {
   }
 
   /** Refuses what is not ours, and marks what is new. */
-  async #inspect(errors: StoreErrors): Promise<void> {
-    const [found] = await this.#database.getMany<Uint8Array, Buffer>([formatKey], raw);
+  async #prepare(place: LevelPlace, errors: StoreErrors): Promise<void> {
+    const found = await this.#get(formatKey);
     const others = await this.#database.keys<Buffer>({ ...raw, gte: Buffer.alloc(0), lt: formatKey, limit: 1 }).all();
     const { isNew } = inspectFormat(found, others.length === 0, errors);
+    if ('path' in place && this.sideFiles !== undefined) {
+      const { path } = this.#claim;
+      this.#tracker = new LogTracker(path, this.sideFiles, readManifest(path, place.engine, errors).firstLog);
+    }
     if (isNew) await this.#writeFormat();
   }
 
@@ -137,7 +166,8 @@ export class LevelEngine implements StorageEngine {
     return this.#write([{ type: 'put', key: formatKey, value: currentFormat }]);
   }
 
-  #write(ops: LevelOp[]): Promise<void> {
-    return this.#database.batch(ops, { ...raw, sync: this.#sync });
+  async #write(ops: LevelOp[]): Promise<void> {
+    await this.#database.batch(ops, { ...raw, sync: this.#sync });
+    if (this.#sync && ops.length > 0) this.#tracker?.synced();
   }
 }

@@ -3,7 +3,7 @@ import type { Trouble } from '@raft/core/storage';
 /** LevelDB and RocksDB tell what happened in their message; the code says little more than that something did. */
 const signs: readonly (readonly [RegExp, Trouble])[] = [
   [/no space left|disk quota/i, 'full'],
-  [/corruption|checksum mismatch|not an sstable|missing files/i, 'damaged'],
+  [/corruption|checksum mismatch|not an sstable|missing files|\.sst: No such file/i, 'damaged'],
   [/already held|lock hold|LOCK: (no locks|resource temporarily|try again)|\bLOCKED\b/i, 'in-use'],
   [/read-only file system|permission denied/i, 'not-writable'],
 ];

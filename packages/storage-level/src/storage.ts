@@ -1,4 +1,4 @@
-import { BaseStorage, type MaintainedStorage, StoreErrors } from '@raft/core/storage';
+import { type MaintainedStorage, RecoverableStorage, StoreErrors } from '@raft/core/storage';
 import { LevelEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type LevelSettings, type LevelStorageOptions, settingsFrom } from './options.js';
@@ -9,7 +9,7 @@ export interface LevelStorage extends MaintainedStorage {
   readonly path: string | undefined;
 }
 
-class LevelStore extends BaseStorage<LevelEngine> implements LevelStorage {
+class LevelStore extends RecoverableStorage<LevelEngine> implements LevelStorage {
   readonly #settings: LevelSettings;
 
   constructor(settings: LevelSettings) {
@@ -28,8 +28,8 @@ class LevelStore extends BaseStorage<LevelEngine> implements LevelStorage {
     return 'path' in place ? place.path : undefined;
   }
 
-  protected openEngine(): Promise<LevelEngine> {
-    return LevelEngine.open(this.#settings, this.errors);
+  protected openEngine(allowsLoss = false): Promise<LevelEngine> {
+    return LevelEngine.open(this.#settings, this.errors, allowsLoss);
   }
 }
 

@@ -53,6 +53,14 @@ describe.each(engines)('a log of %s', (engine) => {
     for (let at = 1; at < last - 60; at += 7_919) expect(isDamaged(spoilt(log, at)), `at ${at}`).toBe(true);
   });
 
+  it('with a flipped bit in a length of its last block is damaged', async () => {
+    const log = await logOf(engine);
+    // After the record of the format.
+    const second = 7 + log.readUInt16LE(4);
+    const short = log.subarray(0, log.indexOf('k100000') - 21);
+    expect(isDamaged(Buffer.concat([spoilt(short.subarray(0, second), 5), short.subarray(second)]))).toBe(true);
+  });
+
   it('that is damaged is refused at start, and left as it is', async () => {
     const subject = levelSubject(engine, () => '');
     const path = await subject.setup();

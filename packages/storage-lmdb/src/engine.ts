@@ -1,28 +1,34 @@
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, statfsSync, statSync, truncateSync } from 'node:fs';
+import { renameSync, rmSync, statfsSync, statSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
   type Claim,
   checksum,
   type KeyRange,
+  otherStoreType,
+  SideFiles,
   type StorageEngine,
   type StoredRecord,
   type StoreErrors,
   shortRange,
+  storeTypeOfFile,
   syncDirectory,
+  syncFile,
 } from '@raft/core/storage';
 import type { RangeOptions as LmdbRange } from 'lmdb';
 import {
   commit,
   type Environment,
   findHiddenRecords,
+  lastTransaction,
   openEnvironment,
   openRecords,
   type Records,
 } from './environment.js';
 import { fullCode } from './errors.js';
+import { inspectFile } from './inspect-file.js';
 import type { LmdbSettings } from './options.js';
-import { ownFile } from './owned-file.js';
+import { lockFile, ownFile } from './owned-file.js';
 
 function lmdbRange(range: KeyRange, { limit, reverse = false }: RangeOptions = {}): LmdbRange {
   const { start, end } = shortRange(range);
@@ -45,54 +51,63 @@ interface Entry {
 
 const recordOf = ({ key, value, version = -1 }: Entry): StoredRecord => ({ key, value, sum: version });
 
-function syncFile(path: string): void {
-  const descriptor = openSync(path, 'r+');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
-}
-
 interface Owned {
   readonly environment: Environment;
   readonly file: Claim;
+  readonly sideFiles: SideFiles;
+  /** Releases the lock that keeps other processes out: LMDB itself would let them in. */
+  readonly unlock: () => void;
 }
 
 /** An LMDB file, which it owns. Synchronous: LMDB reads from memory, and waits for the disk in the calling thread. */
 export class LmdbEngine implements StorageEngine {
+  readonly sideFiles: SideFiles;
+  readonly #unlock: () => void;
   readonly #settings: LmdbSettings;
   readonly #errors: StoreErrors;
   #file: Claim;
   #environment: Environment;
   #records: Records;
 
-  private constructor({ environment, file }: Owned, settings: LmdbSettings, errors: StoreErrors) {
+  private constructor({ environment, file, sideFiles, unlock }: Owned, settings: LmdbSettings, errors: StoreErrors) {
     this.#settings = settings;
     this.#errors = errors;
+    this.sideFiles = sideFiles;
+    this.#unlock = unlock;
     this.#file = file;
     this.#environment = environment;
     this.#records = openRecords(environment, errors);
+    // A process that was killed may have left its last meta page in the page cache only.
+    syncFile(file.path);
+    const transaction = lastTransaction(environment);
+    sideFiles.writeMark(() => [transaction], { sync: true });
   }
 
-  static async open(settings: LmdbSettings, errors: StoreErrors): Promise<LmdbEngine> {
+  static async open(settings: LmdbSettings, errors: StoreErrors, allowsLoss: boolean): Promise<LmdbEngine> {
     const file = ownFile(settings.path, errors);
-    const isNew = statSync(file.path).size === 0;
+    const { path } = file;
+    const sideFiles = new SideFiles({ mark: `${path}-synced`, lost: `${path}-lost`, errors, logger: settings.logger });
+    let isNew = false;
+    let unlock: (() => void) | undefined;
     let environment: Environment | undefined;
     try {
+      if (storeTypeOfFile(path) === 'sqlite') throw otherStoreType('sqlite', errors);
+      unlock = lockFile(`${path}-owner`, errors);
+      isNew = statSync(path).size === 0;
+      inspectFile(path, { sideFiles, errors, allowsLoss });
       // What a compaction that was killed has left.
       rmSync(draftOf(file.path), { force: true });
       // LMDB writes to its files as if they were memory, and a process that touches a page without room is killed.
       if (isNew && freeBytes(file.path) < leastFreeBytes) throw errors.full(undefined);
       environment = openEnvironment(file.path, settings);
-      const engine = new LmdbEngine({ environment, file }, settings, errors);
-      syncDirectory(dirname(file.path));
-      return engine;
+      return new LmdbEngine({ environment, file, sideFiles, unlock }, settings, errors);
     } catch (error) {
       await environment?.close();
       // The half of a first page would be taken for damage.
       if (isNew) truncateSync(file.path, 0);
+      sideFiles.close();
       file.release();
+      unlock?.();
       throw error;
     }
   }
@@ -108,9 +123,15 @@ export class LmdbEngine implements StorageEngine {
 
   write(ops: readonly BatchOp[]): void {
     try {
+      let transaction = 0;
       commit(this.#environment, () => {
-        for (const op of ops) this.#apply(op);
+        transaction = this.#environment.getWriteTxnId();
+        let hasChanged = false;
+        for (const op of ops) hasChanged = this.#apply(op) || hasChanged;
+        // LMDB does not commit a transaction that has changed nothing.
+        if (!hasChanged) transaction--;
       });
+      if (this.#settings.sync) this.sideFiles.writeMark(() => [transaction]);
     } catch (error) {
       if (!this.#isDiskFull()) throw error;
       // LMDB calls a write that found room for a part only an input/output error.
@@ -148,26 +169,32 @@ export class LmdbEngine implements StorageEngine {
     this.#file = { path, release: next.release };
     this.#environment = openEnvironment(path, this.#settings);
     this.#records = openRecords(this.#environment, this.#errors);
+    this.sideFiles.writeMark(() => [lastTransaction(this.#environment)]);
   }
 
   async close(): Promise<void> {
     try {
       await this.#environment.close();
     } finally {
+      this.sideFiles.close();
       this.#file.release();
+      this.#unlock();
     }
   }
 
-  #apply(op: BatchOp): void {
+  /** Whether it has changed anything. */
+  #apply(op: BatchOp): boolean {
     switch (op.type) {
       case 'set':
         this.#records.putSync(asBuffer(op.key), asBuffer(op.value), checksum(op.key, op.value));
-        break;
+        return true;
       case 'delete':
-        this.#records.removeSync(asBuffer(op.key));
-        break;
-      case 'deleteRange':
-        for (const key of [...this.#records.getKeys(lmdbRange(op))]) this.#records.removeSync(key);
+        return this.#records.removeSync(asBuffer(op.key));
+      case 'deleteRange': {
+        const keys = [...this.#records.getKeys(lmdbRange(op))];
+        for (const key of keys) this.#records.removeSync(key);
+        return keys.length > 0;
+      }
     }
   }
 

@@ -28,7 +28,7 @@ export function openEnvironment(path: string, { sync, mapSizeBytes }: LmdbSettin
   return environment;
 }
 
-/** Opens the records, or creates a place for them. Refuses a file that is damaged or not ours. */
+/** Opens the records, or creates a place for them. Refuses a file that is not ours. */
 export function openRecords(environment: Environment, errors: StoreErrors): Records {
   // LMDB ends them as C does.
   const names = [...environment.getKeys()].map((key) => String(key).replace('\0', ''));
@@ -43,9 +43,12 @@ export function openRecords(environment: Environment, errors: StoreErrors): Reco
     // A number beside each value, for which that need not be copied: its checksum.
     useVersions: true,
   });
-  const [problem] = findHiddenRecords(records);
-  if (problem !== undefined) throw errors.corrupt(problem);
   return records;
+}
+
+/** The number of the last commit. A compacted copy continues the count. */
+export function lastTransaction(environment: Environment): number {
+  return (environment.getStats() as { readonly lastTxnId: number }).lastTxnId;
 }
 
 /** The commit is done, and synced, when the call returns; what the changes throw takes all of them back. */

@@ -1,4 +1,4 @@
-import { BaseStorage, type MaintainedStorage, StoreErrors } from '@raft/core/storage';
+import { type MaintainedStorage, RecoverableStorage, StoreErrors } from '@raft/core/storage';
 import { LmdbEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type LmdbSettings, type LmdbStorageOptions, settingsFrom } from './options.js';
@@ -9,7 +9,7 @@ export interface LmdbStorage extends MaintainedStorage {
   readonly path: string;
 }
 
-class LmdbStore extends BaseStorage<LmdbEngine> implements LmdbStorage {
+class LmdbStore extends RecoverableStorage<LmdbEngine> implements LmdbStorage {
   readonly #settings: LmdbSettings;
 
   constructor(settings: LmdbSettings) {
@@ -22,8 +22,8 @@ class LmdbStore extends BaseStorage<LmdbEngine> implements LmdbStorage {
     return this.#settings.path;
   }
 
-  protected openEngine(): Promise<LmdbEngine> {
-    return LmdbEngine.open(this.#settings, this.errors);
+  protected openEngine(allowsLoss = false): Promise<LmdbEngine> {
+    return LmdbEngine.open(this.#settings, this.errors, allowsLoss);
   }
 }
 

@@ -1,16 +1,12 @@
 import { dirname } from 'node:path';
 import { type StoreErrors, syncDirectory } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow } from './driver.js';
+import { applicationId, formatVersion } from './file-header.js';
 import type { SqliteSettings } from './options.js';
+import { checkStructure } from './reads.js';
 import { Records } from './records.js';
 import { createTables, Statements, sql } from './statements.js';
 import { WriteAheadLog } from './write-ahead-log.js';
-
-/** `RAFT` in ASCII, in the header of the file: `file raft.db` and this package know by it what they have before them. */
-const applicationId = 0x52_41_46_54;
-
-/** Format of the file, in the header as user version. 1: the table `kv` with key, sum and value. 2: also `change_buffer`. */
-const formatVersion = 2;
 
 async function query(connection: SqliteConnection, text: string): Promise<readonly SqliteRow[]> {
   const statement = await connection.prepare(text);
@@ -51,12 +47,25 @@ function connectionPragmas({ pageCacheBytes, mmapBytes, walCheckpointBytes }: Sq
     PRAGMA trusted_schema = OFF;`;
 }
 
+/** SQLite has no checksums on its pages: a corrupt one can hide records, which no read would notice. */
+async function verify(connection: SqliteConnection, isFormat1: boolean, errors: StoreErrors): Promise<void> {
+  const [problem] = await checkStructure(new Statements(connection));
+  if (problem !== undefined) throw errors.corrupt(`the database is corrupt (${problem.replaceAll('\n', ' ')})`);
+  const tables = { kv: 'key*,sum,value', ...(!isFormat1 && { change_buffer: 'position*,batch' }) };
+  for (const [table, expected] of Object.entries(tables)) {
+    const columns = await query(connection, `PRAGMA table_info(${table})`);
+    const found = columns.map(({ name, pk }) => `${name}${pk === 0 ? '' : '*'}`.toLowerCase()).join();
+    if (found !== expected) throw errors.corrupt(`the definition of the table ${table} is corrupt`);
+  }
+}
+
 /** Refuses a file that is not ours before anything in it is changed. Answers whether it lacks tables: it is new, or of format 1. */
 async function inspect(connection: SqliteConnection, errors: StoreErrors): Promise<{ lacksTables: boolean }> {
   const id = await pragma(connection, 'application_id');
   const version = await pragma(connection, 'user_version');
   if (id === applicationId) {
     if (version !== 1 && version !== formatVersion) throw errors.tooNew(Number(version));
+    await verify(connection, version === 1, errors);
     return { lacksTables: version === 1 };
   }
   const tables = await query(connection, 'SELECT name FROM sqlite_schema LIMIT 1');

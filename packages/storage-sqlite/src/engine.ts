@@ -1,3 +1,4 @@
+import { closeSync, openSync } from 'node:fs';
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
   andThen,
@@ -7,6 +8,7 @@ import {
   explained,
   type KeyRange,
   type MaybePromise,
+  SideFiles,
   type StorageEngine,
   type StoredRecord,
   type StoreErrors,
@@ -16,16 +18,19 @@ import { type Database, openDatabase } from './database.js';
 import type { SqliteConnection } from './driver.js';
 import { pickDriver } from './drivers/pick.js';
 import { lacksTemporaryFile } from './errors.js';
+import { inspectFiles } from './inspect-files.js';
 import type { SqliteSettings } from './options.js';
 import { checkStructure } from './reads.js';
 import type { Records } from './records.js';
 import { type Statements, sql } from './statements.js';
 import { perform, type Steps } from './steps.js';
+import { SyncTracker } from './sync-tracker.js';
 import type { WriteAheadLog } from './write-ahead-log.js';
 
 export interface EngineOptions {
   readonly settings: SqliteSettings;
   readonly errors: StoreErrors;
+  readonly allowsLoss: boolean;
   /** Called when it is time for `SqliteEngine.checkpoint`. */
   readonly onCheckpointDue: () => void;
 }
@@ -33,12 +38,16 @@ export interface EngineOptions {
 interface Parts extends Database {
   readonly driverName: string;
   readonly file: Claim;
+  readonly sideFiles: SideFiles;
+  readonly tracker: SyncTracker;
 }
 
 /** One connection to the database file, which it owns. */
 export class SqliteEngine implements StorageEngine {
   readonly driverName: string;
   readonly checkpointer: Checkpointer;
+  readonly sideFiles: SideFiles;
+  readonly #tracker: SyncTracker;
   readonly #connection: SqliteConnection;
   readonly #file: Claim;
   readonly #errors: StoreErrors;
@@ -47,10 +56,12 @@ export class SqliteEngine implements StorageEngine {
   readonly #log: WriteAheadLog;
 
   private constructor(
-    { driverName, connection, statements, records, log, file }: Parts,
+    { driverName, connection, statements, records, log, file, sideFiles, tracker }: Parts,
     { settings, errors, onCheckpointDue }: EngineOptions,
   ) {
     this.driverName = driverName;
+    this.sideFiles = sideFiles;
+    this.#tracker = tracker;
     this.#connection = connection;
     this.#file = file;
     this.#errors = errors;
@@ -65,14 +76,35 @@ export class SqliteEngine implements StorageEngine {
   }
 
   static async open(options: EngineOptions): Promise<SqliteEngine> {
-    const { settings, errors } = options;
+    const { settings, errors, allowsLoss } = options;
+    const { sync, logger } = settings;
     const driver = await pickDriver(settings.driver);
-    const file = claim(settings.path, 'file', errors);
+    const { path, release } = claim(settings.path, 'file', errors);
+    const sideFiles = new SideFiles({ mark: `${path}-synced`, lost: `${path}-lost`, errors, logger });
+    // Stays open for as long as the connection: closing it would drop SQLite's lock.
+    let descriptor: number | undefined;
+    const file: Claim = {
+      path,
+      release() {
+        release();
+        sideFiles.close();
+        if (descriptor !== undefined) closeSync(descriptor);
+      },
+    };
+    let database: Database | undefined;
     try {
-      const database = await openDatabase({ driver, file: file.path, settings, errors });
-      return new SqliteEngine({ ...database, driverName: driver.name, file }, options);
+      descriptor = openSync(path, 'r');
+      inspectFiles({ file: path, descriptor, sideFiles, errors, sync, allowsLoss });
+      database = await openDatabase({ driver, file: path, settings, errors });
+      const tracker = new SyncTracker(sideFiles, descriptor, database.log);
+      return new SqliteEngine({ ...database, driverName: driver.name, file, sideFiles, tracker }, options);
     } catch (error) {
-      file.release();
+      try {
+        database?.log.close();
+        await database?.connection.close();
+      } finally {
+        file.release();
+      }
       throw error;
     }
   }
@@ -90,28 +122,33 @@ export class SqliteEngine implements StorageEngine {
    * whole batches in order, because each frame's checksum continues the one before.
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
-    const committed = explained(() => this.#records.write(ops, size), this.#explainFullDisk);
+    const commit = (): MaybePromise<void> => this.#records.write(ops, size);
+    const committed = explained(
+      this.#tracker.needsEpoch ? () => andThen(this.#raiseEpoch(), commit) : commit,
+      this.#explainFailure,
+    );
     return andThen(committed, () => {
       this.checkpointer.wrote(size);
       if (!flush) return;
       // The disk is waited for where the driver does its own waiting.
-      return committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
+      const synced = committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
+      return andThen(synced, () => this.#tracker.synced());
     });
   }
 
   /** Empties the change buffer. Needs no sync: the records are the same before and after. */
   merge(): MaybePromise<void> {
-    return explained(() => this.#records.merge(), this.#explainFullDisk);
+    return explained(() => this.#records.merge(), this.#explainFailure);
   }
 
   /** Moves the log into the database file, without waiting for anything. */
   checkpoint(): MaybePromise<void> {
-    return explained(() => andThen(this.#statements.all(sql.checkpoint), () => {}), this.#explainFullDisk);
+    return explained(() => this.#checkpoint(sql.checkpoint), this.#explainFailure);
   }
 
   /** Writes the database anew without its free pages, then empties the log. */
   compact(): MaybePromise<void> {
-    return explained(() => perform(this.#vacuum()), this.#explainFullDisk);
+    return explained(() => perform(this.#vacuum()), this.#explainFailure);
   }
 
   check(): MaybePromise<string[]> {
@@ -131,9 +168,22 @@ export class SqliteEngine implements StorageEngine {
   async #disconnect(): Promise<void> {
     try {
       await this.#connection.close();
+      this.#tracker.closed();
     } finally {
       this.#file.release();
     }
+  }
+
+  #raiseEpoch(): MaybePromise<void> {
+    const read = andThen(this.#connection.exec(sql.raiseEpoch), () => this.#statements.all(sql.epoch));
+    return andThen(read, ([row]) => this.#tracker.epochRaised(Number(row?.schema_version)));
+  }
+
+  #checkpoint(statement: string): MaybePromise<void> {
+    this.#tracker.checkpointing();
+    return andThen(this.#statements.all(statement), ([row]) => {
+      if (row?.busy === 0 && row.log === row.checkpointed) this.#tracker.checkpointed();
+    });
   }
 
   *#vacuum(): Steps {
@@ -148,10 +198,12 @@ export class SqliteEngine implements StorageEngine {
     } finally {
       yield this.#connection.exec('PRAGMA temp_store = MEMORY');
     }
-    yield this.#statements.all(sql.truncateLog);
+    yield this.#checkpoint(sql.truncateLog);
   }
 
   /** Where SQLite had no room, it has taken back what it began. */
-  readonly #explainFullDisk = (error: unknown): unknown =>
-    this.#errors.diagnose(error) === 'full' ? this.#errors.full(error) : error;
+  readonly #explainFailure = (error: unknown): unknown => {
+    this.#tracker.transactionFailed();
+    return this.#errors.diagnose(error) === 'full' ? this.#errors.full(error) : error;
+  };
 }

@@ -41,6 +41,9 @@ export const sql = Object.freeze({
   clearBuffer: 'DELETE FROM change_buffer',
   checkpoint: 'PRAGMA wal_checkpoint(PASSIVE)',
   truncateLog: 'PRAGMA wal_checkpoint(TRUNCATE)',
+  /** Any change of the schema raises the epoch. Setting it by its pragma is forbidden in SQLite's defensive mode. */
+  raiseEpoch: 'CREATE VIEW IF NOT EXISTS new_epoch AS SELECT 1; DROP VIEW new_epoch',
+  epoch: 'PRAGMA schema_version',
   integrity: 'PRAGMA integrity_check',
 });
 

@@ -1,5 +1,5 @@
 import type { BatchOp, WriteOptions } from '@raft/core';
-import { BaseStorage, type MaintainedStorage, StoreErrors } from '@raft/core/storage';
+import { type MaintainedStorage, RecoverableStorage, StoreErrors } from '@raft/core/storage';
 import { SqliteEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type SqliteSettings, type SqliteStorageOptions, settingsFrom } from './options.js';
@@ -15,7 +15,7 @@ export interface SqliteStorage extends MaintainedStorage {
   readonly driver: string | undefined;
 }
 
-class SqliteStore extends BaseStorage<SqliteEngine> implements SqliteStorage {
+class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStorage {
   readonly #settings: SqliteSettings;
 
   constructor(settings: SqliteSettings) {
@@ -44,10 +44,11 @@ class SqliteStore extends BaseStorage<SqliteEngine> implements SqliteStorage {
     return super.close();
   }
 
-  protected openEngine(): Promise<SqliteEngine> {
+  protected openEngine(allowsLoss = false): Promise<SqliteEngine> {
     return SqliteEngine.open({
       settings: this.#settings,
       errors: this.errors,
+      allowsLoss,
       onCheckpointDue: () => this.#checkpoint(),
     });
   }

@@ -12,26 +12,26 @@ import { promisify } from 'node:util';
  */
 export class WriteAheadLog {
   readonly path: string;
-  readonly #descriptor: number;
+  readonly descriptor: number;
 
   /** @param database a file to which a connection is open */
   constructor(database: string) {
     this.path = `${database}-wal`;
     // Windows syncs only what is open for writing.
-    this.#descriptor = openSync(this.path, 'r+');
+    this.descriptor = openSync(this.path, 'r+');
   }
 
   /** Makes every commit so far durable. */
   sync(): void {
-    fdatasyncSync(this.#descriptor);
+    fdatasyncSync(this.descriptor);
   }
 
   /** As `sync`, while the event loop goes on. */
   syncInThread(): Promise<void> {
-    return promisify(fdatasync)(this.#descriptor);
+    return promisify(fdatasync)(this.descriptor);
   }
 
   close(): void {
-    closeSync(this.#descriptor);
+    closeSync(this.descriptor);
   }
 }

@@ -52,6 +52,8 @@ describe('the driver', () => {
   it('gets one statement for a batch of records, and a transaction only around several', async () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver });
+    // The first write also raises the epoch.
+    await store.delete(text('k'));
     driver.log.length = 0;
     const sets = Array.from(
       { length: 128 },

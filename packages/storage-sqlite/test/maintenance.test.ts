@@ -43,14 +43,13 @@ describe.each(drivers)('check, with %s', (driver) => {
     await checking;
   });
 
-  it('finds an index that no longer leads to its record', async () => {
+  it('is not needed for an index that no longer leads to its record: open finds that', async () => {
     const store = await openStore({ driver });
     await store.set(text('unmistakable'), text('value'), { sync: true });
     await store.close();
     // The key is in the table and in its index; one of the two is changed.
     damage(store.path, 'unmistakable');
-    await store.open();
-    expect(await store.check()).not.toEqual([]);
+    await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
   });
 });
 

@@ -88,6 +88,8 @@ describe('sync', () => {
     const store = await openStore({ driver, sync: false, logger });
     expect(store.sync).toBe(false);
     expect(warnings).toEqual([expect.stringContaining('a power cut loses acknowledged ones')]);
+    // The first write also raises the epoch.
+    await store.delete(text('a'));
     driver.log.length = 0;
     await store.set(text('a'), value, { sync: true });
     await store.batch([], { sync: true });

@@ -4,7 +4,7 @@ import { listeningPort } from '../derived.js';
 import { type ConfigSource, type LoadOptions, loadConfig } from '../load.js';
 import { isWildcard } from '../rules/cluster.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import { encrypted, storageOf, storageOptions } from './storage.js';
+import { encrypted, rejectChangedType, storageOf, storageOptions } from './storage.js';
 import { storageKind } from './storage-kind.js';
 import { advertised } from './transport.js';
 
@@ -34,6 +34,7 @@ export async function createStorage(
 }
 
 function requireData(config: ResolvedConfig): void {
+  rejectChangedType(config);
   const kind = storageKind(config.storage);
   if (kind === 'postgres') return;
   if (kind === 'memory') throw new RaftError('RAFT_INVALID_CONFIG', 'storage.type is memory: it keeps nothing');

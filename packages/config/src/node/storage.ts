@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { type Logger, memoryStorage, type Storage } from '@raft/core';
+import { type Logger, memoryStorage, RaftError, type Storage } from '@raft/core';
+import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './configured-node.js';
 import { load } from './packages.js';
@@ -32,11 +33,24 @@ export function storageOptions({ node_id, storage }: ResolvedConfig) {
   } as const;
 }
 
+/** Rejects a `storage.path` with data of other types only: the node would start empty beside them. */
+export function rejectChangedType({ storage }: ResolvedConfig): void {
+  const found: readonly string[] = storeTypesIn(storage.path);
+  if (found.length === 0 || found.includes(storageKind(storage))) return;
+  throw new RaftError(
+    'RAFT_INVALID_CONFIG',
+    `storage.type is ${storage.type}, but storage.path (${storage.path}) holds data of type ${found.join(' and ')}. ` +
+      `Nothing was changed. Set storage.type back to ${found[0]}. To change the type, do it for one node at a time: ` +
+      'move its data aside or choose another storage.path, and let it catch up from the other members',
+  );
+}
+
 /** The store that a configuration names. */
 export async function storageOf(config: ResolvedConfig, logger: Logger): Promise<Storage> {
   const options = storageOptions(config);
   const common = { sync: config.storage.sync_writes, logger };
   const kind = storageKind(config.storage);
+  rejectChangedType(config);
   switch (kind) {
     case 'sqlite': {
       const { sqliteStorage } = await load('@raft/storage-sqlite');
@@ -73,7 +87,13 @@ export async function encrypted(storage: Storage, { security }: ResolvedConfig, 
 export function compactionOf(storage: Storage, config: ResolvedConfig): Companion[] {
   if (!config.storage.compact_on_start || !isCompactable(storage)) return [];
   const start = async (): Promise<void> => {
-    await storage.open();
+    try {
+      await storage.open();
+    } catch (error) {
+      // The node finds the same when it opens the store, and has it repaired.
+      if (error instanceof RaftError && error.details.lostWrites === true) return;
+      throw error;
+    }
     try {
       await storage.compact();
     } finally {

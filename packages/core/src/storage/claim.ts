@@ -1,6 +1,7 @@
 import { accessSync, closeSync, constants, fsyncSync, mkdirSync, openSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { StoreErrors } from './errors.js';
+import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
 
 /**
  * What stores of this process have open: files and directories by device and inode.
@@ -20,6 +21,17 @@ export function syncDirectory(directory: string): void {
   } finally {
     closeSync(descriptor);
   }
+}
+
+/** Makes the content and the name of a file durable. */
+export function syncFile(path: string): void {
+  const descriptor = openSync(path, 'r+');
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+  syncDirectory(dirname(path));
 }
 
 /** Creates the directory with its parents, and makes each new one survive a power cut. */
@@ -43,6 +55,15 @@ function createFile(path: string): void {
   }
 }
 
+/** A file where a directory is expected, or the reverse, may be the data of another type of store. */
+function rejectOtherShape(path: string, kind: 'file' | 'directory', errors: StoreErrors): void {
+  const found = statSync(path, { bigint: true, throwIfNoEntry: false });
+  if (found === undefined || found.isDirectory() === (kind === 'directory')) return;
+  if (claimed.has(`${found.dev}:${found.ino}`)) throw errors.inUse();
+  const type = found.isDirectory() ? storeTypesIn(path)[0] : found.isFile() ? storeTypeOfFile(path) : undefined;
+  if (type !== undefined) throw otherStoreType(type, errors);
+}
+
 /** A store's right to its file or directory, in this process. */
 export interface Claim {
   /** Where it really is, links followed. */
@@ -60,6 +81,7 @@ export function claimName(name: string, errors: StoreErrors): () => void {
 /** Creates what is missing of `path` and claims it. Throws `RAFT_STORAGE_UNAVAILABLE` when that cannot be done. */
 export function claim(path: string, kind: 'file' | 'directory', errors: StoreErrors): Claim {
   try {
+    rejectOtherShape(path, kind, errors);
     if (kind === 'file') createFile(path);
     else createDirectory(path);
     const found = statSync(path, { bigint: true });

@@ -26,6 +26,14 @@ export function inspectFormat(
     return { isNew: true };
   }
   const format = Buffer.from(found).toString();
-  if (format !== currentFormat.toString()) throw errors.tooNew(Number(format.split(' ')[1]));
-  return { isNew: false };
+  if (format === currentFormat.toString()) return { isNew: false };
+  const version = Number(/^raft (\d+)/.exec(format)?.[1]);
+  throw version > 1 ? errors.tooNew(version) : errors.corrupt('the format marker is corrupt');
+}
+
+/** Whether two byte strings differ in exactly one bit. */
+export function isOneBitApart(a: Uint8Array, b: Uint8Array): boolean {
+  if (a.length !== b.length) return false;
+  const [difference, another] = Array.from(a, (byte, at) => byte ^ b[at]!).filter((bits) => bits !== 0);
+  return difference !== undefined && another === undefined && (difference & (difference - 1)) === 0;
 }

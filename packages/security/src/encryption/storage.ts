@@ -50,6 +50,8 @@ export interface EncryptedStorage extends Storage {
 class EncryptedStore extends SessionStorage<EncryptedSession> implements EncryptedStorage {
   readonly diskSpace?: () => Promise<DiskSpace>;
   readonly compact?: () => Promise<void>;
+  readonly openDamaged?: () => Promise<void>;
+  readonly acceptLoss?: () => Promise<void>;
   readonly #storage: Storage;
   readonly #keyring: Keyring;
   readonly #rekeyOnOpen: boolean;
@@ -62,6 +64,10 @@ class EncryptedStore extends SessionStorage<EncryptedSession> implements Encrypt
     this.#storage = storage;
     if (storage.diskSpace !== undefined) this.diskSpace = () => storage.diskSpace!();
     if (storage.compact !== undefined) this.compact = () => storage.compact!();
+    if (storage.openDamaged !== undefined) {
+      this.openDamaged = () => this.openSessionWith(() => storage.openDamaged!().then(() => this.#unlock()));
+    }
+    if (storage.acceptLoss !== undefined) this.acceptLoss = () => this.whileOpen(() => storage.acceptLoss!());
     this.#keyring = new Keyring(key, previousKeys);
     this.#rekeyOnOpen = rekeyOnOpen;
     this.#logger = logger;
@@ -78,6 +84,11 @@ class EncryptedStore extends SessionStorage<EncryptedSession> implements Encrypt
 
   protected async openSession(): Promise<EncryptedSession> {
     await this.#storage.open();
+    return this.#unlock();
+  }
+
+  /** Makes the session over the open store, or closes that. */
+  async #unlock(): Promise<EncryptedSession> {
     try {
       const options = { storage: this.#storage, keyring: this.#keyring, errors: this.errors };
       const session = await EncryptedSession.open(options);

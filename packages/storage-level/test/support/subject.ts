@@ -14,6 +14,7 @@ export function levelSubject(engine: LevelEngineName, script: () => string): Sto
     capabilities: {
       child: (path) => ({ script: script(), args: [path, engine] }),
       inDirectory: (directory) => levelStorage({ path: join(directory, 'store'), engine }),
+      layout: (directory) => ({ directory, log: /\.log$/ }),
       files: (path) =>
         readdirSync(path)
           .filter((name) => /\.(log|ldb|sst)$/.test(name))

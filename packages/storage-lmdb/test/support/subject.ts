@@ -15,6 +15,8 @@ export function lmdbSubject(script: () => string): StorageSubject<string> {
       child: (path) => ({ script: script(), args: [path] }),
       inDirectory: (directory) => lmdbStorage({ path: join(directory, 'raft.mdb') }),
       files: (path) => [path],
+      // The two meta pages.
+      layout: (path) => ({ directory: dirname(path), log: /\.mdb$/, commitBytes: 8_192 }),
     },
   };
 }

@@ -15,6 +15,7 @@ export function sqliteSubject(driver: SqliteDriverName, script: () => string): S
       child: (path) => ({ script: script(), args: [path, driver] }),
       inDirectory: (directory) => sqliteStorage({ path: join(directory, 'raft.db'), driver }),
       files: (path) => [path],
+      layout: (path) => ({ directory: dirname(path), log: /-wal$/ }),
     },
   };
 }

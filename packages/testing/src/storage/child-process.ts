@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import type { ChildScript } from './subject.js';
 
 /** What a child is to do; see child.ts. */
-export type ChildTask = 'hold' | 'kill' | 'trace';
+export type ChildTask = 'census' | 'hold' | 'kill' | 'trace';
 
 /** How the task reaches the child. */
 export const taskVariable = 'RAFT_STORAGE_TASK';

@@ -1,6 +1,7 @@
 import { writeSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { RaftError, type Storage } from '@raft/core';
+import { writeCensusBatches } from './census-workload.js';
 import { type ChildTask, taskVariable } from './child-process.js';
 import { bytes, numbered } from './fixture.js';
 import { assertWhole, batchOf, isSynced } from './kill-workload.js';
@@ -59,7 +60,15 @@ async function writeUnderTrace(storage: Storage): Promise<void> {
   await storage.close();
 }
 
+async function writeForCensus(storage: Storage): Promise<void> {
+  await writeCensusBatches(storage);
+  print('written');
+  // Keeps the process alive until it is killed.
+  process.stdin.resume();
+}
+
 const tasks: Readonly<Record<ChildTask, (storage: Storage) => Promise<void>>> = {
+  census: writeForCensus,
   hold,
   kill: writeUntilKilled,
   trace: writeUnderTrace,

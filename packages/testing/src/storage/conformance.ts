@@ -1,5 +1,6 @@
 import { argumentCases } from './cases/arguments.js';
 import { batchCases } from './cases/batches.js';
+import { censusCases } from './cases/census.js';
 import { concurrencyCases } from './cases/concurrency.js';
 import { damageCases } from './cases/damage.js';
 import { diskCases } from './cases/disk.js';
@@ -35,9 +36,10 @@ export function storageConformance<Place>(subject: StorageSubject<Place>, runner
         define((name, run) => runner.it(name, () => withStore(subject, run), timeoutMs));
       });
     }
-    const { child, inDirectory, files } = capabilities;
+    const { child, inDirectory, files, layout } = capabilities;
     if (child !== undefined) runner.describe('other processes', () => processCases(runner, subject, child));
     if (inDirectory !== undefined) runner.describe('the disk', () => diskCases(runner, inDirectory, timeoutMs));
     if (files !== undefined) runner.describe('damage', () => damageCases(runner, subject, files));
+    if (layout !== undefined) runner.describe('census', () => censusCases(runner, subject));
   });
 }

@@ -8,6 +8,16 @@ export interface ChildScript {
   readonly args?: readonly string[];
 }
 
+/** How a store lies on the disk. */
+export interface StorageLayout {
+  /** Holds every file of the store, and nothing else. */
+  readonly directory: string;
+  /** The name of the file that a write goes to; the last in the order of names when several match. */
+  readonly log: RegExp;
+  /** Bytes at the beginning of that file that are written atomically, after all others were synced. Default 0. */
+  readonly commitBytes?: number;
+}
+
 /** What not every store has. What is left out is not tested. */
 export interface StorageCapabilities<Place> {
   /** Other processes can open the place: tests the lock, and what survives a killed process. */
@@ -18,6 +28,8 @@ export interface StorageCapabilities<Place> {
   inDirectory?(directory: string): Storage;
   /** The files that hold the records of a closed place: tests what damage to them does. */
   files?(place: Place): readonly string[];
+  /** The store notices lost writes: tests flipped bits and truncations in every file, and torn writes. */
+  layout?(place: Place): StorageLayout;
 }
 
 /** What the kit needs to know of a storage implementation. */

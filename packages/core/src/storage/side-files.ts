@@ -1,0 +1,151 @@
+import {
+  closeSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
+import { dirname } from 'node:path';
+import { crc32 } from 'node:zlib';
+import type { Logger } from '../contracts/logger.js';
+import { syncDirectory, syncFile } from './claim.js';
+import type { StoreErrors } from './errors.js';
+
+/*
+ * The sync mark, little-endian. It lies within one sector, so a power cut leaves the old one or the new one.
+ *   0    4  `RSM1`: name and format
+ *   4  120  15 numbers (float64), whose meaning is the store's
+ * 124    4  CRC-32 of all that
+ */
+const magic = Buffer.from('RSM1');
+const fieldCount = 15;
+const sumAt = 124;
+
+export interface SideFilesOptions {
+  /** The file of the sync mark. */
+  readonly mark: string;
+  /** The file whose existence says that writes were lost. */
+  readonly lost: string;
+  readonly errors: StoreErrors;
+  readonly logger: Logger;
+}
+
+/**
+ * What a store keeps apart from its data in order to tell lost writes from a torn tail (the persist record of Alagappan et
+ * al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST '18).
+ *
+ * The sync mark says how far the data were synced. It is written after a sync has completed and is not synced itself, so it
+ * is a lower bound: data that end before it have lost writes. A stale, corrupt or missing mark only detects less.
+ */
+export class SideFiles {
+  readonly #options: SideFilesOptions;
+  readonly #bytes = Buffer.alloc(sumAt + 4);
+  #descriptor: number | undefined;
+  #hasWarned = false;
+
+  constructor(options: SideFilesOptions) {
+    this.#options = options;
+    magic.copy(this.#bytes);
+  }
+
+  /** A loss was found, and has not been accepted yet. */
+  get hasPendingLoss(): boolean {
+    return existsSync(this.#options.lost);
+  }
+
+  /** The numbers of the mark; `undefined` when it is missing, corrupt or of another format. */
+  readMark(): number[] | undefined {
+    let bytes: Buffer;
+    try {
+      bytes = readFileSync(this.#options.mark);
+    } catch {
+      return undefined;
+    }
+    if (bytes.length < this.#bytes.length || !magic.equals(bytes.subarray(0, magic.length))) return undefined;
+    if (crc32(bytes.subarray(0, sumAt)) !== bytes.readUInt32LE(sumAt)) return undefined;
+    return Array.from({ length: fieldCount }, (_, field) => bytes.readDoubleLE(magic.length + 8 * field));
+  }
+
+  /** Overwrites the mark with what `describe` returns. Never throws: the write that it describes has succeeded. */
+  writeMark(describe: () => readonly number[], { sync = false }: { readonly sync?: boolean } = {}): void {
+    try {
+      const fields = describe();
+      for (let field = 0; field < fieldCount; field++) {
+        this.#bytes.writeDoubleLE(fields[field] ?? 0, magic.length + 8 * field);
+      }
+      this.#bytes.writeUInt32LE(crc32(this.#bytes.subarray(0, sumAt)), sumAt);
+      this.#store(sync);
+    } catch (error) {
+      const { errors, logger, mark } = this.#options;
+      if (!this.#hasWarned) errors.warn(logger, `cannot update ${mark}; lost writes may go unnoticed`, error);
+      this.#hasWarned = true;
+    }
+  }
+
+  /** Rejects a store whose data are gone although it was in use. `others`: its other files that are left. */
+  assertNew(data: string, others: readonly string[] = []): void {
+    const { mark, lost, errors } = this.#options;
+    if (others.length === 0 && this.readMark() === undefined && !this.hasPendingLoss) return;
+    const left = [...others, ...[mark, lost].filter((file) => existsSync(file))].join(', ');
+    throw errors.make(
+      'RAFT_STORAGE_CORRUPT',
+      `${data} is missing or empty, but this store has held data. Put the file back. ` +
+        `To start with an empty store instead, also move aside: ${left}`,
+    );
+  }
+
+  /**
+   * Call before the library recovers the files. `loss` is what was found missing now, if anything. Rejects a store that has
+   * lost writes; with `allowsLoss`, makes the finding durable instead, since recovery destroys the evidence.
+   */
+  checkLoss(loss: string | undefined, allowsLoss: boolean): void {
+    const { lost, errors } = this.#options;
+    const what = loss ?? (this.hasPendingLoss ? `a loss was found earlier (see ${lost})` : undefined);
+    if (what === undefined) return;
+    if (!allowsLoss) {
+      throw errors.make(
+        'RAFT_STORAGE_CORRUPT',
+        `synced writes may be missing: ${what}. If files of the store were moved, put them back. ` +
+          'Otherwise check the disk, and start the node while the other members are running: it is repaired from them',
+        { details: { lostWrites: true } },
+      );
+    }
+    if (loss !== undefined) writeFileSync(lost, `${loss}\n`, { mode: 0o600, flag: 'a' });
+    syncFile(lost);
+  }
+
+  /** Keeps a durable copy of a file that recovery is about to shorten or remove. */
+  keepCopy(file: string): void {
+    if (!existsSync(file)) return;
+    const copy = `${file}.corrupt-${Date.now()}`;
+    copyFileSync(file, copy);
+    syncFile(copy);
+  }
+
+  /** Durable when it returns. The mark must describe the open store. */
+  acceptLoss(): void {
+    if (!this.hasPendingLoss) return;
+    // First the mark: the old one would report the same loss again.
+    this.#store(true);
+    rmSync(this.#options.lost);
+    syncDirectory(dirname(this.#options.lost));
+  }
+
+  close(): void {
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
+    this.#descriptor = undefined;
+  }
+
+  #store(sync: boolean): void {
+    this.#descriptor ??= openSync(this.#options.mark, constants.O_RDWR | constants.O_CREAT, 0o600);
+    writeSync(this.#descriptor, this.#bytes, 0, this.#bytes.length, 0);
+    if (!sync) return;
+    fsyncSync(this.#descriptor);
+    syncDirectory(dirname(this.#options.mark));
+  }
+}

@@ -1,0 +1,118 @@
+import { existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  confirmed,
+  otherStoreType,
+  type SideFiles,
+  type StoreErrors,
+  storeTypesIn,
+  syncDirectory,
+} from '@raft/core/storage';
+import { isDamaged, validPrefix } from './log-files.js';
+import { decodeMark, fileName, logsIn } from './log-tracker.js';
+import { contentOf, type Manifest, readManifest } from './manifest.js';
+import type { LevelEngineName } from './options.js';
+import { isTableIntact } from './table-files.js';
+
+export interface InspectOptions {
+  readonly directory: string;
+  readonly engine: LevelEngineName;
+  readonly sideFiles: SideFiles;
+  readonly errors: StoreErrors;
+  /** `false`: no write was synced, so a power cut may have torn the logs anywhere. */
+  readonly sync: boolean;
+  readonly allowsLoss: boolean;
+}
+
+/** What survives ends in the log `number`, after `length` bytes. */
+interface Loss {
+  readonly what: string;
+  readonly number: number;
+  readonly length: number;
+}
+
+function checkTables({ tables }: Manifest, { directory, errors }: InspectOptions): void {
+  for (const [number, bytes] of tables) {
+    const name = fileName(number, 'ldb');
+    const table = contentOf(join(directory, name));
+    if (table === undefined) throw errors.corrupt(`the table ${name} is missing`);
+    if (table.length !== bytes || !isTableIntact(table)) throw errors.corrupt(`the table ${name} is corrupt`);
+  }
+}
+
+const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+
+/** Without `CURRENT` the library would create a database, and remove the files of this one. */
+function checkNew({ directory, sideFiles }: InspectOptions): void {
+  const hasData = readdirSync(directory).some(
+    (name) => /^\d{6,}\.(log|ldb|sst)$/.test(name) && sizeOf(join(directory, name)) > 0,
+  );
+  const hasHistory = hasData || sideFiles.readMark() !== undefined;
+  sideFiles.assertNew(join(directory, 'CURRENT'), hasHistory ? [`the directory ${directory}`] : []);
+}
+
+function findLoss(options: InspectOptions): Loss | undefined {
+  const { directory, engine, sideFiles, errors, sync } = options;
+  const mark = decodeMark(sideFiles.readMark());
+  if (!existsSync(join(directory, 'CURRENT'))) {
+    checkNew(options);
+    return undefined;
+  }
+  const manifest = readManifest(directory, engine, errors);
+  const { firstLog } = manifest;
+  if (firstLog < (mark?.firstLog ?? 0)) throw errors.corrupt('the manifest is truncated or corrupt');
+  checkTables(manifest, options);
+  // LevelDB creates a log before its manifest names it.
+  const named = engine === 'leveldb' && sync && firstLog > 0 ? [firstLog] : [];
+  const numbers = [...new Set([...logsIn(directory), ...(mark?.logs.keys() ?? []), ...named])]
+    .filter((number) => number >= firstLog)
+    .sort((a, b) => a - b);
+  for (const [position, number] of numbers.entries()) {
+    const name = fileName(number, 'log');
+    const log = contentOf(join(directory, name));
+    const synced = mark?.logs.get(number);
+    // The log was removed rightly, after an edit that can no longer be read.
+    if (log === undefined && manifest.hasInvalidTail) throw errors.corrupt('the manifest is truncated or corrupt');
+    if (log === undefined) return { what: `the log ${name} is missing`, number, length: 0 };
+    const prefix = validPrefix(log);
+    const { length, stoppedAt } = prefix;
+    if (length < (synced ?? 0)) {
+      return { what: `the log ${name} has ${length} valid bytes, but ${synced} were synced`, number, length };
+    }
+    const isContinued = numbers
+      .slice(position + 1)
+      .some((later) => sizeOf(join(directory, fileName(later, 'log'))) > 0);
+    if (sync && ((isContinued && stoppedAt < log.length) || isDamaged(log, prefix))) {
+      return { what: `the log ${name} is corrupt after byte ${length}, and valid writes follow`, number, length };
+    }
+  }
+  return undefined;
+}
+
+/** The libraries would replay what follows the gap. The later logs go first, so that a crash here leaves no gap either. */
+function cutLogs({ number, length }: Loss, { directory, sideFiles }: InspectOptions): void {
+  const affected = logsIn(directory).filter((found) => found >= number);
+  for (const found of affected.reverse()) {
+    const file = join(directory, fileName(found, 'log'));
+    sideFiles.keepCopy(file);
+    if (found === number) truncateSync(file, length);
+    else rmSync(file);
+    syncDirectory(directory);
+  }
+}
+
+/**
+ * Rejects a directory that is not ours to open, is corrupt, or has lost synced writes. This comes before the library sees it,
+ * which passes over a corrupt log and then removes it.
+ */
+export function inspectDirectory(options: InspectOptions): void {
+  const { directory, engine, sideFiles, errors, allowsLoss } = options;
+  const types = storeTypesIn(directory);
+  const [found] = types;
+  if (found !== undefined && !types.includes(engine === 'leveldb' ? 'level' : engine)) {
+    throw otherStoreType(found, errors);
+  }
+  const loss = confirmed(() => findLoss(options), errors);
+  sideFiles.checkLoss(loss?.what, allowsLoss);
+  if (loss !== undefined) cutLogs(loss, options);
+}

@@ -1,0 +1,74 @@
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SideFiles } from '@raft/core/storage';
+
+/** The name of a log or table. */
+export const fileName = (number: number, extension: string): string =>
+  `${String(number).padStart(6, '0')}.${extension}`;
+
+/** The numbers of the logs in a directory, ascending. */
+export function logsIn(directory: string): number[] {
+  const names = readdirSync(directory).filter((name) => /^\d{6,}\.log$/.test(name));
+  return names.map((name) => Number.parseInt(name, 10)).sort((a, b) => a - b);
+}
+
+/** How far a directory was synced. */
+export interface SyncMark {
+  /** What the manifest said when the store was opened. It only grows. */
+  readonly firstLog: number;
+  /** The synced bytes of the latest logs, by their numbers. */
+  readonly logs: ReadonlyMap<number, number>;
+}
+
+/** Logs that a mark has room for; the libraries have fewer in use. */
+const maxLogs = 7;
+
+export function decodeMark(fields: readonly number[] | undefined): SyncMark | undefined {
+  if (fields === undefined) return undefined;
+  const pairs = Array.from({ length: maxLogs }, (_, at) => [fields[1 + 2 * at]!, fields[2 + 2 * at]!] as const);
+  return { firstLog: fields[0]!, logs: new Map(pairs.filter(([, bytes]) => bytes > 0)) };
+}
+
+/** Keeps the sync mark up to date. Every write is synced, and only one is under way: so a log is synced to its end. */
+export class LogTracker {
+  readonly #directory: string;
+  readonly #sideFiles: SideFiles;
+  readonly #firstLog: number;
+  /** Number and bytes of each log, the latest first. */
+  readonly #logs: number[] = [];
+  #latest: string | undefined;
+
+  constructor(directory: string, sideFiles: SideFiles, firstLog: number) {
+    this.#directory = directory;
+    this.#sideFiles = sideFiles;
+    this.#firstLog = firstLog;
+    sideFiles.writeMark(() => [firstLog], { sync: true });
+  }
+
+  /** A batch was written and synced. */
+  synced(): void {
+    this.#sideFiles.writeMark(this.#describe);
+  }
+
+  readonly #describe = (): number[] => {
+    if (!this.#hasGrown()) this.#findLatest();
+    return [this.#firstLog, ...this.#logs];
+  };
+
+  #hasGrown(): boolean {
+    const size = this.#latest === undefined ? 0 : (statSync(this.#latest, { throwIfNoEntry: false })?.size ?? 0);
+    if (size <= (this.#logs[1] ?? 0)) return false;
+    this.#logs[1] = size;
+    return true;
+  }
+
+  /** The library has begun another log. It may have begun yet another since, which is still empty. */
+  #findLatest(): void {
+    for (const number of logsIn(this.#directory).filter((found) => found > (this.#logs[0] ?? 0))) {
+      this.#latest = join(this.#directory, fileName(number, 'log'));
+      this.#logs.unshift(number, 0);
+      this.#hasGrown();
+    }
+    this.#logs.splice(2 * maxLogs);
+  }
+}

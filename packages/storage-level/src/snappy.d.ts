@@ -1,0 +1,4 @@
+/** The part of `snappyjs` that is used; it brings no types. */
+declare module 'snappyjs' {
+  export function uncompress(compressed: Buffer): Buffer;
+}

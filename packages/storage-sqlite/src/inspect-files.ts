@@ -1,0 +1,99 @@
+import { closeSync, existsSync, fstatSync, openSync, rmSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import {
+  confirmed,
+  otherStoreType,
+  readAt,
+  type SideFiles,
+  type StoreErrors,
+  storeTypeOfFile,
+} from '@raft/core/storage';
+import { FileHeader, fileHeaderBytes } from './file-header.js';
+import { decodeMark } from './sync-mark.js';
+import { guessWalHeader, isSamePair, readWalHeader, WalFrames } from './wal-format.js';
+
+export interface InspectOptions {
+  /** The database, not a link to it. */
+  readonly file: string;
+  /** Of the database. */
+  readonly descriptor: number;
+  readonly sideFiles: SideFiles;
+  readonly errors: StoreErrors;
+  /** `false`: no write was synced, so a power cut may have torn the log anywhere. */
+  readonly sync: boolean;
+  readonly allowsLoss: boolean;
+}
+
+interface Loss {
+  readonly what: string;
+  /** The database file is newer than what is left of the log, which must not be replayed over it. */
+  readonly isLogObsolete?: boolean;
+}
+
+function hasLaterCommit(log: number, validFrames: number, { pageBytes }: FileHeader): boolean {
+  const header = readWalHeader(log) ?? (pageBytes % 512 === 0 ? guessWalHeader(log, pageBytes) : undefined);
+  return header !== undefined && new WalFrames(log, header).hasLaterCommit(validFrames);
+}
+
+/** `log`: a descriptor of the write-ahead log, if there is one. */
+function findLoss({ file, descriptor, sideFiles, errors, sync }: InspectOptions, log?: number): Loss | undefined {
+  const name = `the write-ahead log ${basename(file)}-wal`;
+  const mark = decodeMark(sideFiles.readMark());
+  const header = log === undefined ? undefined : readWalHeader(log);
+  const frames = log === undefined || header === undefined ? undefined : new WalFrames(log, header);
+  const { count = 0, firstPage } = frames?.recover() ?? {};
+  const stored = new FileHeader(readAt(descriptor, 0, fileHeaderBytes));
+  if (firstPage === undefined) stored.check(mark && mark.changeCounter === stored.changeCounter, errors);
+  else new FileHeader(firstPage).check(false, errors);
+
+  const isBehind = mark !== undefined && ((stored.epoch - mark.epoch) | 0) < 0;
+  if (mark !== undefined && header !== undefined && isSamePair(header.salts, mark.salts)) {
+    if (count >= mark.frames) return undefined;
+    const what = `${name} has ${count} valid frames, but ${mark.frames} were synced`;
+    if (mark.state === 'backfilled') return { what, isLogObsolete: true };
+    if (isBehind || sideFiles.hasPendingLoss) return { what };
+    throw errors.corrupt(`${what}, and a checkpoint of them was interrupted`);
+  }
+  if (isBehind) {
+    const cause = mark.state === 'open' && mark.frames > 0 ? `${name} is missing or corrupt, or ` : '';
+    return { what: `${cause}the database file is older than ${basename(file)}-synced says` };
+  }
+  if (log === undefined || !sync || (mark !== undefined && mark.state !== 'closed')) return undefined;
+  // No mark speaks for this log.
+  if (!hasLaterCommit(log, count, stored)) return undefined;
+  return { what: `${name} is corrupt after frame ${count}, and valid commits follow` };
+}
+
+function withLog<T>(path: string, use: (log?: number) => T): T {
+  if (!existsSync(path)) return use();
+  const log = openSync(path, 'r');
+  try {
+    return use(log);
+  } finally {
+    closeSync(log);
+  }
+}
+
+/**
+ * Rejects files that are not ours to open, or have lost synced writes. This comes before SQLite sees them: it takes a corrupt
+ * frame for the end of the log, and removes the log when the connection closes.
+ */
+export function inspectFiles(options: InspectOptions): void {
+  const { file, descriptor, sideFiles, errors, allowsLoss } = options;
+  const log = `${file}-wal`;
+  if (storeTypeOfFile(file) === 'lmdb') throw otherStoreType('lmdb', errors);
+  const loss = confirmed(() => {
+    if (fstatSync(descriptor).size < fileHeaderBytes) {
+      const hasLog = (statSync(log, { throwIfNoEntry: false })?.size ?? 0) > 0;
+      if (fstatSync(descriptor).size === 0) sideFiles.assertNew(file, hasLog ? [log] : []);
+      // SQLite takes a file of one byte for an empty one.
+      else if (!existsSync(`${file}-journal`)) throw errors.corrupt('the file ends within its header');
+      return undefined;
+    }
+    return withLog(log, (opened) => findLoss(options, opened));
+  }, errors);
+  sideFiles.checkLoss(loss?.what, allowsLoss);
+  if (loss === undefined) return;
+  sideFiles.keepCopy(log);
+  if (loss.isLogObsolete === true) rmSync(log);
+}

@@ -1,0 +1,102 @@
+import { existsSync } from 'node:fs';
+import { readAt, type SideFiles } from '@raft/core/storage';
+import { FileHeader, fileHeaderBytes } from './file-header.js';
+import { encodeMark, type SyncMark } from './sync-mark.js';
+import { isSamePair, readWalHeader, WalFrames } from './wal-format.js';
+import type { WriteAheadLog } from './write-ahead-log.js';
+
+/**
+ * Keeps the sync mark up to date.
+ *
+ * A count of frames cannot tell a deleted log from one that was checkpointed, perhaps by a program that knows no mark. So
+ * each generation of the log raises the epoch in the database's header before its first write: the file has that epoch
+ * exactly when the generation has reached it.
+ */
+export class SyncTracker {
+  readonly #sideFiles: SideFiles;
+  readonly #database: number;
+  readonly #log: WriteAheadLog;
+  #header: FileHeader;
+  /** `undefined` until it is raised for the current generation. */
+  #epoch: number | undefined;
+  #generation: WalFrames | undefined;
+  #frames = 0;
+  /** A failed transaction may have left frames behind the last commit: from then on frames are verified. */
+  #hasFailed = false;
+
+  /** @param database a descriptor of the database file, whose log is empty */
+  constructor(sideFiles: SideFiles, database: number, log: WriteAheadLog) {
+    this.#sideFiles = sideFiles;
+    this.#database = database;
+    this.#log = log;
+    this.#header = this.#readHeader();
+    sideFiles.writeMark(() => this.#describe('open'), { sync: true });
+  }
+
+  get needsEpoch(): boolean {
+    return this.#epoch === undefined;
+  }
+
+  epochRaised(epoch: number): void {
+    this.#epoch = epoch;
+  }
+
+  /** Call before a checkpoint: the next write may begin a new generation. */
+  checkpointing(): void {
+    this.#epoch = undefined;
+  }
+
+  transactionFailed(): void {
+    this.#hasFailed = true;
+  }
+
+  /** Every commit so far is durable. */
+  synced(): void {
+    this.#sideFiles.writeMark(this.#describeSynced);
+  }
+
+  /** Every commit so far is in the database file, and durable. */
+  checkpointed(): void {
+    this.#sideFiles.writeMark(() => {
+      this.#header = this.#readHeader();
+      this.#countFrames();
+      return this.#describe('backfilled');
+    });
+  }
+
+  /** Call after the connection is closed. SQLite leaves the log when it could not checkpoint it: then the mark stays. */
+  closed(): void {
+    if (existsSync(this.#log.path)) return;
+    this.#sideFiles.writeMark(() => {
+      const { epoch, changeCounter } = this.#readHeader();
+      return encodeMark({ state: 'closed', epoch, changeCounter, salts: [0, 0], frames: 0 });
+    });
+  }
+
+  readonly #describeSynced = (): number[] => {
+    this.#countFrames();
+    return this.#describe('open');
+  };
+
+  #countFrames(): void {
+    const header = readWalHeader(this.#log.descriptor);
+    if (header === undefined || !isSamePair(header.salts, this.#generation?.header.salts ?? [-1, -1])) {
+      this.#generation = header && new WalFrames(this.#log.descriptor, header);
+      this.#frames = 0;
+    }
+    if (this.#generation === undefined) return;
+    this.#frames = this.#hasFailed
+      ? this.#generation.recover(this.#frames).count
+      : this.#generation.countCommitted(this.#frames);
+  }
+
+  #describe(state: SyncMark['state']): number[] {
+    const { epoch, changeCounter } = this.#header;
+    const salts = this.#generation?.header.salts ?? [0, 0];
+    return encodeMark({ state, epoch: this.#epoch ?? epoch, changeCounter, salts, frames: this.#frames });
+  }
+
+  #readHeader(): FileHeader {
+    return new FileHeader(readAt(this.#database, 0, fileHeaderBytes));
+  }
+}

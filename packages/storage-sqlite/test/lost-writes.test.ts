@@ -1,0 +1,145 @@
+import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { type SqliteStorage, sqliteStorage } from '@raft/storage-sqlite';
+import Database from 'better-sqlite3';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { newPath, openStore, text } from './support/place.js';
+
+const frameBytes = 24 + 4_096;
+const lostWrites = { code: 'RAFT_STORAGE_CORRUPT', details: { lostWrites: true } };
+
+async function write(store: SqliteStorage, count: number, sync = true): Promise<void> {
+  for (let n = 0; n < count; n++) await store.set(text(`${sync} ${n}`), text('value'), { sync });
+}
+
+/** A store, not open, over what a kill would leave of `store` now. */
+function killed(store: SqliteStorage): SqliteStorage {
+  const path = newPath();
+  cpSync(dirname(store.path), dirname(path), { recursive: true });
+  const copy = sqliteStorage({ path, driver: 'better-sqlite3' });
+  onTestFinished(() => copy.close());
+  return copy;
+}
+
+async function killedAfter(synced: number, unsynced = 0): Promise<SqliteStorage> {
+  const store = await openStore();
+  await write(store, synced);
+  await write(store, unsynced, false);
+  return killed(store);
+}
+
+function change(file: string, edit: (bytes: Buffer) => void): void {
+  const bytes = readFileSync(file);
+  edit(bytes);
+  writeFileSync(file, bytes);
+}
+
+/** `at` counts from the end when it is negative. */
+const flip = (file: string, at: number, bits = 1): void =>
+  change(file, (bytes) => bytes.writeUInt8(bytes.at(at)! ^ bits, at < 0 ? bytes.length + at : at));
+
+const countIn = async (store: SqliteStorage): Promise<number> => (await store.getRange(text('a'), text('z'))).length;
+
+describe('a corrupt write-ahead log', () => {
+  it('is reported without a change to any file, and kept when the rest is opened', async () => {
+    const store = await killedAfter(10);
+    flip(`${store.path}-wal`, -100);
+    const log = readFileSync(`${store.path}-wal`);
+    await expect(store.open()).rejects.toMatchObject(lostWrites);
+    expect(readFileSync(`${store.path}-wal`).equals(log)).toBe(true);
+    await store.openDamaged?.();
+    expect(await countIn(store)).toBe(9);
+    const copy = readdirSync(dirname(store.path)).find((name) => name.startsWith('raft.db-wal.corrupt-'));
+    expect(readFileSync(`${dirname(store.path)}/${copy}`).equals(log)).toBe(true);
+  });
+
+  it.each([5, 17, 5 * frameBytes])('is reported without a sync mark too, with a flipped bit at %i', async (at) => {
+    const store = await killedAfter(10);
+    rmSync(`${store.path}-synced`);
+    flip(`${store.path}-wal`, at);
+    await expect(store.open()).rejects.toMatchObject(lostWrites);
+  });
+
+  it('is not replayed over a database that a checkpoint has made newer', async () => {
+    const original = await openStore({ walCheckpointBytes: 65_536 });
+    await write(original, 8);
+    await new Promise(setImmediate);
+    const store = killed(original);
+    flip(`${store.path}-wal`, 5 * frameBytes);
+    await store.openDamaged?.();
+    expect(await countIn(store)).toBe(8);
+  });
+
+  it('is noticed when it is removed after several checkpoints', async () => {
+    const original = await openStore({ walCheckpointBytes: 65_536 });
+    await write(original, 70);
+    await new Promise(setImmediate);
+    await write(original, 1);
+    const store = killed(original);
+    rmSync(`${store.path}-wal`);
+    await expect(store.open()).rejects.toMatchObject(lostWrites);
+  });
+});
+
+describe('no loss is reported', () => {
+  it.each([true, false])('for a block of unsynced writes that a power cut has left out (mark: %s)', async (hasMark) => {
+    const store = await killedAfter(3, 8);
+    if (!hasMark) rmSync(`${store.path}-synced`);
+    change(`${store.path}-wal`, (log) => log.fill(0, 7 * 4_096, 8 * 4_096));
+    await store.open();
+    expect(await countIn(store)).toBeGreaterThanOrEqual(3);
+  });
+
+  it('after a program that knows no sync mark has recovered the log, and written more', async () => {
+    const store = await killedAfter(10);
+    new Database(store.path).exec('VACUUM').close();
+    await store.open();
+    expect(await countIn(store)).toBe(10);
+  });
+
+  it('for the database file alone of a store that was closed', async () => {
+    const store = await openStore();
+    await write(store, 3);
+    await store.close();
+    const path = newPath();
+    cpSync(store.path, path);
+    expect(await countIn(await openStore({ path }))).toBe(3);
+  });
+});
+
+describe('the database file', () => {
+  it('that is gone is reported with the files to move aside, and then the store starts empty', async () => {
+    const store = await killedAfter(3);
+    rmSync(store.path);
+    await expect(store.open()).rejects.toThrow(`also move aside: ${store.path}-wal, ${store.path}-synced`);
+    for (const suffix of ['-wal', '-synced']) rmSync(`${store.path}${suffix}`);
+    await store.open();
+    expect(await countIn(store)).toBe(0);
+  });
+
+  it('of one byte is not taken for a new one', async () => {
+    const store = await openStore();
+    await store.close();
+    truncateSync(store.path, 1);
+    await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+  });
+
+  it.each([
+    ['format number', 63, 1],
+    ['format number', 63, 2],
+    ['format number', 61, 8],
+    ['application id', 69, 1],
+  ])('with a flipped bit in its %s is corrupt (byte %i, bits %i)', async (_, at, bits) => {
+    const store = await openStore();
+    await store.close();
+    flip(store.path, at, bits);
+    await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+  });
+
+  it('that a newer version has migrated is not called corrupt', async () => {
+    const store = await openStore();
+    await store.close();
+    new Database(store.path).exec('PRAGMA user_version = 3').close();
+    await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
+  });
+});

@@ -1,0 +1,60 @@
+/**
+ * Every embedded store with one fault in its files, after kill -9 and after a clean stop: none may lose a write silently or
+ * crash. And with its last write torn at every byte: each must open.
+ *
+ *   npm run verify -- census [--copies 300] [--seed 1] [--cuts N] [--only lmdb,leveldb]
+ */
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { backendNames } from '../../bench/subjects/storage/backends.mjs';
+import { finished } from '../lib/programs.mjs';
+import { bundleChildren } from '../storage/children.mjs';
+
+/**
+ * @typedef {import('@raft/testing/storage').CensusReport} CensusReport
+ * @typedef {{ kill: CensusReport, close: CensusReport, torn: import('@raft/testing/storage').TornWriteReport }} Figures
+ */
+
+const embedded = backendNames.filter((name) => name !== 'postgres');
+
+/** @param {CensusReport} report */
+const summary = ({ harmless, lostWrites, corrupt, failures }) =>
+  `${harmless} harmless, ${lostWrites} lost writes reported, ${corrupt} corruption reported, ${failures.length} failures`;
+
+/** @param {{ root: string, args: string[], log: (line: string) => void }} context */
+export async function run({ root, args, log }) {
+  const { values } = parseArgs({
+    args,
+    options: {
+      copies: { type: 'string', default: '300' },
+      seed: { type: 'string', default: '1' },
+      cuts: { type: 'string', default: 'Infinity' },
+      only: { type: 'string', default: embedded.join(',') },
+    },
+  });
+  const names = embedded.filter((name) => values.only.split(',').includes(name));
+  if (names.length === 0) throw new Error(`--only takes some of ${embedded.join(',')}`);
+  const program = fileURLToPath(new URL('../storage/census.mjs', import.meta.url));
+  const scripts = await bundleChildren();
+  /** @type {Record<string, Figures>} */
+  const stores = {};
+  let passed = true;
+  try {
+    for (const name of names) {
+      const output = await finished(root, [program, name, scripts.file(name), values.copies, values.seed, values.cuts]);
+      if (output === '') throw new Error(`the process that opens the copies of ${name} has crashed`);
+      const { kill, close, torn } = /** @type {Figures} */ (JSON.parse(output));
+      stores[name] = { kill, close, torn };
+      log(`${name} after kill: ${summary(kill)}`);
+      log(`${name} after close: ${summary(close)}`);
+      log(`${name} torn writes: ${torn.states} states, ${torn.failures.length} failures`);
+      for (const failure of [kill, close, torn].flatMap(({ failures }) => failures)) {
+        log(`  ${failure}`);
+        passed = false;
+      }
+    }
+  } finally {
+    scripts.remove();
+  }
+  return { passed, stores };
+}
