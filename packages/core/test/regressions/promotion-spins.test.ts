@@ -12,6 +12,7 @@ it('a promotion that is refused is tried again at the next look, and not before'
   const replica = {
     leadership: { progress: new Map([['d', { match: 10, lastContact: 0 }]]), dataOf: () => undefined },
     configuration: { members: [member('a'), member('d')], voters: ['a'], oldVoters: null, learners: ['d'] },
+    log: { configurationIndex: 5 },
     changeMembership: () => {
       attempts++;
       return { accepted: false, reason: 'losesQuorum' };
