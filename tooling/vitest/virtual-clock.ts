@@ -68,9 +68,32 @@ class VirtualClock implements Clock {
 /** The time of all nodes of a test file. */
 export const clock: Clock = new VirtualClock();
 
-/** Looks in every turn of the event loop until `check` holds; the test's timeout ends it. */
-export async function until(check: () => boolean): Promise<void> {
-  while (!check()) await new Promise<void>((resolve) => setImmediate(resolve));
+export interface UntilOptions {
+  /** What is awaited, for the message. Default: the source text of the check. */
+  readonly what?: string;
+  /** In the nodes' time. Default two minutes. */
+  readonly withinMs?: number;
+  /** In real time, for when no timer is armed and the nodes' time stands still. Default: shortly before the test's timeout. */
+  readonly withinRealMs?: number;
+  /** Runs between two checks. Default: one iteration of the event loop. */
+  readonly step?: () => Promise<unknown>;
+}
+
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** Polls until `check` holds. Rejects at the deadline, and says what was awaited. */
+export async function until(check: () => boolean, options: UntilOptions = {}): Promise<void> {
+  const { what, withinMs = 120_000, withinRealMs = 50_000, step = nextTurn } = options;
+  const [start, realStart] = [clock.now(), performance.now()];
+  while (!check()) {
+    const [ms, realMs] = [clock.now() - start, performance.now() - realStart];
+    if (ms > withinMs || realMs > withinRealMs) {
+      throw new Error(
+        `still false after ${Math.round(ms)} virtual ms (${Math.round(realMs)} real ms): ${what ?? check}`,
+      );
+    }
+    await step();
+  }
 }
 
 /** Resolves after `delayMs` of the nodes' time. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { after } from './support/clock.js';
+import { after, until } from './support/clock.js';
 import { TestCluster } from './support/cluster.js';
 
 describe('the state machine', () => {
@@ -42,12 +42,13 @@ describe('the state machine', () => {
       done = true;
     });
     const seen = new Set<number>();
-    while (!done) {
+    const step = async (): Promise<void> => {
       const { value, index } = await node.read('total', { consistency: 'local' });
       expect(index - first).toBe(value - 1);
       seen.add(value);
       await after(1);
-    }
+    };
+    await until(() => done, { step });
     expect(seen.size).toBeGreaterThan(10);
     await batch;
   });

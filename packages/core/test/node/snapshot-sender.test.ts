@@ -64,7 +64,8 @@ it('a link on which a chunk takes longer than an election is not flooded', async
   /** Chunks that are on their way: one arrives every 300 ms. */
   const line: number[] = [];
   let wanted = 0;
-  while (wanted < 40) {
+  for (let round = 0; wanted < 40; round++) {
+    expect(round, 'rounds until the snapshot has arrived').toBeLessThan(1_000);
     const more = await sent(300);
     count += more.length;
     line.push(...more);

@@ -121,7 +121,7 @@ it('a node that is asked to stop does not wait for those who go on asking', asyn
   await node.apply(add);
   cluster.machine(node.nodeId).query = (() => after(7).then(() => 1)) as never;
   const asking = async (): Promise<void> => {
-    while (node.state !== 'stopped') await node.read('total').catch(() => after(1));
+    await until(() => node.state === 'stopped', { step: () => node.read('total').catch(() => after(1)) });
   };
   const askers = Array.from({ length: 20 }, asking);
   const begun = clock.now();

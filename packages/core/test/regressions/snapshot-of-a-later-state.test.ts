@@ -14,7 +14,7 @@ it('captures the state of a generator at the index of the snapshot, while applie
   const snapshot = node.snapshot().then(() => {
     isTaken = true;
   });
-  while (!isTaken) await node.apply({ add: 1 });
+  await until(() => isTaken, { step: () => node.apply({ add: 1 }) });
   await snapshot;
   const { value } = await node.read('total');
   await node.stop();

@@ -10,6 +10,7 @@ import { jsonCodec, rawCodec } from '../../src/node/codecs.js';
 import type { Observing } from '../../src/node/observing/observing.js';
 import type { Proposals } from '../../src/node/proposals.js';
 import { Sessions } from '../../src/sessions/sessions.js';
+import { until } from '../node/support/clock.js';
 
 function entry(index: number, term: number): EntryBlock {
   const times = { clusterTime: 0, wallTime: 0 };
@@ -54,12 +55,12 @@ it('never applies an entry that was replaced while the one before it was being a
     },
   });
   applier.applyTo(1);
-  while (seen.length < 1) await new Promise((resolve) => setImmediate(resolve));
+  await until(() => seen.length >= 1);
   log.truncateFrom(2);
   log.append(entry(2, 2));
   applier.applyTo(2);
   goOn();
-  while (seen.length < 2) await new Promise((resolve) => setImmediate(resolve));
+  await until(() => seen.length >= 2);
   await applier.stop();
   expect(seen).toEqual(['1 of term 1', '2 of term 2']);
 });

@@ -84,7 +84,7 @@ export class TestCluster {
   }
 
   async leader(): Promise<Node> {
-    await until(() => [...this.nodes.values()].some((node) => node.isLeader));
+    await until(() => [...this.nodes.values()].some((node) => node.isLeader), { what: 'a node is the leader' });
     return [...this.nodes.values()].find((node) => node.isLeader)!;
   }
 
