@@ -13,6 +13,9 @@ import { parseArgs } from 'node:util';
 /** What must have happened in more than half of the counted seeds. */
 const commonly = ['leaderChanges', 'truncations', 'snapshotInstalls', 'recoveryCrashes', 'lostWrites', 'partitions'];
 
+/** What must have happened at all. */
+const sometimes = ['backups', 'restores', 'recoveries', 'formerMembers', 'slowQueries', 'changesWhileHarmed'];
+
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
   const { values } = parseArgs({
@@ -55,7 +58,10 @@ export async function run({ root, args, log }) {
       Math.round((1_000 * count) / Math.max(1, total.seeds)) / 1_000,
     ]),
   );
-  const rare = commonly.filter((name) => (share[name] ?? 0) <= 0.5);
+  const rare = [
+    ...commonly.filter((name) => (share[name] ?? 0) <= 0.5),
+    ...sometimes.filter((name) => !coverage[name]),
+  ];
   const steps_per_second = Math.round(total.steps / cpuSeconds);
   const audit = values.mutants
     ? await json(root, [join(root, 'tooling', 'mutants', 'run.mjs'), '--json'])

@@ -1,7 +1,9 @@
+import type { Configuration } from '@raft/core';
 import type { LogImage } from './disk/log-image.js';
 import { incarnationOf } from './disk/records.js';
 import { inspect } from './engine/inspect.js';
 import type { Host } from './host.js';
+import type { World } from './world.js';
 
 /**
  * What was done to the storage of a machine, until the cluster has made it good:
@@ -30,7 +32,7 @@ export function missingOf({ promised, disk }: Host, log: Pick<LogImage, 'lastInd
   return incarnationOf(disk.durably('i')) === promised.incarnation ? promised : null;
 }
 
-/** The node votes again, and its disk has everything that is committed: it may be counted on, and be harmed again. */
+/** The node takes part again, and its disk has everything that is committed: it may be counted on, and be harmed again. */
 export function isHealed(host: Host): boolean {
   const { ledger, leader } = host.world;
   if (!host.isUp || leader === null) return false;
@@ -38,10 +40,35 @@ export function isHealed(host: Host): boolean {
   const { term, log } = inspect(leader.run!.node)!.replica;
   // One that was replaced and does not know it may not know who was removed either.
   if (term < ledger.newestTerm) return false;
-  const { voters, oldVoters } = log.configuration;
-  const isVoter = replica.admitted && replica.log.isWhole && oldVoters === null && voters.includes(host.id);
+  const { members, voters, oldVoters } = log.configuration;
+  const member = members.find(({ id }) => id === host.id);
+  // A learner that nobody has asked to promote stays one.
+  const isSettled = voters.includes(host.id) || (member !== undefined && member.promote !== true);
+  const takesPart = replica.admitted && replica.log.isWhole && oldVoters === null && isSettled;
   const { rotten } = host;
   if (rotten?.run === host.run && host.disk.durably(rotten!.record.key) === rotten!.record.value) return false;
   const last = ledger.lastCommitted;
-  return isVoter && host.disk.durableLog.holds(last, ledger.termCommittedAt(last)!);
+  return takesPart && host.disk.durableLog.holds(last, ledger.termCommittedAt(last)!);
+}
+
+/** Whether every set of voters has a majority without the harmed machines, and without `next` if that is harmed too. */
+export function hasIntactQuorum(world: World, { voters, oldVoters }: Configuration, next?: Host): boolean {
+  const isIntact = (id: string): boolean => id !== next?.id && world.host(id)?.harm === null;
+  return [voters, oldVoters ?? voters].every((ids) => 2 * ids.filter(isIntact).length > ids.length);
+}
+
+/**
+ * Whether the cluster may have stopped serving for good. A change of the membership can bring that about after the storage was
+ * harmed within the budget: by removing intact voters.
+ */
+export function isBeyondBudget(world: World): boolean {
+  const { plan, ledger, hosts } = world;
+  if (plan.beyondBudget || !plan.faults.includes('membership')) return plan.beyondBudget;
+  const inLogs = hosts.flatMap(({ run, harm }) => {
+    const log = run === null || harm !== null ? undefined : inspect(run.node)?.replica.log;
+    return log !== undefined && log.configurationIndex > ledger.lastCommitted ? [log.configuration] : [];
+  });
+  const committed = [...ledger.configurations.values()].slice(-2);
+  const inEffect = committed[0]?.oldVoters == null ? committed.slice(-1) : committed;
+  return [...inEffect, ...inLogs].some((configuration) => !hasIntactQuorum(world, configuration));
 }

@@ -7,7 +7,7 @@ import { VirtualStorage } from './disk/storage.js';
 import { inspect } from './engine/inspect.js';
 import type { Scheduled } from './engine/queue.js';
 import type { Rng } from './engine/random.js';
-import { type Harm, isHealed, type Promised, promisedBy } from './harm.js';
+import { type Harm, isBeyondBudget, isHealed, type Promised, promisedBy } from './harm.js';
 import { giveDuty } from './invariants/duties.js';
 import { HostWatch } from './invariants/watch.js';
 import { listen } from './listen.js';
@@ -50,6 +50,7 @@ export class Host {
   /** Timers are up to this late. */
   maxLatenessMs = 0;
   maxApplyMs = 0;
+  maxQueryMs = 0;
   maxSnapshotPieceMs = 0;
   snapshotFailureRate = 0;
   /** What was done to the storage and is not made good yet. */
@@ -63,6 +64,8 @@ export class Host {
   held = false;
   /** A machine that was put in the place of a wiped one, with nothing to tell it of the others. */
   forgetsPeers = false;
+  /** It has the storage of a member of the lost cluster that this one was recovered from. */
+  isFormerMember = false;
   /** What the disk had made durable before it was harmed. */
   private witnesses: LogImage[] = [];
   wasHarmed = false;
@@ -123,6 +126,8 @@ export class Host {
     this.harm = harm;
     this.wasHarmed = true;
     this.witnesses.push(this.disk.durableLog.copy());
+    // After a recovery, most machines are empty ones that wait to be added.
+    if (harm === 'replaced') return;
     const harmed = world.hosts.filter((host) => host.harm !== null).length;
     if (harmed > (world.hosts.length - 1) / 2) world.coverage.beyondBudget++;
   }
@@ -247,8 +252,9 @@ export class Host {
     this.world.coverage.selfStops++;
     this.world.trace.line(this.id, () => `fails: ${error.code} ${error.message}`);
     const isRefused = this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(error.code);
-    const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || this.world.plan.beyondBudget);
+    const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || isBeyondBudget(this.world));
     if (isRefused || isDamaged) run.excuse(`its storage was ${this.harm}`);
+    if (error.code === 'RAFT_CLUSTER_MISMATCH' && this.isFormerMember) run.excuse('it belongs to the lost cluster');
     if (error.code === 'RAFT_INTERNAL' && !this.world.options.countAssertions) run.excuse('assertions do not count');
     if (error.code === 'RAFT_NODE_REMOVED' && this.world.plan.faults.includes('membership'))
       run.excuse('it was removed');

@@ -2,8 +2,10 @@ import type { Workload } from './application.js';
 import { healthyDisk } from './disk/faults.js';
 import { inspect } from './engine/inspect.js';
 import { Violation } from './engine/violation.js';
+import { isBeyondBudget } from './harm.js';
 import type { Host } from './host.js';
 import { checkAnswers } from './invariants/answers.js';
+import { checkReleased } from './invariants/backups.js';
 import type { World } from './world.js';
 
 /** Virtual milliseconds within which a cluster without faults is well again. */
@@ -25,6 +27,7 @@ export function heal(world: World): void {
     host.turnMs = 0;
     host.maxLatenessMs = 0;
     host.maxApplyMs = 0;
+    host.maxQueryMs = 0;
     host.maxSnapshotPieceMs = 0;
     host.snapshotFailureRate = 0;
     host.clock.setRate(1, world.now);
@@ -47,6 +50,10 @@ export function* livenessPhase(world: World, clients: Workload): Generator<void,
   let problem: string | null = 'nothing was looked at';
   let leader: Host | null = null;
   while (problem !== null || world.now - wellSince < stableMs) {
+    if (world.now > deadline && isBeyondBudget(world)) {
+      world.coverage.lostQuorums++;
+      return;
+    }
     if (world.now > deadline)
       throw new Violation('liveness', `after ${boundMs} ms without faults ${String(problem)}`, world.now);
     yield* world.runUntil(world.now + lookEveryMs);
@@ -98,9 +105,10 @@ export function membersOf(world: World): Host[] {
 
 /** What keeps the cluster from being well; null when it is. */
 function problemOf(world: World): string | null {
-  const harmed = world.hosts.find((host) => host.harm !== null);
-  if (harmed !== undefined) return `${harmed.id}, whose storage was ${String(harmed.harm)}, is not well again`;
   const hosts = membersOf(world);
+  // Nothing repairs a machine that was removed.
+  const harmed = (world.plan.faults.includes('membership') ? hosts : world.hosts).find((host) => host.harm !== null);
+  if (harmed !== undefined) return `${harmed.id}, whose storage was ${String(harmed.harm)}, is not well again`;
   const down = hosts.find((host) => !host.isUp);
   if (down !== undefined) return `${down.id} is not up`;
   const leaders = world.hosts.filter((host) => host.leads);
@@ -134,6 +142,7 @@ function checkStates(world: World): void {
   const stateOf = (host: Host): string => host.run!.machine.state() + sessionsOf(host);
   const members = membersOf(world);
   for (const host of members) checkAnswers(host);
+  for (const host of members) checkReleased(host);
   if (world.violation !== null) throw world.violation;
   const [first, ...others] = members;
   const state = stateOf(first!);

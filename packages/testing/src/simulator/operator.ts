@@ -16,11 +16,14 @@ export class Operator {
   }
 
   replace(): void {
-    this.on('remove', () => {
-      this.host.replaced();
-      this.host.start();
-      this.on('add', () => {});
-    });
+    this.on('remove', () => this.add());
+  }
+
+  /** Empties the machine, starts it and adds it. */
+  add(): void {
+    this.host.replaced();
+    this.host.start();
+    this.on('add', () => {});
   }
 
   private on(step: 'remove' | 'add', then: () => void): void {
@@ -29,7 +32,9 @@ export class Operator {
     const again = (): void => {
       world.schedule(pauseMs, () => this.on(step, then));
     };
-    const asked = world.hosts.filter((other) => other !== host && other.isUp && other.harm === null);
+    const asked = world.hosts.filter(
+      (other) => other !== host && other.isUp && other.harm === null && !other.isFormerMember,
+    );
     if (asked.length === 0) {
       again();
       return;
@@ -59,7 +64,8 @@ export class Operator {
       (error: RaftError) => {
         if (run!.dead) return;
         world.trace.line('', () => `the operator is told ${error.code}`);
-        settle(again);
+        // Another change may have removed it already.
+        settle(step === 'remove' && error.code === 'RAFT_NODE_NOT_FOUND' ? then : again);
       },
     );
   }

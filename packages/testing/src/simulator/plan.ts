@@ -74,19 +74,23 @@ export interface PlanOverrides {
 }
 
 /** Faults that destroy storage. */
-const harms: readonly string[] = ['damage', 'lost-logs', 'rot', 'wipes', 'old-copies'];
+export const harms: readonly string[] = ['damage', 'lost-logs', 'rot', 'wipes', 'old-copies'];
+
+/** What may follow the run: a new cluster from the storage of one member, or from a backup. Named like kinds of faults. */
+const disasters = [
+  { name: 'recoveries', chance: 0.2 },
+  { name: 'restores', chance: 0.5 },
+];
 
 /** A swarm: each seed has other kinds of faults, rates, sizes and limits. */
 export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const rng = new Rng(seed, 'plan');
   const nodes = drawNodes(rng.stream('nodes'));
   const faults = rng.stream('faults');
-  const drawn = faultKinds.filter(({ chance }) => faults.chance(chance)).map(({ name }) => name);
+  const drawn = [...faultKinds, ...disasters].filter(({ chance }) => faults.chance(chance)).map(({ name }) => name);
   const { beyondBudget = false } = overrides;
   const wanted = overrides.only ?? (beyondBudget ? [...new Set([...drawn, ...harms])] : drawn);
-  // While members come and go, nobody can say how many may lose their storage: a seed has one or the other.
-  const mustChoose = wanted.includes('membership') && wanted.some((name) => harms.includes(name));
-  const excluded = !mustChoose ? [] : !beyondBudget && faults.chance(0.5) ? harms : ['membership'];
+  const excluded = excludedFrom(wanted, overrides, faults);
   const on = wanted.filter((name) => !excluded.includes(name) && overrides.without?.includes(name) !== true);
   const workload = rng.stream('workload');
   const clients = workload.int(2, 6);
@@ -117,6 +121,15 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
     tuning: { ...tuning, ...overrides.tuning },
     tuningOf: (node) => ({ ...care, ...tuningOf(node), ...(node % 2 === 1 && otherBlocks), ...overrides.tuning }),
   };
+}
+
+/** Of the seeds that draw both, a third has membership changes, a third destroys storage, and a third does both. */
+function excludedFrom(wanted: readonly string[], { only, beyondBudget }: PlanOverrides, rng: Rng): readonly string[] {
+  if (!wanted.includes('membership') || !wanted.some((name) => harms.includes(name))) return [];
+  if (beyondBudget === true) return ['membership'];
+  // While the voters change, an old copy is not certain to be noticed (docs/identity.md).
+  const forBoth = ['old-copies'];
+  return only === undefined ? rng.pick([harms, ['membership'], forBoth]) : forBoth;
 }
 
 /** Members that cut the log into other pieces than the rest: then a truncation can end in the middle of one. */

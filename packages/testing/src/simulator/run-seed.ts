@@ -3,10 +3,11 @@ import type { EngineModule, WireCodec } from './engine/core.js';
 import type { Coverage } from './engine/coverage.js';
 import { runSteps } from './engine/microtasks.js';
 import { Violation } from './engine/violation.js';
-import { faultKinds } from './faults/index.js';
-import { contextOf } from './faults/kind.js';
+import { startFaults } from './faults/index.js';
 import { heal, livenessPhase } from './liveness.js';
 import { type Plan, type PlanOverrides, planFor } from './plan.js';
+import { type Remains, remainsOf } from './recovery/remains.js';
+import { successorOf, successorPhases } from './recovery/successor.js';
 import { Clients } from './workload/clients.js';
 import { DurableMachine } from './workload/durable-machine.js';
 import { Machine } from './workload/machine.js';
@@ -52,12 +53,38 @@ export async function runSeed(seed: number, options: SeedOptions): Promise<SeedR
   const { engine, wire = null, trace = false, countAssertions = true, slow, application = objects } = options;
   const world = new World(seed, plan, { engine, wire, countAssertions, verbose: trace, application });
   const clients = application.workload(world);
-  const violation = await runToVerdict(world, clients, phases(world, clients), slow);
+  const disaster: Disaster = { remains: null };
+  const violation = await runToVerdict(world, clients, phases(world, clients, disaster), slow);
   const { coverage, steps, now } = world;
   const { hash, lines } = world.trace;
   const rejected = violation === null ? shortfall(world, clients) : null;
   const counts = { steps, virtualMs: now, calls: clients.calls };
-  return { seed, plan, violation, rejected, ...counts, coverage, traceHash: hash, trace: lines };
+  const result = { seed, plan, violation, rejected, ...counts, coverage, traceHash: hash, trace: lines };
+  return violation !== null || disaster.remains === null
+    ? result
+    : withSuccessor(result, world, disaster.remains, slow);
+}
+
+/** What the cluster would leave behind if it were lost at the end of its safety phase. */
+interface Disaster {
+  remains: Remains | null;
+}
+
+/** Runs the cluster that is made from the remains, as a continuation of the seed. */
+async function withSuccessor(first: SeedResult, old: World, remains: Remains, slow?: boolean): Promise<SeedResult> {
+  const world = successorOf(old, remains);
+  const clients = world.options.application.workload(world);
+  const found = await runToVerdict(world, clients, successorPhases(world, clients, remains), slow);
+  return {
+    ...first,
+    violation: found && { ...found, message: `after the recovery: ${found.message}`, at: old.now + found.at },
+    rejected: found === null ? first.rejected : null,
+    steps: first.steps + world.steps,
+    virtualMs: first.virtualMs + world.now,
+    calls: first.calls + clients.calls,
+    traceHash: first.traceHash + world.trace.hash,
+    trace: [...first.trace, ...world.trace.lines],
+  };
 }
 
 /** Takes the steps, and then asks the clients. Null when nothing was broken. */
@@ -83,14 +110,15 @@ export async function runToVerdict(
   }
 }
 
-function* phases(world: World, clients: Workload): Generator<void, void> {
+function* phases(world: World, clients: Workload, disaster: Disaster): Generator<void, void> {
   const { plan } = world;
   world.network.behaviour.encoded = plan.encoded;
   world.burst = (count, on) => clients.burst(count, on);
   for (const host of world.hosts) host.startLater(host.rng.scaled(1, 2_000));
   clients.start();
-  for (const kind of faultKinds) if (plan.faults.includes(kind.name)) kind.start(contextOf(world, kind.name));
+  startFaults(world);
   yield* world.runUntil(plan.safetyMs);
+  disaster.remains = remainsOf(world);
   heal(world);
   if (plan.beyondBudget) yield* lastWords(world, clients);
   else yield* livenessPhase(world, clients);

@@ -16,11 +16,13 @@ export class Run {
   operations = 0;
   /** When each command that this machine had appended as the leader was applied. */
   readonly appliedOwn = new Map<number, number>();
+  /** The indexes of the snapshots that backups have read. */
+  readonly exported = new Set<number>();
   /** Why this run may fail by itself: a fault was injected into it. */
   excused: string | null = null;
 
   constructor(
-    /** Runs of a host are numbered from 1. */
+    /** Runs of a host are numbered from 1; 0 is an offline tool, which has no node. */
     readonly number: number,
     /** There was something on the disk to start from. */
     readonly recovers: boolean,

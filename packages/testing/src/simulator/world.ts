@@ -7,6 +7,7 @@ import { Rng } from './engine/random.js';
 import { Trace } from './engine/trace.js';
 import { Violation } from './engine/violation.js';
 import { Host } from './host.js';
+import type { Backup } from './invariants/backups.js';
 import type { Duty } from './invariants/duties.js';
 import { Ledger } from './invariants/ledger.js';
 import { Network } from './network/network.js';
@@ -38,10 +39,14 @@ export class World {
   onDuty: Duty | null = null;
   /** The proposal that the cluster was founded by. */
   founding: string | null = null;
+  /** The latest one that was completed. */
+  backup: Backup | null = null;
+  /** How many clusters were lost before this one. Clients put it into their names and numbers. */
+  readonly epoch: number;
   readonly rng: Rng;
   readonly streams: { readonly disk: Rng; readonly network: Rng };
   readonly trace: Trace;
-  readonly coverage: Coverage = emptyCoverage();
+  readonly coverage: Coverage;
   readonly ledger: Ledger;
   readonly network: Network;
   readonly hosts: readonly Host[];
@@ -59,9 +64,13 @@ export class World {
     readonly seed: number,
     readonly plan: Plan,
     readonly options: WorldOptions,
+    /** The lost cluster that this one is made from. */
+    predecessor?: World,
   ) {
     this.engine = options.engine;
-    this.rng = new Rng(seed, 'world');
+    this.epoch = predecessor === undefined ? 0 : predecessor.epoch + 1;
+    this.coverage = predecessor?.coverage ?? emptyCoverage();
+    this.rng = new Rng(seed, this.epoch === 0 ? 'world' : `world ${this.epoch}`);
     this.streams = { disk: this.rng.stream('disk'), network: this.rng.stream('network') };
     this.trace = new Trace(options.verbose, () => this.now);
     this.ledger = new Ledger(this);
@@ -86,7 +95,7 @@ export class World {
 
   /** The state of this run may change in this step: it is looked at when the step is over. */
   touch(host: Host, run: Run): void {
-    this.touched = { host, run };
+    if (run.number > 0) this.touched = { host, run };
   }
 
   /** Ends the run after this step. The first violation is the one that counts. */

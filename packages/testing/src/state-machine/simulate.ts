@@ -45,6 +45,9 @@ export interface SimulateResult {
 
 const traceLines = 40;
 
+/** These test the engine, not a state machine. */
+const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries', 'restores'];
+
 /**
  * Runs whole clusters with *your* state machine on a virtual clock, network and disk, with crashes, partitions and
  * snapshots, and compares what the nodes say: with each other (non-determinism), before and after each snapshot, and in
@@ -71,7 +74,7 @@ export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>)
   const failures: SimulatedFailure[] = [];
   const totals = { applies: 0, snapshotInstalls: 0, crashes: 0 };
   for (let seed = from; seed < from + seeds; seed++) {
-    const run = { engine, plan: { safetyMs: durationMs, without: ['damage', 'rot', 'wipes', 'old-copies'] } };
+    const run = { engine, plan: { safetyMs: durationMs, without } };
     const { violation, coverage } = await runSeed(seed, { ...run, application: application() });
     for (const name of ['applies', 'snapshotInstalls', 'crashes'] as const) totals[name] += coverage[name];
     if (violation === null) continue;

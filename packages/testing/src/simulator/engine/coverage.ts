@@ -55,6 +55,16 @@ export const coverageNames = [
   'sessionsExpired',
   'retimings',
   'duties',
+  'slowQueries',
+  'changesWhileHarmed',
+  'lostQuorums',
+  'backups',
+  'backupsOvertaken',
+  'restores',
+  'recoveries',
+  'interruptedRecoveries',
+  'formerMembers',
+  'joinedAfterRecovery',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];

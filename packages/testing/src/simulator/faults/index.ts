@@ -1,12 +1,14 @@
+import type { World } from '../world.js';
+import { backups } from './backups.js';
 import { diskErrors, hangs, outOfOrderDisks, slowDisks } from './disk.js';
-import type { FaultKind } from './kind.js';
+import { contextOf, type FaultKind } from './kind.js';
 import { bursts, companions, handovers, strandings } from './load.js';
 import { membership, transfers } from './membership.js';
 import { corruption, delays, drops, duplicates, links, partitions, reordering, replays, resets } from './network.js';
 import { retimings } from './options.js';
 import { boundaryCrashes, crashes, pauses, powerLoss, recoveryCrashes, slowNodes, stops } from './process.js';
 import { damage, lostLogs, oldCopies, rot, wipes } from './storage.js';
-import { clocks, lateTimers, slowApplies, slowSnapshots, snapshotCalls } from './surroundings.js';
+import { clocks, lateTimers, slowApplies, slowQueries, slowSnapshots, snapshotCalls } from './surroundings.js';
 
 /**
  * Every kind of fault that a swarm draws from. A new feature adds its own here. The order matters to no other kind: each
@@ -50,4 +52,11 @@ export const faultKinds: readonly FaultKind[] = [
   strandings,
   companions,
   lostLogs,
+  slowQueries,
+  backups,
 ];
+
+/** Starts the kinds that the plan has. */
+export function startFaults(world: World): void {
+  for (const kind of faultKinds) if (world.plan.faults.includes(kind.name)) kind.start(contextOf(world, kind.name));
+}

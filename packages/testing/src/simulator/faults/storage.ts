@@ -1,4 +1,5 @@
 import { bootOf } from '../disk/records.js';
+import { hasIntactQuorum, isBeyondBudget } from '../harm.js';
 import type { Host } from '../host.js';
 import type { World } from '../world.js';
 import type { FaultContext, FaultKind } from './kind.js';
@@ -8,7 +9,12 @@ import type { FaultContext, FaultKind } from './kind.js';
  * every committed entry is on enough of the others. Beyond it they strike any, and again.
  */
 
-function mayHarm({ hosts, plan, ledger }: World): boolean {
+function mayHarm(world: World, host: Host): boolean {
+  const { hosts, plan, ledger } = world;
+  if (plan.faults.includes('membership')) {
+    const committed = [...ledger.configurations.values()].at(-1);
+    if (committed === undefined || isBeyondBudget(world) || !hasIntactQuorum(world, committed, host)) return false;
+  }
   const harmed = hosts.filter((host) => host.harm !== null);
   const budget = plan.beyondBudget ? Number.POSITIVE_INFINITY : Math.floor((hosts.length - 1) / 2);
   return harmed.length < budget && ledger.lastCommitted >= 5;
@@ -25,8 +31,8 @@ export const damage: FaultKind = {
   start(context) {
     const { world, rng, every } = context;
     every(rng.between(30_000, 150_000), () => {
-      if (!mayHarm(world)) return;
       const host = anyHost(context);
+      if (!mayHarm(world, host)) return;
       host.crash('and its storage is damaged');
       host.harmed('damaged');
       for (let records = rng.pick([1, 1, 1, 2, 4]); records > 0; records--) {
@@ -49,11 +55,11 @@ export const lostLogs: FaultKind = {
   start({ world, rng, every, after }) {
     every(rng.between(30_000, 120_000), () => {
       const { leader } = world;
-      if (leader === null || leader.harm !== null || !mayHarm(world)) return;
+      if (leader === null || leader.harm !== null || !mayHarm(world, leader)) return;
       const { run } = leader;
       world.burst(rng.int(5, 30), leader);
       after(rng.scaled(1, 100), () => {
-        if (world.phase !== 'safety' || leader.run !== run || leader.harm !== null || !mayHarm(world)) return;
+        if (world.phase !== 'safety' || leader.run !== run || leader.harm !== null || !mayHarm(world, leader)) return;
         leader.crash('and a part of its log is lost');
         leader.harmed('damaged');
         const what = leader.disk.damage(rng, 'l');
@@ -74,7 +80,7 @@ export const rot: FaultKind = {
     const { world, rng, every } = context;
     every(rng.between(30_000, 150_000), () => {
       const host = anyHost(context);
-      if (!mayHarm(world) || !host.isUp) return;
+      if (!mayHarm(world, host) || !host.isUp) return;
       // Beyond the budget, one at a time on each machine: so it is known when all of it is good again.
       if (world.plan.beyondBudget && host.rotten !== null) return;
       const key = host.disk.somethingKept(rng);
@@ -94,8 +100,8 @@ export const wipes: FaultKind = {
   start(context) {
     const { world, rng, every } = context;
     every(rng.between(60_000, 300_000), () => {
-      if (!mayHarm(world)) return;
       const host = anyHost(context);
+      if (!mayHarm(world, host)) return;
       // Where nobody has anything left, nobody can know that there ever was a cluster.
       const others = world.hosts.filter((other) => other !== host);
       if (others.every(({ harm }) => harm === 'wiped' || harm === 'replaced')) return;
@@ -124,7 +130,7 @@ export const oldCopies: FaultKind = {
     });
     every(rng.between(60_000, 200_000), () => {
       const host = anyHost(context);
-      if (!mayHarm(world) || host.copy === null || !isKnownToBeOld(host)) return;
+      if (!mayHarm(world, host) || host.copy === null || !isKnownToBeOld(host)) return;
       host.crash('and gets an old copy of its data');
       host.harmed('copied');
       host.disk.restore(host.copy);

@@ -41,6 +41,15 @@ export const slowApplies: FaultKind = {
   },
 };
 
+/** `query` is asynchronous, and reads the state in two steps. */
+export const slowQueries: FaultKind = {
+  name: 'slow-queries',
+  chance: 0.35,
+  start({ world, rng }) {
+    for (const host of world.hosts) host.maxQueryMs = rng.scaled(1, 100);
+  },
+};
+
 export const slowSnapshots: FaultKind = {
   name: 'slow-snapshots',
   chance: 0.4,

@@ -30,8 +30,18 @@ export class Ledger {
   /** Those that were committed, by their entries. */
   readonly configurations = new Map<number, Configuration>();
   private readonly snapshotChecksums = new Map<number, number>();
+  /** The terms of a recovered cluster are too large to share one number with an index. */
+  private readonly termNumbers = new Map<number, number>();
 
   constructor(private readonly world: World) {}
+
+  /** Takes over what a lost cluster had committed up to `last`: the recovered one must have exactly that. */
+  inherit(old: Ledger, last: number): void {
+    for (const entry of old.committed.slice(1, last + 1)) this.committed.push(entry);
+    for (const [command, index] of old.commandIndexes) if (index <= last) this.commandIndexes.set(command, index);
+    for (const [index, chain] of old.chains) if (index <= last) this.chains.set(index, chain);
+    for (const [index, sum] of old.snapshotChecksums) if (index <= last) this.snapshotChecksums.set(index, sum);
+  }
 
   get lastCommitted(): number {
     return this.committed.length - 1;
@@ -68,7 +78,7 @@ export class Ledger {
     this.checkedBlocks.set(block, previousTerm);
     for (let i = 0; i < block.entries.length; i++) {
       const index = block.first + i;
-      const key = index * 2 ** 22 + block.term;
+      const key = this.keyOf(index, block.term);
       const before = i === 0 ? previousTerm : block.term;
       const known = this.entries.get(key);
       const isConfiguration = block.configurations.includes(index);
@@ -82,9 +92,14 @@ export class Ledger {
     }
   }
 
+  private keyOf(index: number, term: number): number {
+    if (!this.termNumbers.has(term)) this.termNumbers.set(term, this.termNumbers.size);
+    return index * 2 ** 22 + this.termNumbers.get(term)!;
+  }
+
   /** Whether the entry brings a configuration; undefined when nobody has seen it. */
   isConfiguration(index: number, term: number): boolean | undefined {
-    return this.entries.get(index * 2 ** 22 + term)?.isConfiguration;
+    return this.entries.get(this.keyOf(index, term))?.isConfiguration;
   }
 
   /** A node takes `index` with `term` for committed. True when nobody had before. */

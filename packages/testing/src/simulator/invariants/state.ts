@@ -1,3 +1,4 @@
+import type { Configuration } from '@raft/core';
 import type { ReplicaView, RuntimeView } from '../engine/inspect.js';
 import { missingOf } from '../harm.js';
 import type { Host } from '../host.js';
@@ -101,10 +102,18 @@ export class StateWatch {
       }
       if (ledger.commit(this.host.id, index, at, term, isLeader || led)) news = true;
       const placed = log.configurationAt(index);
-      if (news && placed.index === index) ledger.configurations.set(index, placed.configuration);
+      if (news && placed.index === index) this.configured(index, placed.configuration);
     }
     if (isLeader) this.leader.committed(replica, news);
     seen.commit = commit;
+  }
+
+  private configured(index: number, configuration: Configuration): void {
+    const { ledger, coverage, hosts } = this.host.world;
+    ledger.configurations.set(index, configuration);
+    // A repair changes the membership too, of the harmed node alone.
+    const isAsked = this.host.world.plan.faults.includes('membership');
+    if (isAsked && hosts.some(({ harm }) => harm !== null)) coverage.changesWhileHarmed++;
   }
 
   private checkOrder({ replica, applied, applier }: RuntimeView): void {

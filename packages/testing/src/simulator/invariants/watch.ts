@@ -35,6 +35,12 @@ export class HostWatch implements LogWatcher {
   check(run: Run): void {
     const runtime = inspect(run.node);
     if (runtime === null) return;
+    const { id, isFormerMember, world } = this.host;
+    if (isFormerMember) {
+      if (runtime.replica.admitted)
+        world.violate('former members are rejected', `${id} takes part with its old storage`);
+      return;
+    }
     if (runtime.replica.admitted) {
       this.checkAdmission();
       this.checkMemory(run, runtime.replica);
@@ -113,6 +119,8 @@ export class HostWatch implements LogWatcher {
 
   applied(run: Run, index: number, command: number): void {
     const { id, world } = this.host;
+    // What the lost cluster committed after the recovered state is not in this ledger.
+    if (this.host.isFormerMember) return;
     const { ledger } = world;
     ledger.state(id, index, run.machine.chain, 'applied');
     ledger.command(id, command, index);
@@ -121,7 +129,8 @@ export class HostWatch implements LogWatcher {
   }
 
   restored({ chain, lastIndex }: SimulatedMachine): void {
-    if (lastIndex > 0) this.host.world.ledger.state(this.host.id, lastIndex, chain, 'restored');
+    if (lastIndex > 0 && !this.host.isFormerMember)
+      this.host.world.ledger.state(this.host.id, lastIndex, chain, 'restored');
   }
 
   // The log on the disk.
@@ -165,7 +174,7 @@ export class HostWatch implements LogWatcher {
   }
 
   snapshot(record: SnapshotRecord): void {
-    this.host.world.ledger.snapshot(this.host.id, record);
+    if (!this.host.isFormerMember) this.host.world.ledger.snapshot(this.host.id, record);
   }
 
   snapshotLost(index: number): void {

@@ -14,13 +14,16 @@ const kinds: readonly Kind[] = ['register', 'list', 'counter'];
 /** Calls on one object before clients turn to a fresh one: keeps the checker's work small. */
 const callsPerObject = 60;
 
+/** A recovered cluster still has the commands and objects of the lost one, so its clients use others. */
+const namesPerEpoch = 1_000_000;
+
 /** Clients of the cluster: each makes one call after the other, on any node, and now and then many at once. */
 export class Clients implements Workload {
   readonly histories = new Histories();
   /** Calls that have not settled. */
   pending = 0;
   calls = 0;
-  private nextCommand = 1;
+  private nextCommand: number;
   /** The highest index of a write that some client knows to be done. */
   private acknowledged = 0;
   /** How that index grew, for reads that may be somewhat old. */
@@ -33,6 +36,7 @@ export class Clients implements Workload {
 
   constructor(private readonly world: World) {
     this.rng = world.rng.stream('clients');
+    this.nextCommand = 1 + world.epoch * namesPerEpoch;
     this.sessions = new SessionClients(world, this);
     this.holders = new SessionHolders(world, this);
   }
@@ -76,7 +80,7 @@ export class Clients implements Workload {
 
   someHost(): Host | null {
     const intact = this.world.hosts.filter(
-      (host) => host.isUp && !host.isPaused && host.harm !== 'wiped' && host.harm !== 'copied',
+      (host) => host.isUp && !host.isPaused && host.harm !== 'wiped' && host.harm !== 'copied' && !host.isFormerMember,
     );
     const members = intact.filter((host) => host.isMember);
     // Now and then one that is not a member: it has to refuse, or to wait.
@@ -85,7 +89,7 @@ export class Clients implements Workload {
   }
 
   private object(kind: Kind): string {
-    const generation = Math.floor(this.calls / callsPerObject);
+    const generation = this.world.epoch * namesPerEpoch + Math.floor(this.calls / callsPerObject);
     return `${kind[0]!}${generation}.${this.rng.int(0, 1)}`;
   }
 

@@ -1,7 +1,7 @@
 import type { Host } from '../host.js';
 import type { Run } from '../run.js';
 import { Machine } from './machine.js';
-import type { Command, Value } from './objects.js';
+import { type Command, Objects, type Value } from './objects.js';
 
 /** Results of entries that are kept. */
 const keptResults = 10_000;
@@ -27,6 +27,12 @@ export class DurableMachine extends Machine {
       this.time = before.time;
     }
     host.disk.application = this;
+  }
+
+  /** What is on the disk now, for the next run on another disk. */
+  copy(): DurableMachine {
+    const stored = { objects: Objects.parse(this.objects.serialize()), results: new Map(this.results) };
+    return Object.assign(Object.create(DurableMachine.prototype) as DurableMachine, this, stored);
   }
 
   lastApplied(): number {

@@ -85,9 +85,21 @@ export class Machine implements SimulatedMachine {
     return this.objects.serialize();
   }
 
-  query({ key }: Query): Value {
+  query({ key }: Query): Value | Promise<Value> {
+    const { host, run, lastIndex } = this;
     this.looked('a read');
-    return this.objects.get(key);
+    if (host.maxQueryMs === 0) return this.objects.get(key);
+    host.world.coverage.slowQueries++;
+    return new Promise((resolve) => {
+      host.post(run, host.rng.between(0, host.maxQueryMs), () => {
+        this.looked('a read');
+        if (this.lastIndex !== lastIndex) {
+          const what = `a read on ${host.id} began at entry ${lastIndex} and ended at entry ${this.lastIndex}`;
+          host.world.violate('no torn read', what);
+        }
+        resolve(this.objects.get(key));
+      });
+    });
   }
 
   private looked(who: string): void {

@@ -64,7 +64,7 @@ export class SessionClients {
   }
 
   private newId(): string {
-    return `session-${++this.sessions}`;
+    return `session-${this.world.epoch}.${++this.sessions}`;
   }
 
   /** Some commands at once, and then a pause, now and then one that is long enough for the session to expire. */

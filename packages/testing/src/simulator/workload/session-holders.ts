@@ -41,7 +41,7 @@ export class SessionHolders {
 
   start(): void {
     for (let number = 0; number < this.world.plan.sessionHolders; number++)
-      this.next({ number, id: `holder-${number}`, current: null });
+      this.next({ number, id: `holder-${this.world.epoch}.${number}`, current: null });
   }
 
   stop(): void {

@@ -1,0 +1,65 @@
+import type { DiskCopy } from '../disk/disk.js';
+import { inspect } from '../engine/inspect.js';
+import type { Host } from '../host.js';
+import type { Backup } from '../invariants/backups.js';
+import { DurableMachine } from '../workload/durable-machine.js';
+import type { World } from '../world.js';
+
+/** What a power cut leaves of one machine. */
+export interface StoredHost {
+  readonly id: string;
+  readonly disk: DiskCopy;
+  readonly machine: DurableMachine | null;
+}
+
+/** What is left of a cluster that is lost for good, and from which another one is made. */
+export interface Remains {
+  /** The node that goes on. */
+  readonly id: string;
+  readonly source: { readonly backup: Backup } | { readonly survivor: StoredHost };
+  /** The last entry that the old cluster had committed and that the new one must have. */
+  readonly committed: number;
+  /** Another voter, which comes back with its old storage. */
+  readonly formerMember: StoredHost | null;
+  readonly hasLostAnswers: boolean;
+}
+
+/** Takes copies: the cluster itself goes on to its liveness phase. Null when the seed has no recovery, or nothing to recover. */
+export function remainsOf(world: World): Remains | null {
+  const { plan, backup, hosts } = world;
+  const rng = world.rng.stream('remains');
+  const intact = hosts.filter(({ harm, disk }) => harm === null && disk.durableLog.lastIndex > 0);
+  const mayRestore = plan.faults.includes('restores') && backup !== null;
+  const mayRecover = plan.faults.includes('recoveries') && intact.length > 0;
+  if (!mayRestore && !mayRecover) return null;
+  const restores = mayRestore && (!mayRecover || rng.chance(0.5));
+  const host = rng.pick(restores ? hosts : intact);
+  const voters = intact.filter((other) => other !== host && needsOthers(other));
+  return {
+    id: host.id,
+    source: restores ? { backup } : { survivor: stored(host) },
+    committed: restores ? backup.index : lastCommittedOn(host),
+    formerMember: voters.length > 0 && rng.chance(0.6) ? stored(rng.pick(voters)) : null,
+    hasLostAnswers: hosts.some(({ disk }) => disk.hasLostAnswers),
+  };
+}
+
+function stored({ id, disk }: Host): StoredHost {
+  const { application } = disk;
+  return { id, disk: disk.copy(), machine: application instanceof DurableMachine ? application.copy() : null };
+}
+
+function lastCommittedOn({ disk: { durableLog }, world: { ledger } }: Host): number {
+  let index = Math.min(durableLog.lastIndex, ledger.lastCommitted);
+  while (index > durableLog.covered && durableLog.termAt(index) !== ledger.termCommittedAt(index)) index--;
+  return index;
+}
+
+/** Former members that are a quorum by themselves are a cluster of their own, which nothing can prevent. */
+function needsOthers({ id, run, isUp, disk }: Host): boolean {
+  if (!isUp) return false;
+  const { log } = inspect(run!.node)!.replica;
+  const { voters } = log.configuration;
+  const isDurable = disk.durableLog.lastIndex === log.lastIndex && disk.durableLog.lastTerm === log.lastTerm;
+  return isDurable && voters.includes(id) && voters.length > 1;
+}
