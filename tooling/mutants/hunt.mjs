@@ -1,10 +1,11 @@
 import { build } from './mutant.mjs';
 
 /**
- * `seeds`: how many were tried. `plan` and `at`: what the fatal run differed in from its seed, and when it ended.
+ * `seeds`: how many were tried. `plan` and `at`: what the fatal run differed in from its seed, and when it ended. `test`: the
+ * test that failed, for a mutant that names a test file.
  *
  * @typedef {{ name: string, killed: boolean, seed?: number, invariant?: string, seeds: number, why?: string,
- *   plan: import('./mutant.mjs').PlanChanges, at?: number }} Verdict
+ *   plan: import('./mutant.mjs').PlanChanges, at?: number, test?: string }} Verdict
  */
 
 /**

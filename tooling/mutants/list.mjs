@@ -1,16 +1,20 @@
+import { admission } from './admission.mjs';
+import { backups } from './backups.mjs';
 import { calls } from './calls.mjs';
 import { damage } from './damage.mjs';
 import { disk } from './disk.mjs';
 import { elections } from './elections.mjs';
 import { identity } from './identity.mjs';
 import { membership } from './membership.mjs';
+import { offline } from './offline.mjs';
 import { reads } from './reads.mjs';
 import { replication } from './replication.mjs';
 import { sessions } from './sessions.mjs';
 import { snapshots } from './snapshots.mjs';
+import { transfers } from './transfers.mjs';
 import { watchdogs } from './watchdogs.mjs';
 
-/** Every known bug that the simulator must find when it is planted. */
+/** Every known bug that the simulator or a test must find when it is planted. */
 export const mutants = [
   ...elections,
   ...replication,
@@ -23,4 +27,8 @@ export const mutants = [
   ...identity,
   ...damage,
   ...watchdogs,
+  ...offline,
+  ...backups,
+  ...transfers,
+  ...admission,
 ];

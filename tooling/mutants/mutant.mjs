@@ -6,39 +6,48 @@ import ts from 'typescript';
 
 /**
  * `seeds`: how many may be needed, when more than usual. `plan`: the faults and settings that the bug needs, when they
- * rarely meet in the swarm; `only` stands for `plan.only`.
+ * rarely meet in the swarm; `only` stands for `plan.only`. `test`: the file below `packages/core/test` that kills it, for a bug
+ * that no run of the simulator shows.
  *
  * @typedef {import('../../packages/testing/dist/simulator/plan.js').PlanOverrides} PlanChanges
  * @typedef {{ file: string, find: string, replace: string }} Patch
- * @typedef {Patch & { name: string, fast?: boolean, seeds?: number, only?: string[], plan?: PlanChanges, also?: Patch[] }} Mutant
+ * @typedef {Patch & { name: string, fast?: boolean, seeds?: number, only?: string[], plan?: PlanChanges, also?: Patch[],
+ *   test?: string }} Mutant
  */
 
 /**
- * Makes a copy of the built engine in which the mutant's files are changed. Null when a patch no longer fits: the text to
- * be replaced must occur exactly once.
+ * The mutant's source files, by their paths below `packages/core/src`. Null when a patch no longer fits: the text to be
+ * replaced must occur exactly once.
+ * @param {string} root
+ * @param {Mutant} mutant
+ * @returns {Map<string, string> | null}
+ */
+export function patchedSources(root, mutant) {
+  /** @type {Map<string, string>} */
+  const changed = new Map();
+  for (const { file, find, replace } of [mutant, ...(mutant.also ?? [])]) {
+    const source = changed.get(file) ?? readFileSync(join(root, 'packages', 'core', 'src', file), 'utf8');
+    const parts = source.split(find);
+    if (parts.length !== 2) return null;
+    changed.set(file, parts.join(replace));
+  }
+  return changed;
+}
+
+/**
+ * Makes a copy of the built engine in which the mutant's files are changed. Null when a patch no longer fits.
  * @param {string} root
  * @param {Mutant} mutant
  * @returns {{ url: string, remove(): void } | null}
  */
 export function build(root, mutant) {
+  const changed = patchedSources(root, mutant);
+  if (changed === null) return null;
   const core = join(root, 'packages', 'core');
   const folder = mkdtempSync(join(tmpdir(), 'mutant-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
   cpSync(join(core, 'dist'), join(folder, 'dist'), { recursive: true, filter: (path) => !/\.(map|d\.ts)$/.test(path) });
   cpSync(join(core, 'package.json'), join(folder, 'package.json'));
-  /** @type {Map<string, string>} */
-  const changed = new Map();
-  for (const { file, find, replace } of [mutant, ...(mutant.also ?? [])]) {
-    const source = changed.get(file) ?? readFileSync(join(core, 'src', file), 'utf8');
-    if (source.split(find).length !== 2) {
-      remove();
-      return null;
-    }
-    changed.set(
-      file,
-      source.replace(find, () => replace),
-    );
-  }
   for (const [file, source] of changed) {
     const options = { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, verbatimModuleSyntax: true };
     const { outputText } = ts.transpileModule(source, { compilerOptions: options, fileName: file });

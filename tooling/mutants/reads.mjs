@@ -49,4 +49,12 @@ export const reads = [
     find: 'const holds = replica.leadership !== null && now < replica.tasksUntil(now);',
     replace: 'const holds = replica.leadership !== null;',
   },
+  {
+    name: 'entries are applied while an asynchronous query runs',
+    fast: true,
+    file: 'node/applied-index.ts',
+    find: 'get hasQueries(): boolean {',
+    replace: 'get hasQueries(): boolean { return false;',
+    only: ['slow-queries', 'bursts'],
+  },
 ];

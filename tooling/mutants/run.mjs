@@ -1,17 +1,18 @@
 /**
  * The mutation audit: plants known bugs into copies of the engine, one at a time, and has the simulator find each.
  *
- *   node tooling/mutants/run.mjs [--json] [--fast] [--name PART] [--seeds N] [--from S] [--workers W] [--record]
+ *   node tooling/mutants/run.mjs [--json] [--fast] [--name PART]... [--file PART] [--seeds N] [--from S] [--workers W] [--record]
  *
  * Killed means that an invariant or a history broke within N seeds (default 100, and 30 with `--fast`), with the engine's
  * own assertions not counted, and that the engine without the bug passes the same seed. The seed that killed the
  * mutant last time (`kills.json`) is tried first; `--record` writes there what was found. A patch that no longer fits is a
- * survivor. Exit code 1 on survivors.
+ * survivor. A mutant that names a test file is killed by a test in it instead. Exit code 1 on survivors.
  */
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { killByTests } from './by-test.mjs';
 import { hunt } from './hunt.mjs';
 import { readKills, recordKills } from './kills.mjs';
 import { runLane } from './lane.mjs';
@@ -25,7 +26,8 @@ const { values } = parseArgs({
     record: { type: 'boolean', default: false },
     seeds: { type: 'string' },
     from: { type: 'string', default: '1' },
-    name: { type: 'string', default: '' },
+    name: { type: 'string', multiple: true, default: [''] },
+    file: { type: 'string', default: '' },
     workers: { type: 'string' },
   },
 });
@@ -35,18 +37,22 @@ const workers = Number(values.workers ?? availableParallelism());
 const seeds = { from: Number(values.from), count: Number(values.seeds ?? (values.fast ? 30 : 100)) };
 const kills = readKills();
 const startedAt = performance.now();
-const wanted = mutants.filter(({ fast, name }) => (!values.fast || fast === true) && name.includes(values.name));
+const wanted = mutants.filter(
+  ({ fast, name, file }) =>
+    (!values.fast || fast === true) && values.name.some((part) => name.includes(part)) && file.includes(values.file),
+);
 
 /** @param {import('./hunt.mjs').Verdict} verdict */
-function tell({ name, killed, seed, invariant, seeds, why }) {
+function tell({ name, killed, seed, invariant, seeds, why, test }) {
   if (values.json) return;
-  const how = killed ? `killed by "${invariant}" on seed ${seed}, the ${seeds}. that was tried` : `SURVIVES: ${why}`;
+  const by = test === undefined ? `"${invariant}" on seed ${seed}, the ${seeds}. that was tried` : `the test "${test}"`;
+  const how = killed ? `killed by ${by}` : `SURVIVES: ${why}`;
   process.stdout.write(`${name}: ${how}\n`);
 }
 
 /** @type {import('./hunt.mjs').Verdict[]} */
 const found = [];
-const queue = wanted.values();
+const queue = wanted.filter(({ test }) => test === undefined).values();
 /** @returns {import('./lane.mjs').Program} */
 function* program() {
   for (const mutant of queue) {
@@ -58,6 +64,13 @@ function* program() {
 await Promise.all(Array.from({ length: workers }, () => runLane(program())));
 const verdicts = await withoutFalseKills(found, workers);
 for (const verdict of verdicts) if (!found.includes(verdict)) tell(verdict);
+for await (const verdict of killByTests(
+  root,
+  wanted.filter(({ test }) => test !== undefined),
+)) {
+  verdicts.push(verdict);
+  tell(verdict);
+}
 if (values.record) recordKills(kills, verdicts);
 
 const survivors = verdicts.filter(({ killed }) => !killed);

@@ -45,7 +45,7 @@ function trialsOf(verdicts) {
     if (!killed || seed === undefined) continue;
     const key = JSON.stringify([seed, plan]);
     const trial = trials.get(key) ?? { seed, plan: { ...plan, safetyMs: 0 }, verdicts: [] };
-    trial.plan.safetyMs = Math.min(wholeRunMs, Math.max(trial.plan.safetyMs, Math.ceil(at)));
+    trial.plan.safetyMs = Math.min(plan.safetyMs ?? wholeRunMs, Math.max(trial.plan.safetyMs, Math.ceil(at)));
     trial.verdicts.push(verdict);
     trials.set(key, trial);
   }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hunt } from '../mutants/hunt.mjs';
@@ -17,6 +17,11 @@ test.each(mutants)('the patch of "$name" fits the engine as it is now', (mutant)
       source.replace(find, () => replace),
     );
   }
+});
+
+test('the test files that mutants name exist', () => {
+  const named = mutants.flatMap((mutant) => mutant.test ?? []);
+  expect(named.filter((file) => !existsSync(join(root, 'packages/core/test', file)))).toEqual([]);
 });
 
 test('no two mutants have the same name', () => {
