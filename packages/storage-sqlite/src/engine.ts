@@ -1,4 +1,3 @@
-import { closeSync, openSync } from 'node:fs';
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
   andThen,
@@ -15,6 +14,7 @@ import {
 } from '@raft/core/storage';
 import { Checkpointer } from './checkpointer.js';
 import { type Database, openDatabase } from './database.js';
+import { closeDescriptor, openDescriptor } from './descriptors.js';
 import type { SqliteConnection } from './driver.js';
 import { pickDriver } from './drivers/pick.js';
 import { lacksTemporaryFile } from './errors.js';
@@ -81,24 +81,25 @@ export class SqliteEngine implements StorageEngine {
     const driver = await pickDriver(settings.driver);
     const { path, release } = claim(settings.path, 'file', errors);
     const sideFiles = new SideFiles({ mark: `${path}-synced`, lost: `${path}-lost`, errors, logger });
-    // Stays open for as long as the connection: closing it would drop SQLite's lock.
+    let isInUse = false;
     let descriptor: number | undefined;
     const file: Claim = {
       path,
       release() {
         release();
         sideFiles.close();
-        if (descriptor !== undefined) closeSync(descriptor);
+        if (descriptor !== undefined) closeDescriptor(descriptor, isInUse);
       },
     };
     let database: Database | undefined;
     try {
-      descriptor = openSync(path, 'r');
+      descriptor = openDescriptor(path);
       inspectFiles({ file: path, descriptor, sideFiles, errors, sync, allowsLoss });
       database = await openDatabase({ driver, file: path, settings, errors });
       const tracker = new SyncTracker(sideFiles, descriptor, database.log);
       return new SqliteEngine({ ...database, driverName: driver.name, file, sideFiles, tracker }, options);
     } catch (error) {
+      isInUse = errors.diagnose(error) === 'in-use';
       try {
         database?.log.close();
         await database?.connection.close();

@@ -81,7 +81,7 @@ function withLog<T>(path: string, use: (log?: number) => T): T {
 export function inspectFiles(options: InspectOptions): void {
   const { file, descriptor, sideFiles, errors, allowsLoss } = options;
   const log = `${file}-wal`;
-  if (storeTypeOfFile(file) === 'lmdb') throw otherStoreType('lmdb', errors);
+  if (storeTypeOfFile(descriptor) === 'lmdb') throw otherStoreType('lmdb', errors);
   const loss = confirmed(() => {
     if (fstatSync(descriptor).size < fileHeaderBytes) {
       const hasLog = (statSync(log, { throwIfNoEntry: false })?.size ?? 0) > 0;

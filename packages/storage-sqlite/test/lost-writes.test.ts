@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type SqliteStorage, sqliteStorage } from '@raft/storage-sqlite';
@@ -115,6 +116,16 @@ describe('the database file', () => {
     for (const suffix of ['-wal', '-synced']) rmSync(`${store.path}${suffix}`);
     await store.open();
     expect(await countIn(store)).toBe(0);
+  });
+
+  it('stays locked by another connection of this process after the store was rejected', async () => {
+    const store = await killedAfter(1);
+    const holder = new Database(store.path).exec('PRAGMA locking_mode = EXCLUSIVE; SELECT * FROM kv');
+    onTestFinished(() => void holder.close());
+    await expect(store.open()).rejects.toThrow('in use');
+    const read = "new (require('better-sqlite3'))(process.argv[1], { timeout: 0 }).exec('SELECT * FROM kv')";
+    const options = { cwd: new URL('.', import.meta.url), encoding: 'utf8' } as const;
+    expect(spawnSync(process.execPath, ['-e', read, store.path], options).stderr).toContain('database is locked');
   });
 
   it('of one byte is not taken for a new one', async () => {

@@ -18,15 +18,15 @@ const sqliteMagic = Buffer.from('SQLite format 3\0');
 const lmdbMagic = Buffer.from('dec0efbe', 'hex');
 const lmdbMagicAt = 24;
 
-/** By the first bytes. No store of this process may have the file open: closing it here would drop that store's lock. */
-export function storeTypeOfFile(path: string): StoreType | undefined {
-  const descriptor = openSync(path, 'r');
+/** By the first bytes. A path is opened and closed, which drops the POSIX locks of this process on the file. */
+export function storeTypeOfFile(file: string | number): StoreType | undefined {
+  const descriptor = typeof file === 'number' ? file : openSync(file, 'r');
   try {
     const head = readAt(descriptor, 0, lmdbMagicAt + lmdbMagic.length);
     if (sqliteMagic.equals(head.subarray(0, sqliteMagic.length))) return 'sqlite';
     return lmdbMagic.equals(head.subarray(lmdbMagicAt)) ? 'lmdb' : undefined;
   } finally {
-    closeSync(descriptor);
+    if (descriptor !== file) closeSync(descriptor);
   }
 }
 
