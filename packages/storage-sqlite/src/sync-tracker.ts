@@ -21,6 +21,8 @@ export class SyncTracker {
   #epoch: number | undefined;
   #generation: WalFrames | undefined;
   #frames = 0;
+  /** Only the first write after a checkpoint begins a generation. */
+  #isGenerationKnown = false;
   /** A failed transaction may have left frames behind the last commit: from then on frames are verified. */
   #hasFailed = false;
 
@@ -44,6 +46,7 @@ export class SyncTracker {
   /** Call before a checkpoint: the next write may begin a new generation. */
   checkpointing(): void {
     this.#epoch = undefined;
+    this.#isGenerationKnown = false;
   }
 
   transactionFailed(): void {
@@ -75,15 +78,20 @@ export class SyncTracker {
 
   readonly #describeSynced = (): number[] => {
     this.#countFrames();
+    this.#isGenerationKnown = true;
     return this.#describe('open');
   };
 
-  #countFrames(): void {
+  #findGeneration(): void {
     const header = readWalHeader(this.#log.descriptor);
     if (header === undefined || !isSamePair(header.salts, this.#generation?.header.salts ?? [-1, -1])) {
       this.#generation = header && new WalFrames(this.#log.descriptor, header);
       this.#frames = 0;
     }
+  }
+
+  #countFrames(): void {
+    if (!this.#isGenerationKnown) this.#findGeneration();
     if (this.#generation === undefined) return;
     this.#frames = this.#hasFailed
       ? this.#generation.recover(this.#frames).count

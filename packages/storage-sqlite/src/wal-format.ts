@@ -64,6 +64,7 @@ export class WalFrames {
   readonly header: WalHeader;
   readonly #descriptor: number;
   readonly #scratch = Buffer.alloc(frameHeaderBytes);
+  #lastGrowth = 1;
 
   constructor(descriptor: number, header: WalHeader) {
     this.#descriptor = descriptor;
@@ -87,10 +88,12 @@ export class WalFrames {
    * then exactly those that carry its salts.
    */
   countCommitted(from: number): number {
-    let known = from;
+    // Most syncs cover as many frames as the one before.
+    let known = this.#hasSalts(from + this.#lastGrowth - 1) ? from + this.#lastGrowth : from;
     let step = 1;
     for (; this.#hasSalts(known + step - 1); step *= 2) known += step;
     for (step >>= 1; step > 0; step >>= 1) if (this.#hasSalts(known + step - 1)) known += step;
+    this.#lastGrowth = Math.max(1, known - from);
     return known;
   }
 
