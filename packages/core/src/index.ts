@@ -100,6 +100,7 @@ export type {
   BackupOptions,
   CallOptions,
   ClusterInfo,
+  ClusterWarning,
   Consistency,
   NodeInfo,
   NodeState,
@@ -125,7 +126,7 @@ export type {
 export { LeadershipChecker } from './node/leadership-checker.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership-tasks.js';
 export { isHotOption, type OptionChange, type OptionChanges } from './node/live-options.js';
-export type { AddNodeOptions, MembershipOptions, MembershipResult } from './node/membership.js';
+export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership.js';
 export { defaultTuning, type RaftNodeOptions, type RaftTuning } from './node/options.js';
 export type { NewMember } from './node/plans.js';
 export { RaftNode } from './node/raft-node.js';
@@ -135,7 +136,7 @@ export type { TransferResult } from './node/transfers.js';
 export type { BootstrapOptions } from './offline/bootstrap.js';
 export type { ReadStoredLogOptions, StoredEntry, StoredNode } from './offline/inspect.js';
 export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
-export type { RestoreOptions, RestoreResult } from './offline/restore.js';
+export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export type {
   AppendEntriesRequest,
   AppendEntriesResponse,

@@ -25,7 +25,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     defaults.snapshotThreshold,
   ),
   snapshot_min_bytes: key(
-    'The threshold is ignored until the log since the last snapshot exceeds this, and the size of that snapshot.',
+    'The threshold is ignored until the log since the last snapshot exceeds this, and the size of that snapshot. Twice as much triggers a snapshot by itself.',
     size(),
     defaults.snapshotMinBytes,
   ),

@@ -1,3 +1,4 @@
+import { defaultTuning as defaults } from '@raft/core';
 import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
 import { choice, count, duration, flag, secret, size, text } from '../schema/value-type.js';
 
@@ -79,6 +80,11 @@ export const storage = group('Where the log, the votes and the snapshots of this
       '`memory` need none.',
     text(),
     './data/consensus',
+  ),
+  disk_reserve: key(
+    'Writes are rejected while less than this is free on the disk. At most a quarter of the disk; 0 turns it off.',
+    size(),
+    defaults.diskReserveBytes,
   ),
   sync_writes: key(
     '`false`: a power cut loses acknowledged writes, which Raft does not survive. For tests.',

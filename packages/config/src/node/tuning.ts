@@ -60,6 +60,7 @@ const tables = {
   },
   storage: {
     sync_writes: 'syncWrites',
+    disk_reserve: 'diskReserveBytes',
     max_batch_delay: 'maxBatchDelayMs',
   },
   advanced: {

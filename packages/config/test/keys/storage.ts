@@ -31,6 +31,11 @@ export const storage: Observations<Omit<StorageConfig, 'sqlite' | 'level' | 'roc
     },
   ],
   path: shownBy(['config/test/create-node.test.ts', "expect(existsSync(join(directory, 'raft.db'))).toBe(true)"]),
+  disk_reserve: handedOn(
+    { storage: { disk_reserve: '7MiB' } },
+    ['node.diskReserveBytes', 7 * MiB],
+    ['core/test/node/disk-reserve.test.ts', 'is set by diskReserveBytes'],
+  ),
   sync_writes: [
     'writes wait for the disk',
     async () => {

@@ -14,6 +14,6 @@ export function checkCommitted({ log, commit }: Replica, index: number, term: nu
   if (own === undefined ? term <= log.start.term : own === term) return;
   const what = `entry ${index} was committed here, but the leader has another one of term ${term} in its place`;
   const why = 'a majority has lost acknowledged writes, as a power cut with syncWrites off can cause';
-  const next = 'Restart this node; if it stops again, move its data directory aside and add it to the cluster again';
+  const next = 'Restart this node; if it stops again, move its data directory aside and run replaceNode() for it';
   throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: ${why}. ${next}`, { details: { index, term } });
 }

@@ -34,17 +34,25 @@ export function memberOf(configuration: Configuration, id: string): Member | und
   return configuration.members.find((member) => member.id === id);
 }
 
-/** The data of a configuration entry. The same configuration gives the same bytes. */
-export function encodeConfiguration(configuration: Configuration): Uint8Array {
+/**
+ * The data of a configuration entry. The same configuration gives the same bytes. `timeJumpMs` is for the first entry
+ * after a restore or recovery: by so much cluster time jumps there, without client sessions growing older.
+ */
+export function encodeConfiguration(configuration: Configuration, timeJumpMs?: number): Uint8Array {
   const { members, voters, oldVoters, learners, removed, origin } = configuration;
-  return Buffer.from(JSON.stringify({ members, voters, oldVoters, learners, removed, origin }));
+  return Buffer.from(JSON.stringify({ members, voters, oldVoters, learners, removed, origin, timeJumpMs }));
+}
+
+export function timeJumpOf(data: Uint8Array): number {
+  return (JSON.parse(Buffer.from(data).toString('utf8')) as { readonly timeJumpMs?: number }).timeJumpMs ?? 0;
 }
 
 /** Reads what `encodeConfiguration` wrote; its checksum was checked, so anything odd is a bug or a newer version. */
 export function decodeConfiguration(data: Uint8Array): Configuration {
   const value = parsed(Buffer.from(data).toString('utf8'));
   if (!isConfiguration(value)) throw newerFormat('a configuration entry has a format');
-  return value;
+  const { timeJumpMs: _, ...configuration }: Configuration & { readonly timeJumpMs?: number } = value;
+  return configuration;
 }
 
 function parsed(text: string): unknown {

@@ -35,7 +35,11 @@ export function changeMembership(replica: Replica, target: MembershipTarget): Me
   return { accepted: true, index, term: replica.term };
 }
 
-function refusalOf(replica: Replica, leadership: Leadership, target: MembershipTarget): MembershipRefusal | null {
+export function refusalOf(
+  replica: Replica,
+  leadership: Leadership,
+  target: MembershipTarget,
+): MembershipRefusal | null {
   // Before an entry of its own term is committed, a leader does not know which change is the last one.
   if (replica.commit < leadership.firstIndex) return 'notReady';
   if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';

@@ -72,6 +72,7 @@ export class Replica {
   askedToStand = false;
   /** How often in a row this node has stepped down because it could not commit. */
   commitStalls = 0;
+  pausedPeers: ReadonlySet<string> = new Set();
   time: Time;
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();
@@ -106,6 +107,11 @@ export class Replica {
 
   get configuration(): Configuration {
     return this.log.configuration;
+  }
+
+  /** False for a new node, and for a restored one that has not started or joined its new cluster yet. */
+  get hasCluster(): boolean {
+    return this.log.configuration.members.length > 0;
   }
 
   /** The role with learners told apart: a member without a vote. */
@@ -154,6 +160,14 @@ export class Replica {
     const proposal = { type: EntryType.config, data: encodeConfiguration(configuration) };
     appendToLog(this, EntryBlock.encode(1, 1, { clusterTime: 0, wallTime: 0 }, [proposal]));
     this.electionDeadline = time.now + (campaign ? 0 : this.drawElectionTimeout());
+  }
+
+  /** Starts a restored cluster: `block` follows the snapshot, and makes this node the only voter. */
+  startRestored(block: EntryBlock, time: Time): void {
+    this.advance(time);
+    this.setHardState(block.term, null);
+    appendToLog(this, block);
+    this.electionDeadline = time.now;
   }
 
   receive(from: Speaker, message: ConsensusMessage, time: Time): void {
@@ -268,6 +282,11 @@ export class Replica {
   /** A restart would remember a promise of this length: from now on it may be given. */
   promiseStickiness(ms: number): void {
     Object.assign(this.options, { promisedStickinessMs: ms });
+  }
+
+  /** Nothing but heartbeats is sent to these members until they are left out again. */
+  pauseReplication(peers: ReadonlySet<string>): void {
+    this.pausedPeers = peers;
   }
 
   /** Appends are cut to this size from now on, so that every member can receive them. */

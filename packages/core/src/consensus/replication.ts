@@ -91,6 +91,7 @@ export function advanceCommit(replica: Replica, leadership: Leadership): void {
 export function replicate(replica: Replica, leadership: Leadership): void {
   const { shared } = leadership;
   for (const [peer, progress] of leadership.progress) {
+    if (replica.pausedPeers.size > 0 && replica.pausedPeers.has(peer)) continue;
     while (sendNext(replica, leadership, peer, progress, shared)) {
       // Until the follower has everything, or its window is full.
     }

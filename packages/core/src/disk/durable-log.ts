@@ -3,7 +3,17 @@ import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { BatchOp, KeyValue, Storage } from '../contracts/storage.js';
 import { EntryBlock } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
-import { hardStateKey, indexIn, logEnd, logKey, logStart, logStartKey, logTailKey, snapshotKey } from './keys.js';
+import {
+  hardStateKey,
+  indexIn,
+  logEnd,
+  logKey,
+  logStart,
+  logStartKey,
+  logTailKey,
+  snapshotKey,
+  unstartedKey,
+} from './keys.js';
 import { type EntryRange, readOne } from './log-inspection.js';
 import { corruptRecord, encodePosition, isDamage, setRecord } from './record.js';
 import type { StoredSnapshot } from './snapshot-store.js';
@@ -135,6 +145,8 @@ export class DurableLog {
     const from = this.distrusted;
     if (from === Number.POSITIVE_INFINITY) return;
     ops.push({ type: 'deleteRange', start: logKey(from), end: logEnd });
+    // The first entry of a restored cluster that never started goes with them.
+    ops.push({ type: 'delete', key: unstartedKey });
     // A log that begins anew has no snapshot before it.
     if (from <= 1) ops.push({ type: 'delete', key: snapshotKey }, { type: 'delete', key: logStartKey });
     this.distrusted = Number.POSITIVE_INFINITY;

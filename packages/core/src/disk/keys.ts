@@ -15,6 +15,7 @@ import { Buffer } from 'node:buffer';
  *   o index        what a session command came to, where the state machine is durable by itself
  *   t              for how long the node may have promised its leader to help nobody else
  *   p node id      the life in which another node was last accepted
+ *   u              after a recovery or a restore, until the node has started or joined the new cluster: which of the two
  *   v              the feature level in use, and the level and message size limit of each member
  *   r              after a recovery or a restore, until the next start: the last entry that is what it was before
  */
@@ -27,6 +28,7 @@ export const hardStateKey = ascii('h');
 export const logStartKey = ascii('b');
 export const snapshotKey = ascii('s');
 export const stickinessKey = ascii('t');
+export const unstartedKey = ascii('u');
 export const capabilitiesKey = ascii('v');
 export const foundedKey = ascii('r');
 

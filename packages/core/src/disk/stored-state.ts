@@ -5,7 +5,7 @@ import { type EntryBlock, EntryType } from '../log/entry-block.js';
 import { RaftLog } from '../log/raft-log.js';
 import { isAfter, type LogPosition } from '../log/terms.js';
 import { checkRequestVersion } from '../sessions/request.js';
-import { checkStateVersion, splitState } from '../sessions/state-stream.js';
+import { readThrough, splitState } from '../sessions/state-stream.js';
 import type { DurableLog } from './durable-log.js';
 import type { Identity } from './identity.js';
 import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
@@ -19,6 +19,8 @@ export interface StoredState {
   readonly hardState: HardState;
   readonly log: RaftLog;
   readonly snapshot: StoredSnapshot | null;
+  /** Wall-clock time of the oldest entry that a leader wrote; null when there is none. */
+  readonly oldestEntryAt: number | null;
   /** The members, also where only a snapshot that is damaged says so. */
   readonly members: readonly Member[];
   /** Records that are damaged or missing, by name: those that are known. */
@@ -48,6 +50,7 @@ export class StoredStateReader {
   private readonly damaged: string[] = [];
   /** As of the snapshot, when that is damaged. */
   private lost: Configuration | null = null;
+  private oldestEntryAt: number | null = null;
 
   constructor(private readonly parts: StoredStateParts) {}
 
@@ -62,7 +65,7 @@ export class StoredStateReader {
     const { log, snapshot } = await this.readLog();
     const { damaged, lost } = this;
     const members = (log.configuration.members.length > 0 ? log.configuration : lost)?.members ?? [];
-    const found = { identity: identity ?? null, log, snapshot, members, damaged };
+    const found = { identity: identity ?? null, log, snapshot, members, damaged, oldestEntryAt: this.oldestEntryAt };
     const isEmpty = log.lastIndex === 0 && damaged.length === 0;
     if (isEmpty && identity === undefined && hardState === undefined && tail === undefined) {
       return { ...found, hardState: { term: 0, vote: null }, isDamaged: false, forgot: false };
@@ -135,6 +138,7 @@ export class StoredStateReader {
       for await (const block of durable.blocks(log.firstIndex)) {
         if (block.term < log.lastTerm) throw corruptRecord(storage, `log entry ${log.lastIndex + 1}`);
         checkSessionVersions(block);
+        if (block.wallTime > 0) this.oldestEntryAt ??= block.wallTime;
         log.append(block.slice(Math.max(block.firstIndex, log.firstIndex), block.lastIndex));
         log.cache.evict(logCacheBytes, log.lastIndex);
       }
@@ -144,14 +148,6 @@ export class StoredStateReader {
       durable.distrustFrom(log.lastIndex + 1);
     }
     return log;
-  }
-}
-
-async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
-  let isFirst = true;
-  for await (const chunk of snapshot) {
-    if (isFirst) checkStateVersion(chunk);
-    isFirst = false;
   }
 }
 

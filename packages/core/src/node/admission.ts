@@ -1,5 +1,5 @@
 import { memberOf } from '../consensus/configuration.js';
-import { generationOf } from '../consensus/generation.js';
+import { isSameEpoch } from '../consensus/generation.js';
 import { majority, quorumValue } from '../consensus/quorum.js';
 import type { Replica } from '../consensus/replica.js';
 import { speakerOf } from '../consensus/speaker.js';
@@ -8,6 +8,7 @@ import type { Configuration } from '../contracts/configuration.js';
 import type { Logger } from '../contracts/logger.js';
 import { RaftError } from '../errors.js';
 import { newerFormat } from '../log/newer-format.js';
+import { replaceAdvice } from './advice.js';
 import type { Capabilities } from './capabilities.js';
 import type { PresentLife } from './life.js';
 import type { PeerCalls } from './peer-calls.js';
@@ -61,7 +62,9 @@ export class Admission {
     return this.parts.replica.admitted;
   }
 
+  /** Also after the first configuration of a restored cluster has arrived. */
   start(): void {
+    this.timer?.cancel();
     this.tick();
   }
 
@@ -119,7 +122,7 @@ export class Admission {
     const { replica, peerCalls, life, formerly } = this.parts;
     const { name, boot, previous } = life;
     const relay = this.rounds > 1 && !this.granted;
-    const term = replica.log.lastIndex > 0 ? replica.term : null;
+    const term = replica.hasCluster ? replica.term : null;
     const { id: self, configuration, log } = replica;
     const isMember = memberOf(configuration, self)?.incarnation === speakerOf(self, name).incarnation;
     const memberSince = isMember ? placeOfConfiguration(log) : null;
@@ -199,8 +202,7 @@ export class Admission {
   private get electorates(): readonly Electorate[] {
     const { replica } = this.parts;
     const isOfThisCluster = (id: string, term: number): boolean =>
-      this.rulings.get(id) !== 'otherCluster' &&
-      (replica.log.lastIndex === 0 || generationOf(term) === generationOf(replica.term));
+      this.rulings.get(id) !== 'otherCluster' && (!replica.hasCluster || isSameEpoch(term, replica.term));
     const told = [...this.configurations]
       .filter(([id, { voters, term }]) => isOfThisCluster(id, term) && voters.some((voter) => voter !== replica.id))
       .map(([, electorate]) => electorate);
@@ -248,23 +250,28 @@ export class Admission {
   }
 }
 
-function wayOut(id: string): string {
-  return `To use the node again: removeNode('${id}'), empty its storage, addNode('${id}'), start it`;
-}
-
 function outdated(id: string, witness: string): RaftError {
   const what = `the data of node '${id}' are an old copy, or another process runs with them: ${witness} knows newer ones`;
-  return new RaftError('RAFT_IDENTITY_CONFLICT', `${what}. ${wayOut(id)}`, { details: { nodeId: id, witness } });
+  return new RaftError(
+    'RAFT_IDENTITY_CONFLICT',
+    `${what}. Stop the other process if there is one. ${replaceAdvice(id)}`,
+    { details: { nodeId: id, witness } },
+  );
 }
 
 const refusals = { otherData, otherCluster };
 
 function otherCluster(id: string, witnesses: readonly string[]): RaftError {
   const what = `the data of node '${id}' are another cluster's, or from before this one was recovered or restored`;
-  return new RaftError('RAFT_CLUSTER_MISMATCH', `${what}. ${wayOut(id)}`, { details: { nodeId: id, witnesses } });
+  const next = `To join the cluster of ${witnesses.join(', ')}, move this node's data directory aside, run addNode('${id}') there (replaceNode('${id}') if it is a member), and start it`;
+  return new RaftError('RAFT_CLUSTER_MISMATCH', `${what}. ${next}`, { details: { nodeId: id, witnesses } });
 }
 
 function otherData(id: string, witnesses: readonly string[]): RaftError {
   const what = `the cluster knows '${id}' with other data: its storage was emptied or replaced`;
-  return new RaftError('RAFT_IDENTITY_CONFLICT', `${what}. ${wayOut(id)}`, { details: { nodeId: id, witnesses } });
+  return new RaftError(
+    'RAFT_IDENTITY_CONFLICT',
+    `${what}. If the original data exist, start it with them. ${replaceAdvice(id)}`,
+    { details: { nodeId: id, witnesses } },
+  );
 }

@@ -136,6 +136,16 @@ export interface NodeInfo extends Member {
   readonly adminUrl: string | null;
 }
 
+/** A disagreement between the configured or discovered peers and the stored membership. */
+export interface ClusterWarning {
+  readonly kind: 'otherCluster' | 'otherData' | 'notMember' | 'notListed' | 'otherAddress';
+  readonly peer: string;
+  /** `notice`: the configuration is out of date, and the cluster is not affected. */
+  readonly level: 'degraded' | 'notice';
+  readonly message: string;
+  readonly nextStep: string;
+}
+
 export interface ClusterInfo {
   readonly id: string;
   readonly leader: string | null;
@@ -165,6 +175,8 @@ export interface ClusterInfo {
   readonly inJointConfiguration: boolean;
   /** The highest feature level that every member supports, as far as this node knows. Absent from the first release. */
   readonly featureLevel?: number;
+  /** Absent while there are none. */
+  readonly warnings?: readonly ClusterWarning[];
 }
 
 export interface Stats {

@@ -297,7 +297,7 @@ export class Applier<C, R, Q, A> {
   }
 
   private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
-    this.parts.sessions.expire(entry.clusterTime);
+    this.parts.sessions.expire(entry);
     if (entry.index <= this.machineAt) return this.replayEntry(entry);
     if (entry.type === EntryType.normal) return this.applyCommand(entry, entry.data);
     if (entry.type !== EntryType.session) return undefined as R;

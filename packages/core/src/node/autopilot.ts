@@ -31,6 +31,8 @@ export class Autopilot {
   /** Since when each learner has been healthy without a break. */
   private healthySince = new Map<string, number>();
 
+  private readonly expedited = new Set<string>();
+
   constructor(private readonly parts: AutopilotParts) {}
 
   /** Called now and then. */
@@ -38,6 +40,7 @@ export class Autopilot {
     const { replica, options } = this.parts;
     if (replica.leadership === null) {
       this.healthySince.clear();
+      this.expedited.clear();
       return;
     }
     this.watchLearners(replica.configuration, now);
@@ -52,10 +55,16 @@ export class Autopilot {
   /** Whether a learner has been healthy for long enough to be counted on. */
   isStable(id: string, now: number): boolean {
     const since = this.healthySince.get(id);
-    return since !== undefined && now - since >= this.parts.options.stabilizationTimeMs;
+    return since !== undefined && (this.expedited.has(id) || now - since >= this.parts.options.stabilizationTimeMs);
+  }
+
+  /** The node was restored with this cluster, which has no redundancy until it votes: it waits for no stabilization. */
+  expedite(id: string): void {
+    this.expedited.add(id);
   }
 
   private watchLearners({ learners }: Configuration, now: number): void {
+    for (const id of this.expedited) if (this.parts.replica.isVoter(id)) this.expedited.delete(id);
     const healthy = learners.filter((id) => this.hasCaughtUp(id, now));
     this.healthySince = new Map(healthy.map((id) => [id, this.healthySince.get(id) ?? now]));
   }

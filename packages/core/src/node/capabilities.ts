@@ -11,6 +11,8 @@ export const FeatureLevel = Object.freeze({
   initial: 1,
   /** Session entries and snapshots of version 2: evicted sessions are remembered for their whole time to live. */
   sessionTombstones: 2,
+  /** Client sessions survive the jump of cluster time at a restore or recovery. */
+  timeJump: 2,
 });
 
 /** The highest level that this release supports. */
@@ -30,7 +32,7 @@ export interface StatedCapabilities extends MemberCapabilities {
   readonly levelInUse: number;
 }
 
-interface StoredCapabilities {
+export interface StoredCapabilities {
   readonly levelInUse: number;
   readonly members: readonly (readonly [id: string, capabilities: MemberCapabilities])[];
 }

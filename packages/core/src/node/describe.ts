@@ -10,7 +10,7 @@ import type { Runtime } from './runtime.js';
 
 type Described = Pick<
   Runtime<unknown, unknown, unknown, unknown>,
-  'replica' | 'applied' | 'driver' | 'vitals' | 'capabilities'
+  'replica' | 'applied' | 'driver' | 'vitals' | 'capabilities' | 'rendezvous'
 >;
 
 /** The members and how they do, as this node sees them. */
@@ -22,6 +22,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   const now = runtime?.driver.time().now ?? 0;
   const nodes = configuration?.members.map((member) => nodeInfo(member, runtime!, now)) ?? [];
   const active = nodes.filter(({ status }) => status === 'active');
+  const warnings = runtime?.rendezvous.agreement.warnings ?? [];
   const leads = (replica?.leadership ?? null) !== null;
   return {
     id,
@@ -39,6 +40,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
     lastApplied: runtime?.applied.current ?? 0,
     configurationIndex: replica?.log.configurationIndex ?? 0,
     featureLevel: runtime?.capabilities.level ?? FeatureLevel.initial,
+    ...(warnings.length > 0 && { warnings }),
     inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
   };
 }

@@ -3,6 +3,7 @@ import type { Replica } from '../consensus/replica.js';
 import type { Clock } from '../contracts/clock.js';
 import type { Logger } from '../contracts/logger.js';
 import { RaftError } from '../errors.js';
+import { replaceAdvice } from './advice.js';
 import type { Checkpoint, Checkpoints } from './checkpoints.js';
 import type { PeerCalls } from './peer-calls.js';
 
@@ -99,7 +100,7 @@ export class Divergence {
     }
     const what = `the ${part} of node '${replica.id}' differs from that of ${right.join(', ')} at entry ${index}`;
     const why = 'its memory or storage is damaged, or its state machine is not deterministic';
-    const next = `removeNode('${replica.id}'), empty its storage, addNode('${replica.id}'), start it`;
+    const next = replaceAdvice(replica.id);
     const code = part === 'log' ? 'RAFT_LOG_INCONSISTENT' : 'RAFT_STATE_MACHINE_FAILED';
     onFailure(new RaftError(code, `${what}: ${why}. To use it again: ${next}`, { details: { index, part, right } }));
   }

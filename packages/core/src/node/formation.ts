@@ -10,6 +10,7 @@ import type { PeerAddress, Transport } from '../contracts/transport.js';
 import { formationKey } from '../disk/keys.js';
 import { encodeRecord, readWhole } from '../disk/record.js';
 import { RaftError } from '../errors.js';
+import { makeOrigin } from '../log/origin.js';
 import { foundsNothing, hasAccepted, higherId, idAfter, isLost, nothingPromised, proposerOf } from './ballots.js';
 
 type Phase = FormationMessage['phase'];
@@ -21,7 +22,7 @@ export interface FormationParts {
   readonly discovers: boolean;
   readonly storage: Pick<Storage, 'get' | 'set'>;
   readonly transport: Pick<Transport, 'send'>;
-  readonly clock: Pick<Clock, 'setTimer'>;
+  readonly clock: Pick<Clock, 'setTimer' | 'wallNow'>;
   readonly logger: Logger;
   readonly options: {
     readonly heartbeatIntervalMs: number;
@@ -29,6 +30,8 @@ export interface FormationParts {
   };
   /** Whom this node would found a cluster with, itself among them; nobody while too few are known, or none are wanted. */
   founders(): readonly PeerAddress[];
+  /** Whether enough is known to propose `founders()`: the registry and the founders have answered. */
+  mayPropose(): boolean;
   /** Everybody that a registry knows. */
   neighbours(): readonly PeerAddress[];
   /** The members, also those of changes under way, for those who ask whether they still are one. */
@@ -51,6 +54,8 @@ interface Heard {
   readonly incarnation: string;
   /** Whether it would found the cluster with the same members. */
   readonly agrees: boolean;
+  /** The members that it has accepted or would propose; null when it belongs to a cluster. */
+  readonly intends: readonly string[] | null;
 }
 
 /**
@@ -90,7 +95,7 @@ export class Formation {
   /** Begins, or goes on, unless the cluster exists or this node waits to be added to one. */
   start(): void {
     const { nodeId, incarnation } = this.parts;
-    this.heard.set(nodeId, { incarnation, agrees: true });
+    this.heard.set(nodeId, { incarnation, agrees: true, intends: [] });
     if (this.hasFounded && this.forming) this.formed();
     this.proceed();
     this.tick();
@@ -106,7 +111,8 @@ export class Formation {
     if (this.stopped) return;
     switch (message.phase) {
       case 'query':
-        return this.tell(from.id, 'status');
+        // What is being written may be a proposal that the response would not mention. The query is repeated.
+        return this.writing === null ? this.tell(from.id, 'status') : undefined;
       case 'status':
         return this.heardStatus(from, message);
       case 'propose':
@@ -133,6 +139,24 @@ export class Formation {
     return ids.length === 0 ? null : ids.filter((id) => this.heard.get(id)?.agrees !== true);
   }
 
+  /**
+   * The other registered nodes that may have, or may start, a cluster without any of these founders: empty unless they
+   * are enough for its quorum. One that shares a founder is kept from it by the ballots.
+   */
+  get uncleared(): readonly string[] {
+    const { discovers, neighbours } = this.parts;
+    const ours = this.founderIds;
+    if (!discovers || ours.length === 0) return [];
+    const isCleared = (id: string): boolean => {
+      const intends = this.heard.get(id)?.intends ?? null;
+      return intends !== null && (intends.length === 0 || intends.some((other) => ours.includes(other)));
+    };
+    const others = neighbours()
+      .map(({ id }) => id)
+      .filter((id) => !ours.includes(id) && !isCleared(id));
+    return others.length >= majority(ours.length) ? others : [];
+  }
+
   /** It has accepted founding members, and can take part in nothing else as long as they may found a cluster. */
   get isBound(): boolean {
     return hasAccepted(this.promised) && !this.isFreed;
@@ -155,6 +179,8 @@ export class Formation {
   /** Repeats what has not been answered, until the cluster exists. */
   private tick(): void {
     if (!this.forming) return;
+    // A single founder gets no response that would move it on.
+    if (this.proposed === null && this.founderIds.length === 1) this.proceed();
     const { parts, proposed, promised } = this;
     const everybody = [parts.founders(), parts.neighbours(), promised.members, proposed?.members ?? []].flat();
     for (const id of new Set(everybody.map((node) => node.id))) {
@@ -169,7 +195,7 @@ export class Formation {
     const { isFormed, membersNow, transport } = this.parts;
     const formed = isFormed();
     const state = formed ? 'formed' : hasAccepted(this.promised) ? 'accepted' : 'fresh';
-    const peers = formed ? membersNow() : this.founderIds;
+    const peers = formed ? membersNow() : (this.proposed?.members.map(({ id }) => id).sort() ?? this.founderIds);
     const proposal = phase === 'propose' ? this.proposed : this.stated(formed);
     transport.send(to, { type: 'formation', phase, state, proposal, peers });
   }
@@ -205,6 +231,8 @@ export class Formation {
     if (!this.forming || !this.concerns(from.id)) return;
     this.learn(from, message);
     if (state === 'formed') {
+      const heard = this.heard.get(from.id);
+      if (heard !== undefined) this.heard.set(from.id, { ...heard, intends: null });
       if (proposal !== null && this.isAccepted(proposal)) this.formed();
       // One that has lost its data, or is left of a cluster that is gone, has nobody to join.
       else if (peers.length > 0) {
@@ -213,7 +241,7 @@ export class Formation {
       }
       return;
     }
-    this.compare(from, peers);
+    this.compare(from, peers, state === 'accepted' ? (proposal?.members.map(({ id }) => id) ?? peers) : peers);
     if (state === 'accepted' && proposal !== null) {
       if (proposal.id === this.proposed?.id) this.acceptances.add(from.id);
       else if (proposal.id === this.promised.id && !hasAccepted(this.promised)) this.withdraw();
@@ -238,11 +266,11 @@ export class Formation {
     this.isFreed = true;
   }
 
-  private compare({ id, incarnation }: Speaker, theirs: readonly string[]): void {
+  private compare({ id, incarnation }: Speaker, theirs: readonly string[], intends: readonly string[]): void {
     const { discovers, logger } = this.parts;
     const ours = this.founderIds;
     const agrees = theirs.join() === ours.join();
-    this.heard.set(id, { incarnation, agrees });
+    this.heard.set(id, { incarnation, agrees, intends });
     if (agrees || !ours.includes(id)) return;
     const fields = { peer: id, theirs, ours };
     if (discovers) logger.debug(fields, 'a peer sees other founding members; looking again');
@@ -267,7 +295,7 @@ export class Formation {
   }
 
   /** The proposer moves on when everybody has accepted, and when everybody is known and sees the same founders. */
-  private proceed(): void {
+  proceed(): void {
     if (!this.forming || this.writing !== null) return;
     const { proposed, acceptances } = this;
     const { nodeId } = this.parts;
@@ -278,7 +306,8 @@ export class Formation {
     if (proposed !== null && this.isCurrent(proposed)) return;
     this.proposed = null;
     const ids = this.founderIds;
-    if (ids[0] === nodeId && !this.isBound && ids.every((id) => this.heard.get(id)?.agrees)) this.propose();
+    const isReady = ids[0] === nodeId && !this.isBound && ids.every((id) => this.heard.get(id)?.agrees);
+    if (isReady && this.uncleared.length === 0 && this.parts.mayPropose()) this.propose();
   }
 
   /** These are still the founders, with the same data. */
@@ -301,7 +330,9 @@ export class Formation {
   }
 
   private nextId(): string {
-    return idAfter(higherId(this.highestId, this.promised.id), this.parts.incarnation);
+    // The id of the accepted proposal becomes the cluster UUID.
+    const { incarnation, clock } = this.parts;
+    return idAfter(higherId(this.highestId, this.promised.id), makeOrigin(incarnation, clock.wallNow()));
   }
 
   private heardProposal(from: Speaker, message: FormationMessage): void {

@@ -5,6 +5,7 @@ import { RaftError } from '../errors.js';
 import { EntryType } from '../log/entry-block.js';
 import type { Capabilities } from './capabilities.js';
 import { commandBytes } from './commands.js';
+import type { DiskReserve } from './disk-reserve.js';
 import type { Driver } from './driver.js';
 import { fenced, memoryIsShort, overloaded, tooLarge, unreceivable } from './refusals.js';
 import type { Memory } from './vitals/memory.js';
@@ -16,6 +17,7 @@ export interface ForwardedProposalsParts {
   readonly options: { readonly heartbeatIntervalMs: number; readonly maxCommandBytes: number };
   readonly memory: Pick<Memory, 'admits'>;
   readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly disk: Pick<DiskReserve, 'admit'>;
   notLeader(): RaftError;
 }
 
@@ -51,6 +53,8 @@ export class ForwardedProposals {
     const largest = proposals.reduce((most, proposal) => Math.max(most, commandBytes(proposal)), 0);
     if (largest > options.maxCommandBytes) return tooLarge(largest, options.maxCommandBytes);
     if (largest > capabilities.limit.payloadBytes) return unreceivable(largest, capabilities.limit);
+    const noRoom = this.parts.disk.admit(bytes);
+    if (noRoom !== null) return noRoom;
     const outcome = replica.propose(proposals, driver.time());
     if (outcome.accepted) return { term: outcome.term, firstIndex: outcome.firstIndex };
     return outcome.reason === 'overloaded'

@@ -1,5 +1,5 @@
 import { memberOf } from '../consensus/configuration.js';
-import { generationOf } from '../consensus/generation.js';
+import { isSameEpoch } from '../consensus/generation.js';
 import type { Replica } from '../consensus/replica.js';
 import type { Speaker } from '../consensus/speaker.js';
 import type { Clock } from '../contracts/clock.js';
@@ -26,6 +26,7 @@ export interface IdentificationParts {
   readonly capabilities: Capabilities;
   /** This node leads, and a member has forgotten what it promised: its data go on as `incarnation`. */
   onForgotten(id: string, incarnation: string): void;
+  onMismatch(id: string, expected: string): void;
   onFailure(error: RaftError): void;
 }
 
@@ -33,7 +34,7 @@ const leadersWords: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartb
 
 /** What a node takes over, a leader's entries or another generation's term: from another cluster, it could not be taken back. */
 function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
-  return leadersWords.has(type) || generationOf(term) !== generationOf(replica.term);
+  return leadersWords.has(type) || !isSameEpoch(term, replica.term);
 }
 
 /** Who this node is to the others, and who they are to it: docs/identity.md. */
@@ -47,7 +48,15 @@ export class Identification {
     const { storage, logger, heartbeatIntervalMs, identityRenewalMs, syncWrites } = options;
     replica.admitted = false;
     this.registry = new Registry({ storage, replica, onFailure });
-    new Rulings({ replica, registry: this.registry, peerCalls, capabilities, logger, onForgotten });
+    new Rulings({
+      replica,
+      registry: this.registry,
+      peerCalls,
+      capabilities,
+      logger,
+      onForgotten,
+      onMismatch: parts.onMismatch,
+    });
     const onRaised = (): void => this.admission.askAgain();
     this.life = new PresentLife(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
     this.admission = new Admission({

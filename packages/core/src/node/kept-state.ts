@@ -18,6 +18,6 @@ export function keptOf(kept: number, last: number | null, { snapshot }: Pick<Sto
   if (snapshot !== null) return 0;
   if (last !== null && kept <= last) return kept;
   const what = `the state machine has applied ${kept} entries, and the log has others from entry ${(last ?? 0) + 1} on`;
-  const next = "Empty the state machine's own data and start again: the log has everything that it needs";
+  const next = "Move the state machine's own data aside and start again: the log has everything that it needs";
   throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}. ${next}`, { details: { kept, last } });
 }

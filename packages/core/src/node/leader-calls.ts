@@ -141,7 +141,10 @@ export class LeaderCalls {
     const run = Object.hasOwn(methods, method) ? methods[method]! : undefined;
     if (replica.leadership === null) return answer('', JSON.stringify(this.parts.notLeader()));
     if (run === undefined) {
-      const error = new RaftError('RAFT_UNSUPPORTED_VERSION', `this node does not know the call '${method}'`);
+      const error = new RaftError(
+        'RAFT_UNSUPPORTED_VERSION',
+        `the leader ${replica.id} does not know the call '${method}': upgrade it`,
+      );
       return answer('', JSON.stringify(error));
     }
     const { args, timeoutMs, term } = JSON.parse(body) as RequestBody;
@@ -237,7 +240,8 @@ export class LeaderCalls {
 
   private async leader(timeoutMs: number, options?: CallOptions): Promise<string> {
     const { replica, watches } = this.parts;
-    const late = (): RaftError => new RaftError('RAFT_ELECTION_TIMEOUT', 'no leader was elected before the deadline');
+    const late = (): RaftError =>
+      new RaftError('RAFT_ELECTION_TIMEOUT', 'no leader was elected before the deadline; why() says what is missing');
     await watches.until(() => replica.leader !== null, late, timeoutMs, options);
     return replica.leader!;
   }

@@ -14,6 +14,7 @@ import { LeaderCalls } from './leader-calls.js';
 import { leaderMethods } from './leader-methods.js';
 import { LeadershipTasks } from './leadership-tasks.js';
 import { Membership } from './membership.js';
+import { NewMembers, type NewMembersParts } from './new-members.js';
 import type { Observers } from './observing/observers.js';
 import { Spans } from './observing/spans.js';
 import type { RaftTuning } from './options.js';
@@ -22,7 +23,7 @@ import { Transfers } from './transfers.js';
 import type { IndexTimes } from './vitals/index-times.js';
 import type { Watches } from './watches.js';
 
-export interface LeaderDutiesParts {
+export interface LeaderDutiesParts extends Pick<NewMembersParts, 'peers'> {
   readonly options: RaftTuning & {
     readonly logger: Logger;
     readonly observers: Observers;
@@ -56,7 +57,7 @@ export class LeaderDuties {
     const { options, replica, clock, emitter } = parts;
     this.autopilot = new Autopilot(parts);
     this.transfers = new Transfers(parts);
-    this.membership = new Membership({ ...parts, autopilot: this.autopilot });
+    this.membership = new Membership({ ...parts, autopilot: this.autopilot, newMembers: new NewMembers(parts) });
     this.tasks = new LeadershipTasks({ replica, clock, logger: options.logger, onThrow: () => this.handOver() });
     const methods = leaderMethods(this.membership, this.transfers, (_, timeoutMs) => this.barrier(timeoutMs));
     const spans = new Spans(options.observers, emitter);

@@ -1,3 +1,4 @@
+import { RaftError } from '../errors.js';
 import type { LeaderMethods } from './leader-calls.js';
 import type { Membership } from './membership.js';
 import type { NewMember } from './plans.js';
@@ -20,10 +21,14 @@ export interface LeaderArguments {
     readonly remove: readonly string[];
     readonly expectedIndex?: number;
   };
+  readonly replaceNode: { readonly id: string; readonly address?: string; readonly port?: number };
+  /** A method of its own: a leader of the first release would ignore a flag, and make the change. */
+  readonly checkChange: { readonly method: MembershipMethod; readonly args: object };
   readonly barrier: Readonly<Record<string, never>>;
   readonly transferLeadership: { readonly target: string | null };
 }
 
+export type MembershipMethod = `${'add' | 'remove' | 'promote' | 'demote' | 'update' | 'replace'}Node` | 'replaceNodes';
 export type LeaderMethod = keyof LeaderArguments;
 
 type Handler<M extends LeaderMethod> = (args: LeaderArguments[M], timeoutMs: number) => Promise<unknown>;
@@ -42,6 +47,19 @@ export function leaderMethods(
     updateNode: ({ id, address, port, ...options }, timeoutMs) =>
       membership.update(id, address, port, timeoutMs, options),
     replaceNodes: ({ add, remove, ...options }, timeoutMs) => membership.replace(add, remove, timeoutMs, options),
+    replaceNode: ({ id, address, port, ...options }, timeoutMs) =>
+      membership.reset(
+        id,
+        { ...(address !== undefined && { address }), ...(port !== undefined && { port }) },
+        timeoutMs,
+        options,
+      ),
+    checkChange: async ({ method, args }, timeoutMs) => {
+      if (!/Nodes?$/.test(method) || !Object.hasOwn(methods, method))
+        throw new RaftError('RAFT_UNSUPPORTED_VERSION', `the leader cannot check '${method}'`);
+      // The caller has paired the arguments with their method.
+      return methods[method]({ ...args, dryRun: true } as never, timeoutMs);
+    },
     barrier,
     transferLeadership: ({ target }, timeoutMs) => transfers.transfer(target, timeoutMs),
   };

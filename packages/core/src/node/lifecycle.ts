@@ -150,6 +150,7 @@ export class Lifecycle<C, R, Q, A> {
     }
     logger.info({ ...transport.address() }, 'started');
     this.emitter.emit('node.started', {});
+    this.loaded.onHealthChanged = () => this.health.checkSoon();
     this.health.start(this.checks(this.loaded));
   }
 

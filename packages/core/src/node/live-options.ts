@@ -50,6 +50,7 @@ export const isHotOption: Readonly<Record<keyof RaftTuning, boolean>> = Object.f
   snapshotTimeoutMs: true,
   identityRenewalMs: false,
   sessionTtlMs: false,
+  diskReserveBytes: true,
   syncWrites: false,
   maxMemoryBytes: true,
   healthCheckIntervalMs: true,
@@ -68,8 +69,8 @@ export const isHotOption: Readonly<Record<keyof RaftTuning, boolean>> = Object.f
 
 /** The value of one option, before and after. */
 export interface OptionChange {
-  readonly from: RaftTuning[keyof RaftTuning];
-  readonly to: RaftTuning[keyof RaftTuning];
+  readonly from: Required<RaftTuning>[keyof RaftTuning];
+  readonly to: Required<RaftTuning>[keyof RaftTuning];
 }
 
 /** What has changed, by the name of the option. Defaults that follow from another option change with it. */

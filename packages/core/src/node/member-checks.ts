@@ -1,6 +1,7 @@
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../errors.js';
 import type { MessageLimit } from './capabilities.js';
+import { isDialable } from './discovery/neighbours.js';
 
 /*
  * A configuration travels in the header of every snapshot chunk, so one that a member cannot receive would keep every
@@ -40,6 +41,13 @@ export function checkMember({
   if (metadata !== undefined) problems.push(...metadataProblems(metadata));
   if (problems.length > 0)
     throw new RaftError('RAFT_INVALID_PEER', `node '${shortened(id)}' cannot be a member: ${problems.join('; ')}`);
+}
+
+/** Throws `RAFT_INVALID_PEER` for an address that only a listener can use. */
+export function checkDialable(id: string, address: string): void {
+  if (isDialable(address)) return;
+  const message = `other nodes cannot dial node '${id}' at ${address}: give the host name or IP address at which they reach it`;
+  throw new RaftError('RAFT_INVALID_PEER', message);
 }
 
 function metadataProblems(metadata: unknown): string[] {

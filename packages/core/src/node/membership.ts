@@ -1,4 +1,5 @@
-import type { MembershipRefusal } from '../consensus/membership.js';
+import { memberOf } from '../consensus/configuration.js';
+import { type MembershipRefusal, refusalOf } from '../consensus/membership.js';
 import type { Replica } from '../consensus/replica.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../errors.js';
 import type { CallOptions } from './api.js';
@@ -6,6 +7,7 @@ import type { Autopilot } from './autopilot.js';
 import type { Capabilities } from './capabilities.js';
 import type { Driver } from './driver.js';
 import { checkConfigurationSize, checkMember } from './member-checks.js';
+import type { NewMembers } from './new-members.js';
 import {
   type NewMember,
   type Plan,
@@ -14,6 +16,7 @@ import {
   planPromote,
   planRemove,
   planReplaceData,
+  planReset,
   planUpdate,
 } from './plans.js';
 import type { Watches } from './watches.js';
@@ -21,10 +24,21 @@ import type { Watches } from './watches.js';
 export interface MembershipOptions extends CallOptions {
   /** Compare-and-set: refuse with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
   readonly expectedIndex?: number;
+  /** Has the leader run its checks, and changes nothing. Default false. */
+  readonly dryRun?: boolean;
+}
+
+/** For changes that wait until a node has caught up. */
+export interface ReachOptions extends MembershipOptions {
+  /**
+   * Gives up with `RAFT_CATCH_UP_TIMEOUT` when the node has not been reached for this long; it stays a learner, and an
+   * added one still gets its vote when it arrives. Default: 5 000, or `timeoutMs` if that is given.
+   */
+  readonly reachTimeoutMs?: number;
 }
 
 /** What a new member shall be, and how its addition is called. */
-export type AddNodeOptions = MembershipOptions & Pick<NewMember, 'learner' | 'metadata'>;
+export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
 
 /** The change is committed, and this is the index of the configuration now in effect. */
 export interface MembershipResult {
@@ -37,6 +51,7 @@ export interface MembershipParts {
   readonly watches: Watches;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
+  readonly newMembers: NewMembers;
   notLeader(): RaftError;
   /** Resolves once a majority has answered whoever leads now. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
@@ -47,15 +62,58 @@ export class Membership {
   constructor(private readonly parts: MembershipParts) {}
 
   /** Adds a learner, and waits until it votes unless it is to stay one. */
-  async add(member: NewMember, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
-    const added = await this.change(planAdd(member), timeoutMs, options);
+  async add(member: NewMember, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
+    const plan = planAdd(member);
+    await this.parts.newMembers.checkStorage(member.id);
+    const added = await this.change(plan, timeoutMs, options);
+    return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, timeoutMs, options);
+  }
+
+  /** Lets a member start again with empty storage, and waits until it has the vote back that it had. */
+  async reset(
+    id: string,
+    place: Partial<Pick<NewMember, 'address' | 'port'>>,
+    timeoutMs: number,
+    options?: ReachOptions,
+  ): Promise<MembershipResult> {
     const { replica } = this.parts;
-    if (member.learner === true) return added;
-    const isVoter = (): boolean => this.isSettled() && replica.configuration.voters.includes(member.id);
-    await this.until(isVoter, timeoutMs, options, () =>
-      this.lagging(member.id, 'it gets its vote once it has been healthy for stabilizationTimeMs'),
-    );
+    if (id === replica.id) {
+      const message = `'${id}' is the leader and has its data, so nothing was changed: stop it before replacing its storage`;
+      throw new RaftError('RAFT_INVALID_PEER', message);
+    }
+    const reset = await this.change(planReset(id, place), timeoutMs, options);
+    const willVote = memberOf(replica.configuration, id)?.promote === true && options?.dryRun !== true;
+    return willVote ? this.untilVoter(id, timeoutMs, options) : reset;
+  }
+
+  private async untilVoter(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
+    const { replica } = this.parts;
+    const isVoter = (): boolean => this.isSettled() && replica.configuration.voters.includes(id);
+    const next = 'it gets its vote once it has been healthy for stabilizationTimeMs';
+    await this.untilCaughtUp([id], isVoter, next, timeoutMs, options);
     return { index: replica.log.configurationIndex };
+  }
+
+  /** Gives up early when one of `ids` has made no contact for `reachTimeoutMs`. */
+  private untilCaughtUp(
+    ids: readonly string[],
+    isDone: () => boolean,
+    next: string,
+    timeoutMs: number,
+    options?: ReachOptions,
+  ): Promise<void> {
+    const { replica, newMembers, autopilot } = this.parts;
+    const { reachTimeoutMs = Number.POSITIVE_INFINITY } = options ?? {};
+    let fineAt = replica.time.now;
+    const check = (): boolean => {
+      if (isDone()) return true;
+      const stuck = ids.find((id) => newMembers.isStuck(id));
+      if (stuck === undefined) fineAt = replica.time.now;
+      else if (replica.time.now - fineAt >= reachTimeoutMs) throw newMembers.notCaughtUp(stuck, next);
+      return false;
+    };
+    const slowest = (): string => ids.find((id) => !autopilot.hasCaughtUp(id, replica.time.now)) ?? ids[0]!;
+    return this.until(check, timeoutMs, options, () => newMembers.notCaughtUp(slowest(), next));
   }
 
   remove(id: string, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
@@ -63,19 +121,14 @@ export class Membership {
   }
 
   /** Waits until the learner has caught up: with its vote, everything else would have to wait for it. */
-  async promote(id: string, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
+  async promote(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const { replica, autopilot } = this.parts;
     const isReady = (): boolean =>
       !replica.configuration.learners.includes(id) || autopilot.hasCaughtUp(id, replica.time.now);
-    await this.until(isReady, timeoutMs, options, () => this.lagging(id, 'promote it when it has caught up'));
+    const next = 'promote it when it has caught up';
+    if (options?.dryRun === true && !isReady()) throw this.parts.newMembers.notCaughtUp(id, next);
+    await this.untilCaughtUp([id], isReady, next, timeoutMs, options);
     return this.change((configuration) => planPromote([id], replica.leadership)(configuration), timeoutMs, options);
-  }
-
-  private lagging(id: string, next: string): RaftError {
-    const { replica } = this.parts;
-    const lag = replica.log.lastIndex - (replica.leadership?.progress.get(id)?.match ?? 0);
-    const message = `node '${id}' is a learner, ${lag} entries behind; ${next}`;
-    return new RaftError('RAFT_CATCH_UP_TIMEOUT', message, { details: { lag } });
   }
 
   demote(id: string, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
@@ -97,15 +150,17 @@ export class Membership {
     add: readonly NewMember[],
     remove: readonly string[],
     timeoutMs: number,
-    options?: MembershipOptions,
+    options?: ReachOptions,
   ): Promise<MembershipResult> {
     for (const member of add) checkMember(member);
     const both = add.find(({ id }) => remove.includes(id));
     if (both !== undefined) {
       const message = `'${both.id}' is to be added and to be removed`;
-      const next = 'to put an empty node in its place, remove it first, then add it';
+      const next = `to put an empty node in its place, use replaceNode('${both.id}')`;
       throw new RaftError('RAFT_INVALID_PEER', `${message}: ${next}`);
     }
+    if (options?.dryRun === true) return this.checkReplacement(add, remove, timeoutMs, options);
+    for (const { id } of add) await this.parts.newMembers.checkStorage(id);
     const { signal } = options ?? {};
     let expectedIndex = options?.expectedIndex;
     /** Nobody else has changed anything since the last step. */
@@ -122,10 +177,7 @@ export class Membership {
     const isReady = (id: string): boolean =>
       replica.configuration.voters.includes(id) || autopilot.isStable(id, replica.time.now);
     const caughtUp = (): boolean => joining.every(isReady);
-    await this.until(caughtUp, timeoutMs, options, () => {
-      const message = 'the new members have not caught up; they stay learners, and nothing was removed';
-      return new RaftError('RAFT_CATCH_UP_TIMEOUT', message);
-    });
+    await this.untilCaughtUp(joining, caughtUp, 'nothing was removed', timeoutMs, options);
     return this.change(
       (configuration) => {
         const grown = planPromote(joining, replica.leadership)(configuration);
@@ -135,6 +187,23 @@ export class Membership {
       timeoutMs,
       asItWas(),
     );
+  }
+
+  /** The new members are not running yet, so only their addition can be checked, and that a voter is left. */
+  private checkReplacement(
+    add: readonly NewMember[],
+    remove: readonly string[],
+    timeoutMs: number,
+    options: MembershipOptions,
+  ): Promise<MembershipResult> {
+    const plans = add.map((member) => planAdd({ ...member, learner: true }));
+    if (add.every(({ learner }) => learner === true)) plans.push(planRemove(remove));
+    const all: Plan = (current) => {
+      let next = current;
+      for (const plan of plans) next = Object.assign({}, next, plan(next));
+      return next;
+    };
+    return this.change(all, timeoutMs, options);
   }
 
   /** A member has forgotten what it promised. It asks until it is let in anew, so a change that fails is tried again. */
@@ -165,13 +234,16 @@ export class Membership {
       return { index: actual };
     }
     checkConfigurationSize(replica.configuration, target, this.parts.capabilities.limit);
-    let refused: MembershipRefusal | null = null;
+    const isDry = options?.dryRun === true;
+    let refused: MembershipRefusal | null = isDry ? refusalOf(replica, replica.leadership!, target) : null;
+    if (isDry && refused === null) return { index: actual };
     let index = 0;
-    driver.input(() => {
-      const outcome = replica.changeMembership(target, driver.time());
-      if (outcome.accepted) index = outcome.index;
-      else refused = outcome.reason;
-    });
+    if (!isDry)
+      driver.input(() => {
+        const outcome = replica.changeMembership(target, driver.time());
+        if (outcome.accepted) index = outcome.index;
+        else refused = outcome.reason;
+      });
     if (refused !== null) throw refused === 'notLeader' ? this.parts.notLeader() : refusal(refused);
     // The caller may switch a removed node off at once: a leader has handed over by then.
     const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);

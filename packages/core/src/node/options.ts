@@ -7,6 +7,7 @@ import type { Storage } from '../contracts/storage.js';
 import type { PeerAddress, Transport } from '../contracts/transport.js';
 import { RaftError } from '../errors.js';
 import type { RaftEventType } from '../events.js';
+import { boundedLogger } from './bounded-logger.js';
 import { messageOverheadBytes } from './capabilities.js';
 import { copyingCodec, jsonCodec } from './codecs.js';
 import { isAddress } from './member-checks.js';
@@ -76,9 +77,12 @@ export interface RaftTuning {
   readonly maxBatchDelayMs: number;
   /** Recent entries kept in memory. Default 64 MiB. */
   readonly logCacheBytes: number;
-  /** Entries since the last snapshot that call for a new one; 0 turns this off. Default 10 000. */
+  /** Entries since the last snapshot that call for a new one; 0 turns snapshots by entries and by bytes off. Default 10 000. */
   readonly snapshotThreshold: number;
-  /** The threshold is ignored until the log since the last snapshot has so many bytes, and as many as that. Default 64 MiB. */
+  /**
+   * The threshold is ignored until the log since the last snapshot has so many bytes, and as many as that snapshot. At twice
+   * as many, a snapshot is taken however few entries they are. Default 64 MiB.
+   */
   readonly snapshotMinBytes: number;
   /** A snapshot is also taken after this long, when there is anything new; 0 turns this off. Default 30 minutes. */
   readonly snapshotIntervalMs: number;
@@ -115,6 +119,11 @@ export interface RaftTuning {
    * other members still have it. Each read counts as at least 64 KiB; 0 turns this off. Default 1 MiB.
    */
   readonly scrubBytesPerSecond: number;
+  /**
+   * Commands are rejected with `RAFT_STORAGE_UNAVAILABLE` while less than this is free on the disk, so that compaction and
+   * membership changes have room. At most a quarter of the disk; 0 turns it off. Default 128 MiB.
+   */
+  readonly diskReserveBytes?: number;
   /** `false`: writes survive a crash of the process but not of the machine. Loud. Default true. */
   readonly syncWrites: boolean;
   /**
@@ -141,9 +150,9 @@ export interface RaftTuning {
    * rest can do without. Default false.
    */
   readonly deadServerCleanup: boolean;
-  /** Default 0: a member is removed as soon as its status is `failed`. */
+  /** Long enough for a reboot. 0: a member is removed as soon as its status is `failed`. Default 30 minutes. */
   readonly autoRemoveAfterMs: number;
-  /** Dead members are kept where fewer voters than this would be left. Default 0. */
+  /** Dead members are kept where fewer voters than this would be left. Default 3. */
   readonly minQuorum: number;
   /** The time that the speeds and percentiles in `stats()` are about: this long, up to twice as long. Default 15,000. */
   readonly statsPeriodMs: number;
@@ -158,8 +167,8 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   /** Nodes of other clusters are refused. Default `default`. */
   readonly clusterId?: string;
   /**
-   * The founding members, this node among them, the same list on each. Only the very first start uses it: afterwards
-   * the stored configuration holds. Empty: wait to be added to an existing cluster. Default empty.
+   * The initial members, this node among them, the same list on each. After the first start the stored membership holds,
+   * and this says where to look for members that have moved. Empty: wait to be added to an existing cluster. Default empty.
    */
   readonly peers?: readonly PeerAddress[];
   /**
@@ -195,7 +204,7 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
 }
 
 /** All options decided and checked. */
-export interface ResolvedOptions<C, R, Q, A> extends RaftTuning {
+export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly nodeId: string;
   readonly clusterId: string;
   readonly peers: readonly PeerAddress[];
@@ -219,7 +228,7 @@ export interface ResolvedOptions<C, R, Q, A> extends RaftTuning {
 const MiB = 1024 * 1024;
 
 /** The defaults of all numbers. */
-export const defaultTuning: RaftTuning = Object.freeze({
+export const defaultTuning: Required<RaftTuning> = Object.freeze({
   heartbeatIntervalMs: 150,
   electionTimeoutMinMs: 1_000,
   electionTimeoutMaxMs: 2_000,
@@ -261,6 +270,7 @@ export const defaultTuning: RaftTuning = Object.freeze({
   snapshotTimeoutMs: 5 * 60_000,
   identityRenewalMs: 10 * 60_000,
   scrubBytesPerSecond: MiB,
+  diskReserveBytes: 128 * MiB,
   syncWrites: true,
   maxMemoryBytes: 1024 * MiB,
   healthCheckIntervalMs: 10_000,
@@ -271,8 +281,8 @@ export const defaultTuning: RaftTuning = Object.freeze({
   maxTrailingEntries: 250,
   lastContactThresholdMs: 200,
   deadServerCleanup: false,
-  autoRemoveAfterMs: 0,
-  minQuorum: 0,
+  autoRemoveAfterMs: 30 * 60_000,
+  minQuorum: 3,
   statsPeriodMs: 15_000,
   logRaftDetails: false,
 });
@@ -286,7 +296,7 @@ export function resolveOptions<C, R, Q, A>(
   const leaderStickinessMs = options.electionTimeoutMinMs ?? defaultTuning.electionTimeoutMinMs;
   const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
   const { nodeId, clusterId = 'default' } = given;
-  const logger = (given.logger ?? silentLogger).child({ nodeId, clusterId });
+  const logger = boundedLogger((given.logger ?? silentLogger).child({ nodeId, clusterId }), given.clock ?? systemClock);
   const resolved: ResolvedOptions<C, R, Q, A> = {
     ...defaultTuning,
     leaderStickinessMs,
@@ -345,6 +355,7 @@ const mayBeZero: ReadonlySet<string> = new Set<keyof RaftTuning>([
   'stabilizationTimeMs',
   'autoRemoveAfterMs',
   'minQuorum',
+  'diskReserveBytes',
 ]);
 
 function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {

@@ -10,6 +10,7 @@ type Method = (from: Speaker, args: never) => unknown;
 interface Question {
   readonly peer: string;
   readonly answered: (answer: never) => void;
+  readonly failed: (() => void) | undefined;
 }
 
 /** Questions that never got an answer are forgotten once there are as many newer ones. */
@@ -33,9 +34,16 @@ export class PeerCalls {
     this.methods.set(method, answer);
   }
 
-  ask<Answer>(peer: string, method: string, args: unknown, answered: (answer: Answer) => void): void {
+  /** `failed` is called when the peer responds with an error, as a release does that does not know the method. */
+  ask<Answer>(
+    peer: string,
+    method: string,
+    args: unknown,
+    answered: (answer: Answer) => void,
+    failed?: () => void,
+  ): void {
     const id = this.ids.next();
-    this.questions.set(id, { peer, answered });
+    this.questions.set(id, { peer, answered, failed });
     if (this.questions.size > remembered) this.questions.delete(this.questions.keys().next().value!);
     this.transport.send(peer, { type: 'callRequest', id, method, body: JSON.stringify(args) });
   }
@@ -60,9 +68,9 @@ export class PeerCalls {
     const question = this.questions.get(id);
     if (question === undefined || question.peer !== from) return false;
     this.questions.delete(id);
-    if (error !== '') return true;
     try {
-      question.answered(JSON.parse(body) as never);
+      if (error !== '') question.failed?.();
+      else question.answered(JSON.parse(body) as never);
     } catch {
       // Whoever asked goes on without it.
     }

@@ -3,7 +3,7 @@ import type { Leadership } from '../consensus/leadership.js';
 import type { MembershipTarget } from '../consensus/membership.js';
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../errors.js';
-import { checkMember } from './member-checks.js';
+import { checkDialable, checkMember } from './member-checks.js';
 
 /** Where a new member is reached, and what it shall be. */
 export interface NewMember {
@@ -27,9 +27,10 @@ export function planAdd(added: NewMember): Plan {
       if (existing.address === added.address && existing.port === added.port)
         return wanted(configuration, existing, added);
       const where = `${existing.address}:${existing.port}`;
-      const message = `node '${added.id}' is a member at ${where} already; use updateNode to change its address`;
+      const message = `node '${added.id}' is a member at ${where} already; to change its address, use updateNode('${added.id}')`;
       throw new RaftError('RAFT_PEER_EXISTS', message);
     }
+    checkDialable(added.id, added.address);
     return withLearner(configuration, newMember(added));
   };
 }
@@ -77,6 +78,25 @@ export function planReplaceData(id: string, incarnation: string): Plan {
   };
 }
 
+/** The member starts again with empty storage: a learner of any incarnation, which gets its vote back if it had one. */
+export function planReset(id: string, place: Partial<Pick<NewMember, 'address' | 'port'>>): Plan {
+  return (configuration) => {
+    const before = requireMember(configuration, id);
+    const { address = before.address, port = before.port } = place;
+    checkMember({ id, address, port });
+    if (address !== before.address) checkDialable(id, address);
+    const target = planReplaceData(id, '')(configuration) ?? configuration;
+    const isSame = target === configuration && address === before.address && port === before.port;
+    if (isSame) return null;
+    const { members, voters, learners } = target;
+    return {
+      members: members.map((member) => (member.id === id ? { ...member, address, port } : member)),
+      voters,
+      learners,
+    };
+  };
+}
+
 export function planDemote(id: string): Plan {
   return (configuration) => {
     const { promote } = requireMember(configuration, id);
@@ -92,6 +112,7 @@ export function planUpdate(id: string, address: string, givenPort: number | unde
     const port = givenPort ?? oldPort;
     checkMember({ id, address, port });
     if (oldAddress === address && oldPort === port) return null;
+    checkDialable(id, address);
     const { members, voters, learners } = configuration;
     return {
       members: members.map((member) => (member.id === id ? { ...member, address, port } : member)),

@@ -10,6 +10,7 @@ import { type ApplyCall, type Rejection, unsettled } from './apply-call.js';
 import type { Calls } from './calls.js';
 import type { Capabilities } from './capabilities.js';
 import { commandBytes } from './commands.js';
+import type { DiskReserve } from './disk-reserve.js';
 import { type Batch, LoggedCalls } from './logged-calls.js';
 import type { CallFigures } from './observing/call-figures.js';
 import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
@@ -78,6 +79,7 @@ export class Proposals<R> {
     private readonly figures: CallFigures,
     private readonly memory: Pick<Memory, 'admits'>,
     private readonly capabilities: Pick<Capabilities, 'limit'>,
+    private readonly disk: Pick<DiskReserve, 'admit'>,
   ) {
     this.queue = new ProposalQueue(calls, clock, limits, wake);
     this.logged = new LoggedCalls(calls, figures, (call, error) => this.lose(call, error));
@@ -98,6 +100,11 @@ export class Proposals<R> {
     const refusal = this.refusal(call);
     if (refusal !== null) {
       this.calls.reject(call, overloaded(refusal, this.limits.heartbeatIntervalMs));
+      return;
+    }
+    const noRoom = this.disk.admit(call.bytes);
+    if (noRoom !== null) {
+      this.calls.reject(call, noRoom);
       return;
     }
     if (!this.calls.open(call, timeoutMs, options?.signal)) return;

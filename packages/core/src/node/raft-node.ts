@@ -12,7 +12,7 @@ import {
 } from '../offline/inspect.js';
 import { hasState } from '../offline/open.js';
 import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../offline/recover.js';
-import { type RestoreOptions, type RestoreResult, restore } from '../offline/restore.js';
+import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
 import type {
   ApplyOptions,
   ApplyResult,
@@ -28,10 +28,10 @@ import { timeoutOf } from './calls.js';
 import { ClientSession, type SessionOptions } from './client-session.js';
 import { encodeCommand } from './commands.js';
 import { type Answering, Consistencies, indexIsLate, lateRead, ReadCall } from './consistency.js';
-import type { LeaderArguments, LeaderMethod } from './leader-methods.js';
+import type { LeaderArguments, LeaderMethod, MembershipMethod } from './leader-methods.js';
 import type { LeadershipTask } from './leadership-tasks.js';
 import type { Lifecycle } from './lifecycle.js';
-import type { AddNodeOptions, MembershipOptions, MembershipResult } from './membership.js';
+import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership.js';
 import { makeParts, type NodeParts } from './node-parts.js';
 import { observedRead } from './observing/observed-read.js';
 import { traceField } from './observing/trace-field.js';
@@ -71,8 +71,9 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Makes an empty storage, closed before and after, that of a cluster of one from a backup: start a node on it and add the
-   * others. Members of the cluster that was backed up are refused. Rejects with `RAFT_ALREADY_BOOTSTRAPPED` when the
+   * Fills an empty storage, closed before and after, from a backup. Nodes that were restored from one backup and list each
+   * other as peers form one new cluster; or restore one node and add the others. Members of the old cluster are rejected.
+   * Rejects with `RAFT_ALREADY_BOOTSTRAPPED` when the
    * storage holds a member's data, and with `RAFT_STORAGE_CORRUPT` when the backup is not whole; nothing is changed then.
    */
   static restore(
@@ -81,6 +82,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     options?: RestoreOptions,
   ): Promise<RestoreResult> {
     return restore(backup, storage, options);
+  }
+
+  /** Reads a whole backup, and says what it holds. Rejects with `RAFT_STORAGE_CORRUPT` unless it is intact. */
+  static verifyBackup(backup: AsyncIterable<Uint8Array>): Promise<BackupInfo> {
+    return verifyBackup(backup);
   }
 
   /**
@@ -250,7 +256,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   addNode(id: string, address: string, port: number, options: AddNodeOptions = {}): Promise<MembershipResult> {
     const { learner = false, metadata } = options;
     const member = { id, address, port, learner, ...(metadata !== undefined && { metadata }) };
-    return this.change('addNode', { member, ...expected(options) }, options);
+    return this.change('addNode', { member, ...waiting(options) }, options);
   }
 
   /**
@@ -262,8 +268,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /** Gives a learner a vote once it has caught up. One that has not by the deadline stays a learner. */
-  promoteNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
-    return this.change('promoteNode', { id, ...expected(options) }, options);
+  promoteNode(id: string, options?: ReachOptions): Promise<MembershipResult> {
+    return this.change('promoteNode', { id, ...waiting(options) }, options);
   }
 
   /** Takes a voter's vote; it stays a learner. */
@@ -283,9 +289,18 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    */
   replaceNodes(
     { add = [], remove = [] }: { readonly add?: readonly NewMember[]; readonly remove?: readonly string[] },
-    options?: MembershipOptions,
+    options?: ReachOptions,
   ): Promise<MembershipResult> {
-    return this.change('replaceNodes', { add, remove, ...expected(options) }, options);
+    return this.change('replaceNodes', { add, remove, ...waiting(options) }, options);
+  }
+
+  /**
+   * Replaces the storage of a member, after a lost disk: in one change it loses its vote, and a node with empty storage may
+   * start under its id, at `address` and `port` if they are given. Resolves when that node has caught up and votes again.
+   */
+  replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
+    const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };
+    return this.change('replaceNode', { id, ...place, ...waiting(options) }, options);
   }
 
   /** Hands leadership to `target`, or to the voter that is furthest. Resolves when the new leader is known. */
@@ -362,11 +377,14 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return () => ({ ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
   }
 
-  private async change<M extends LeaderMethod>(
+  private async change<M extends MembershipMethod>(
     method: M,
     args: LeaderArguments[M],
     options: MembershipOptions | undefined,
   ): Promise<MembershipResult> {
+    if (options?.dryRun === true)
+      return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
+    if (method === 'addNode') this.lifecycle.running().rendezvous.restoredStart.choose();
     const repeatable = options?.expectedIndex === undefined;
     return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;
   }
@@ -406,4 +424,12 @@ function checkIndex(name: string, index: number): void {
 
 function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {
   return options?.expectedIndex === undefined ? {} : { expectedIndex: options.expectedIndex };
+}
+
+const defaultReachTimeoutMs = 5_000;
+
+function waiting(options: ReachOptions | undefined): Pick<ReachOptions, 'expectedIndex' | 'reachTimeoutMs'> {
+  const reachTimeoutMs = options?.reachTimeoutMs ?? options?.timeoutMs ?? defaultReachTimeoutMs;
+  // Arguments travel as JSON, which has no Infinity.
+  return { ...expected(options), ...(Number.isFinite(reachTimeoutMs) && { reachTimeoutMs }) };
 }

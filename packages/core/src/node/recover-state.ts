@@ -74,7 +74,7 @@ async function replaySessions<R>(
     for (const block of blocks) {
       if (block.firstIndex > to) break;
       for (const entry of block.entries(block.firstIndex, Math.min(block.lastIndex, to))) {
-        sessions.expire(entry.clusterTime);
+        sessions.expire(entry);
         if (entry.type !== EntryType.session) continue;
         await sessions.replay(entry, resultAt);
       }

@@ -3,6 +3,7 @@ import type { ReplicaEvent } from '../consensus/effects.js';
 import type { Replica } from '../consensus/replica.js';
 import type { Logger } from '../contracts/logger.js';
 import type { Admission } from './admission.js';
+import { replaceAdvice } from './advice.js';
 import type { Capabilities } from './capabilities.js';
 import type { Emitter } from './events.js';
 import type { LeaderDuties } from './leader-duties.js';
@@ -29,6 +30,7 @@ export interface ReplicaEventsParts {
   readonly admission: Admission;
   readonly snapshots: Snapshots;
   readonly stalls: Stalls;
+  onHealthChanged(): void;
   readonly capabilities: Pick<Capabilities, 'refresh'>;
 }
 
@@ -76,8 +78,10 @@ export class ReplicaEvents {
         parts.duties.transfers.failed(target, reason);
       },
       foreignLog: ({ peer, index }) => {
-        const next = `removeNode('${peer}'), empty its storage, addNode('${peer}')`;
-        logger.error({ peer, index }, `a member has entries that this cluster never had, and is ignored: ${next}`);
+        logger.error(
+          { peer, index },
+          `a member has entries that this cluster never had, and is ignored. ${replaceAdvice(peer)}`,
+        );
       },
       identityConflict: ({ peer, expected, actual }) =>
         logger.warn({ peer, expected, actual }, 'a node with other data uses the name of a member; ignored'),
@@ -119,7 +123,8 @@ export class ReplicaEvents {
     if (leader !== null) rendezvous.formation.heardLeader();
     proposals.leaderChanged(leader, term);
     duties.calls.leaderChanged();
-    if (leader !== null) rendezvous.joining?.announceAddress();
+    if (leader !== null) rendezvous.leaderKnown();
+    if (leader !== null) this.parts.onHealthChanged();
     if (leader === null) emitter.emit('leader.lost', { term });
     if (leader === null || leader === replica.id) return;
     logger.info({ leader, term }, 'following');

@@ -1,5 +1,5 @@
 import { memberOf } from '../consensus/configuration.js';
-import { generationOf } from '../consensus/generation.js';
+import { isSameEpoch } from '../consensus/generation.js';
 import { precedesOwnData } from '../consensus/impostor.js';
 import type { Replica } from '../consensus/replica.js';
 import { type Speaker, speakerOf } from '../consensus/speaker.js';
@@ -78,6 +78,8 @@ export interface RulingsParts {
   readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
   readonly logger: Logger;
   onForgotten(id: string, incarnation: string): void;
+  /** A node with other storage has started under the name of the member with this incarnation. */
+  onMismatch(id: string, expected: string): void;
 }
 
 /** Answers nodes that have started. */
@@ -144,8 +146,8 @@ export class Rulings {
   /** Whether they belong to the cluster as it was before a recovery, or after one that this node does not know of. */
   private onCluster({ term }: Application): Ruling | null {
     const { replica } = this.parts;
-    if (term === null || replica.log.lastIndex === 0 || generationOf(term) === generationOf(replica.term)) return null;
-    return generationOf(term) < generationOf(replica.term) ? 'otherCluster' : 'unsure';
+    if (term === null || !replica.hasCluster || isSameEpoch(term, replica.term)) return null;
+    return term < replica.term ? 'otherCluster' : 'unsure';
   }
 
   /** Whether they are those that the configuration names for the member. */
@@ -159,7 +161,10 @@ export class Rulings {
     // earlier leader went on appending by itself is no such change, however much it was: the term says so.
     const isLater = memberSince !== null && isAfter(memberSince, placeOfConfiguration(replica.log));
     if (replica.leadership === null && isLater) return null;
-    if (!formerly.includes(expected)) return 'otherData';
+    if (!formerly.includes(expected)) {
+      this.parts.onMismatch(id, expected);
+      return 'otherData';
+    }
     if (replica.leadership !== null) onForgotten(id, incarnation);
     return 'forgotten';
   }
@@ -210,7 +215,7 @@ function stateOf({ life, boot }: Application): string {
  * a recovery.
  */
 export function originOf({ configuration, log, term }: Replica): string {
-  const isBehind = generationOf(placeOfConfiguration(log).term) !== generationOf(term);
+  const isBehind = !isSameEpoch(placeOfConfiguration(log).term, term);
   return isBehind ? '' : (configuration.origin ?? '');
 }
 

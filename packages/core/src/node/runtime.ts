@@ -9,6 +9,7 @@ import type { Identity, Life } from '../disk/identity.js';
 import { foundedKey } from '../disk/keys.js';
 import { SnapshotStore, type StoredSnapshot } from '../disk/snapshot-store.js';
 import type { StoredState } from '../disk/stored-state.js';
+import { type HeldStart, holdStart } from '../disk/unstarted.js';
 import { NotLeaderError, RaftError } from '../errors.js';
 import type { LogEntry } from '../log/entry-block.js';
 import type { Sessions } from '../sessions/sessions.js';
@@ -21,6 +22,7 @@ import { Capabilities } from './capabilities.js';
 import { Checkpoints } from './checkpoints.js';
 import { indexIsLate } from './consistency.js';
 import { clusterInfo, quorumStatus } from './describe.js';
+import { DiskReserve } from './disk-reserve.js';
 import { Divergence } from './divergence.js';
 import { Driver, type DriverHooks } from './driver.js';
 import type { Emitter } from './events.js';
@@ -65,6 +67,9 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
   readonly duties: LeaderDuties;
   readonly vitals: Vitals;
   readonly capabilities: Capabilities;
+  readonly disk: DiskReserve;
+  /** Something has happened that the health checks should look at before their next round. */
+  onHealthChanged = (): void => {};
   private readonly observing: Observing;
   private readonly stickiness: PromisedStickiness;
   private readonly peerCalls: PeerCalls;
@@ -83,7 +88,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     private readonly durable: DurableLog,
     store: SnapshotStore,
     private readonly emitter: Emitter,
-    state: StoredState,
+    { state, held }: { readonly state: StoredState; readonly held: HeldStart | null },
     { sessions, applied: appliedAlready, machineAt }: RecoveredState<R>,
     promisedStickinessMs: number,
     private readonly onFailed: (error: RaftError) => void,
@@ -110,7 +115,31 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     const onLevelInUse = (): void => this.vitals.peers.introduceAgain();
     const capabilities = new Capabilities({ replica: this.replica, options, onLevelInUse, onFailure });
     this.capabilities = capabilities;
-    this.proposals = new Proposals(this.calls, clock, transport, options, wake, ids, figures, memory, capabilities);
+    const onHealthChanged = (): void => this.onHealthChanged();
+    const disk = new DiskReserve({
+      replica: this.replica,
+      options,
+      isPeerLow: (id) => this.vitals.peers.introductionOf(id)?.isDiskLow === true,
+      onChange: () => {
+        this.vitals.peers.introduceAgain();
+        onHealthChanged();
+      },
+      compactLog: () => this.compactLog(),
+      transferTo: (id) => void this.duties.transfers.transfer(id, options.electionTimeoutMaxMs).catch(() => {}),
+    });
+    this.disk = disk;
+    this.proposals = new Proposals(
+      this.calls,
+      clock,
+      transport,
+      options,
+      wake,
+      ids,
+      figures,
+      memory,
+      capabilities,
+      disk,
+    );
     this.reads = new ReadIndexes(clock, options, wake, ids);
     this.applied = new AppliedIndex();
     const { proposals, applied, replica } = this;
@@ -157,6 +186,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       peerCalls: this.peerCalls,
       clock,
       capabilities,
+      onMismatch: (id, expected) => this.rendezvous.mismatch(id, expected),
       onForgotten: (id, data) => this.duties.replaceData(id, data),
       onFailure,
     });
@@ -170,6 +200,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       emitter,
       capabilities,
       latest: state.snapshot,
+      oldestEntryAt: state.oldestEntryAt,
       onStale: () => {
         // Without a leader this fails, and the next one appends an entry anyway.
         this.duties.calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
@@ -185,11 +216,14 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       peerCalls: this.peerCalls,
       options,
       capabilities,
+      disk,
       applyLatency: figures.latency,
       memory,
       applied: () => ({ applied: this.applier.appliedCommands, failed: this.applier.rejectedCommands }),
       onBeat: (now) => {
         this.duties.autopilot.look(now);
+        this.rendezvous.poll(now);
+        disk.poll(now);
         this.snapshots.considerAgain(applied.current);
       },
       quorumStatus: () => quorumStatus(clusterInfo(options.clusterId, this), this.reachedVoters),
@@ -202,6 +236,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       ids,
       emitter,
       logTimes: this.vitals.logTimes,
+      peers: () => this.rendezvous,
       confirmLeader: (timeoutMs, callOptions) => this.confirmLeader(timeoutMs, callOptions),
     });
     this.rendezvous = new Rendezvous({
@@ -214,20 +249,24 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       peerCalls: this.peerCalls,
       leaderCalls: this.duties.calls,
       admission: this.identification.admission,
+      held,
+      onHealthChanged,
+      onRestoredPeer: (id) => this.duties.autopilot.expedite(id),
       isReached: (id) => this.vitals.peers.isReached(id),
       onRemoved: () => {
-        const message = `node ${identity.nodeId} was removed from the cluster; to use it again, add it`;
+        const message = `node ${identity.nodeId} was removed from the cluster; to use it again, move its data directory aside, run addNode('${identity.nodeId}') on a member, and start it`;
         onFailure(new RaftError('RAFT_NODE_REMOVED', message));
       },
       onFailure,
     });
-    this.forwarded = new ForwardedProposals({ ...shared, transport, options, memory });
+    this.forwarded = new ForwardedProposals({ ...shared, transport, options, memory, disk });
     this.events = new ReplicaEvents({
       replica,
       stalls: this.vitals.stalls,
       emitter,
       logger,
       capabilities,
+      onHealthChanged,
       elections: this.elections,
       proposals,
       duties: this.duties,
@@ -251,6 +290,8 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     const last = await lastBeforeRecovery(storage);
     const reading = { durable, snapshots: store, logCacheBytes, lostWrites, machineAt: last === undefined ? kept : 0 };
     const { identity, state } = await openData(options, reading);
+    const hasPeers = options.peers.length > 1 || options.discovery !== undefined;
+    const start = await holdStart(state, { storage, durable, hasPeers });
     const machineAt = last === undefined || kept === 0 ? kept : keptOf(kept, last, state);
     if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
     const recovered = await recoverState({
@@ -265,7 +306,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     // From now on the word of the state machine counts again.
     if (last !== undefined) await storage.delete(foundedKey, { sync: true });
     const promised = await loadPromisedStickiness(storage);
-    const loaded = [options, identity, durable, store, emitter, state, recovered, promised] as const;
+    const loaded = [options, identity, durable, store, emitter, start, recovered, promised] as const;
     const runtime = new Runtime(...loaded, onFailed);
     try {
       await runtime.rendezvous.formation.load();
@@ -298,7 +339,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       onUnreachable: (peer, reason) => {
         logger.debug({ peer, reason }, 'unreachable');
         this.vitals.peers.unreachable(peer, reason);
-        this.rendezvous.members.unreachable(peer);
+        this.rendezvous.unreachable(peer, reason);
         this.proposals.unreachable(peer);
         this.duties.calls.unreachable(peer);
         this.driver.input(() => this.replica.unreachable(peer, this.driver.time()));
@@ -309,7 +350,8 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       throw RaftError.from(error, 'RAFT_TRANSPORT_UNAVAILABLE');
     });
     this.rendezvous.start();
-    this.identification.start();
+    if (this.rendezvous.restoredStart.report?.kind !== 'recovered') this.identification.start();
+    this.disk.poll(clock.now());
     this.upkeep.start();
     this.stickiness.update();
     this.vitals.start();
@@ -327,6 +369,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       this.upkeep.stop(),
       this.stickiness.stop(),
       this.capabilities.stop(),
+      this.disk.stop(),
     ];
     this.calls.rejectAll(why);
     if (this.hasTransport) await this.options.transport.stop();
@@ -352,6 +395,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
         if (!this.peerCalls.answered(from.id, message)) this.duties.calls.answered(from, message);
         return;
       default: {
+        if (this.rendezvous.restoredStart.ignores(from.id)) return;
         const speaker = this.identification.hear(from, message);
         if (speaker !== null) this.driver.receive(speaker, message satisfies ConsensusMessage);
       }
@@ -381,6 +425,20 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       const call = new IndexCall(this.calls, () => indexIsLate(this.replica.leader), true, resolve, reject);
       if (this.calls.open(call, timeoutMs, options?.signal)) this.reads.add(call);
     });
+  }
+
+  /** Resolves when the log before a new snapshot is gone from the disk. */
+  private async compactLog(): Promise<void> {
+    const { replica, driver, watches, options } = this;
+    if (options.compactionIntervalMs === 0) return;
+    const { index } = await this.snapshots.snapshotter.take();
+    driver.input(() => replica.compact(index));
+    const late = (): RaftError => new RaftError('RAFT_COMPACTION_FAILED', 'the log was not compacted in time');
+    await watches.until(
+      () => replica.log.start.index >= index && !replica.writes.writing,
+      late,
+      options.snapshotTimeoutMs,
+    );
   }
 
   readLog(options: ReadLogOptions): Promise<readonly LogEntry[]> {
@@ -415,6 +473,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
     this.observing.written(write, durationMs);
     this.vitals.syncLatency.record(durationMs);
     const { blocks, compactTo, install } = write;
+    this.disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
     const first = blocks[0];
     if (first !== undefined)
       this.emitter.emit('log.appended', { from: first.firstIndex, to: blocks.at(-1)!.lastIndex });

@@ -3,15 +3,24 @@ import type { RaftTuning } from './options.js';
 
 type Tuning = Pick<RaftTuning, 'snapshotThreshold' | 'snapshotMinBytes' | 'trailingLogs' | 'trailingBytes'>;
 
-/** Whether the log has grown enough since the last snapshot, in entries and in bytes, for another one to pay. */
+const MiB = 1024 * 1024;
+
+/**
+ * Whether the log has grown enough since the last snapshot for another one to pay: in entries and in bytes, or in twice
+ * the bytes alone.
+ */
 export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning): boolean {
   if (tuning.snapshotThreshold === 0) return false;
   const { log } = replica;
   const lastIndex = log.snapshot?.index ?? 0;
-  if (applied - lastIndex < tuning.snapshotThreshold) return false;
   const leastBytes = Math.max(tuning.snapshotMinBytes, log.snapshot?.size ?? 0);
+  // A minimum of 0 asks for snapshots by entries, not for one after every write.
+  const aloneBytes = 2 * Math.max(leastBytes, tuning.snapshotMinBytes === 0 ? 64 * MiB : MiB / 8);
+  const wanted = applied - lastIndex >= tuning.snapshotThreshold ? leastBytes : aloneBytes;
   // The first comparison spares most writes the search.
-  return log.sizes.bytes >= leastBytes && log.sizes.bytesAfter(lastIndex) >= leastBytes;
+  if (log.sizes.bytes < wanted) return false;
+  const unapplied = wanted === aloneBytes ? log.sizes.bytesAfter(applied) : 0;
+  return log.sizes.bytesAfter(lastIndex) - unapplied >= wanted;
 }
 
 /**

@@ -28,6 +28,8 @@ export interface SnapshotsParts {
   readonly emitter: Emitter;
   /** The snapshot that was found at the start. */
   readonly latest: StoredSnapshot | null;
+  /** Wall-clock time of the oldest entry that was found at the start; null when there was none. */
+  readonly oldestEntryAt: number | null;
   /** Something new should be applied, so that another snapshot can be taken. */
   onStale(): void;
   onFailure(error: unknown): void;
@@ -59,7 +61,10 @@ export class Snapshots {
     const { logger, transport } = options;
     const latest = (): StoredSnapshot | null => this.latest;
     this.latest = parts.latest;
-    this.lastAt = clock.now();
+    // By the wall clock, so that a node that restarts often still takes its periodic snapshot.
+    this.lastAt =
+      clock.now() -
+      Math.max(0, clock.wallNow() - (parts.latest?.metadata.created ?? parts.oldestEntryAt ?? clock.wallNow()));
     this.readers = new SnapshotReaders({
       latest,
       remove: (snapshot) => {
@@ -103,7 +108,8 @@ export class Snapshots {
         emitter.emit('snapshot.failed', { error: error.message });
       },
     });
-    this.compactLater();
+    // A restart may have interrupted a compaction.
+    this.compactLater(Math.min(options.compactionIntervalMs, 5 * options.electionTimeoutMaxMs));
   }
 
   /** What consensus wants of snapshots after a turn. */
@@ -222,14 +228,14 @@ export class Snapshots {
   }
 
   /** Drops now and then what a snapshot had to leave for somebody who was behind. */
-  private compactLater(): void {
+  private compactLater(delayMs: number): void {
     const { options, clock, driver, replica } = this.parts;
     if (options.compactionIntervalMs === 0) return;
     clock.setTimer(() => {
       const index = replica.log.snapshot?.index ?? 0;
       driver.input(() => replica.compact(this.unwanted(index)));
-      this.compactLater();
-    }, options.compactionIntervalMs);
+      this.compactLater(options.compactionIntervalMs);
+    }, delayMs);
   }
 
   /** Up to where the log may go behind a snapshot at `index`. */

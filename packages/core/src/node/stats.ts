@@ -2,7 +2,7 @@ import type { NodeStatus, Stats } from './api.js';
 import { clusterInfo } from './describe.js';
 import type { Runtime } from './runtime.js';
 
-type Shared = 'replica' | 'applied' | 'elections' | 'driver' | 'vitals' | 'capabilities';
+type Shared = 'replica' | 'applied' | 'elections' | 'driver' | 'vitals' | 'capabilities' | 'rendezvous';
 
 interface AnyRuntime extends Pick<Runtime<unknown, unknown, unknown, unknown>, Shared> {
   readonly snapshots: { readonly total: number };

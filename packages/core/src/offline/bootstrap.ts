@@ -1,7 +1,7 @@
-import type { Random } from '../contracts/clock.js';
+import type { Clock, Random } from '../contracts/clock.js';
 import type { Storage } from '../contracts/storage.js';
 import { checkMember } from '../node/member-checks.js';
-import { systemRandom } from '../node/system-clock.js';
+import { systemClock, systemRandom } from '../node/system-clock.js';
 import { found } from './found.js';
 import { refuseState, withStorage } from './open.js';
 
@@ -14,18 +14,32 @@ export interface BootstrapOptions {
   /** Where the others will reach the node's transport. */
   readonly address: string;
   readonly port: number;
+  /** Default: the system's clocks. */
+  readonly clock?: Clock;
   /** Default: `Math.random`. */
   readonly random?: Random;
 }
 
 /** See `RaftNode.bootstrap`. */
 export function bootstrap(options: BootstrapOptions): Promise<void> {
-  const { storage, nodeId: id, clusterId = 'default', address, port, random = systemRandom } = options;
+  const {
+    storage,
+    nodeId: id,
+    clusterId = 'default',
+    address,
+    port,
+    random = systemRandom,
+    clock = systemClock,
+  } = options;
   const member = { id, address, port };
   return withStorage(storage, async (opened) => {
     checkMember(member);
     await refuseState(storage, opened);
     const last = { index: 0, term: 0 };
-    await found(storage, { clusterId, member, last, term: 1, clusterTime: 0, removed: [], random }, []);
+    await found(
+      storage,
+      { clusterId, member, last, term: 1, clusterTime: 0, birth: clock.wallNow(), removed: [], random },
+      [],
+    );
   });
 }

@@ -1,13 +1,14 @@
 import { memberOf } from '../consensus/configuration.js';
-import { laterGeneration } from '../consensus/generation.js';
-import type { Random } from '../contracts/clock.js';
+import type { Clock, Random } from '../contracts/clock.js';
 import type { Storage } from '../contracts/storage.js';
 import type { PeerAddress } from '../contracts/transport.js';
 import { checkIdentity } from '../disk/identity.js';
 import type { StoredState } from '../disk/stored-state.js';
 import { RaftError } from '../errors.js';
-import { systemRandom } from '../node/system-clock.js';
-import { found } from './found.js';
+import { sourceId } from '../log/origin.js';
+import { checkMember } from '../node/member-checks.js';
+import { systemClock, systemRandom } from '../node/system-clock.js';
+import { found, succeed } from './found.js';
 import { readState, withStorage } from './open.js';
 
 export interface RecoverOptions {
@@ -21,6 +22,8 @@ export interface RecoverOptions {
   readonly port?: number;
   /** Says what would be, and changes nothing. Default false. */
   readonly dryRun?: boolean;
+  /** Default: the system's clocks. */
+  readonly clock?: Clock;
   /** Default: `Math.random`. */
   readonly random?: Random;
 }
@@ -46,19 +49,29 @@ export interface RecoveryReport {
 
 /** See `RaftNode.recoverCluster`. */
 export function recoverCluster(options: RecoverOptions): Promise<RecoveryReport> {
-  const { storage, nodeId, clusterId = 'default', dryRun = false, random = systemRandom } = options;
+  const {
+    storage,
+    nodeId,
+    clusterId = 'default',
+    dryRun = false,
+    random = systemRandom,
+    clock = systemClock,
+  } = options;
   return withStorage(storage, async (opened) => {
     const state = await readState(storage, opened);
     if (state.identity !== null) checkIdentity(state.identity, { nodeId, clusterId });
     requireLog(state);
     const { log, hardState } = state;
     const report = reportOn(state, nodeId, clusterId, !dryRun);
-    if (dryRun) return report;
-    const term = laterGeneration(Math.max(hardState.term, log.lastTerm), random);
-    const last = { index: log.lastIndex, term: log.lastTerm };
     const member = memberFor(state, options);
+    checkMember(member);
+    if (dryRun) return report;
+    const { origin } = log.configuration;
+    const known = { origin, term: Math.max(hardState.term, log.lastTerm), clusterTime: log.clusterTime };
+    const next = await succeed({ kind: 'recovered', source: sourceId(clusterId, origin), ...known }, clock);
+    const last = { index: log.lastIndex, term: log.lastTerm };
     const removed = report.formerMembers.filter((id) => id !== nodeId);
-    await found(storage, { clusterId, member, last, term, clusterTime: log.clusterTime, removed, random }, []);
+    await found(storage, { clusterId, member, last, ...next, removed, random }, []);
     if (opened.lostWrites) await storage.acceptLoss?.();
     return report;
   });

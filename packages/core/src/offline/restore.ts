@@ -1,15 +1,16 @@
 import { memberOf } from '../consensus/configuration.js';
-import { laterGeneration } from '../consensus/generation.js';
-import type { Random } from '../contracts/clock.js';
+import type { Clock, Random } from '../contracts/clock.js';
 import type { Storage } from '../contracts/storage.js';
 import { logStartKey, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from '../disk/keys.js';
 import { setRecord } from '../disk/record.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
 import { RaftError } from '../errors.js';
-import { systemRandom } from '../node/system-clock.js';
-import { checkStateVersion } from '../sessions/state-stream.js';
-import { type BackupHeader, withBackup } from './backup-format.js';
-import { found } from './found.js';
+import { sourceId } from '../log/origin.js';
+import { checkMember } from '../node/member-checks.js';
+import { systemClock, systemRandom } from '../node/system-clock.js';
+import { checkStateVersion, readThrough } from '../sessions/state-stream.js';
+import { type BackupHeader, type OpenBackup, withBackup } from './backup-format.js';
+import { found, succeed } from './found.js';
 import { refuseState, withStorage } from './open.js';
 
 export interface RestoreOptions {
@@ -20,6 +21,10 @@ export interface RestoreOptions {
   /** Where the node's transport will be reached. Default: where the backup's cluster reached a member of its name. */
   readonly address?: string;
   readonly port?: number;
+  /** Checks the backup and the storage, and writes nothing. Default false. */
+  readonly dryRun?: boolean;
+  /** Default: the system's clocks. */
+  readonly clock?: Clock;
   /** Default: `Math.random`. */
   readonly random?: Random;
 }
@@ -32,40 +37,94 @@ export interface RestoreResult {
   readonly bytes: number;
 }
 
+/** What a backup holds. */
+export interface BackupInfo {
+  /** The same for equal backups: nodes that were restored from it say it. */
+  readonly id: string;
+  readonly clusterId: string;
+  /** The node that made it. */
+  readonly nodeId: string;
+  /** The last entry whose effects it contains, and its term. */
+  readonly index: number;
+  readonly term: number;
+  readonly bytes: number;
+  /** Wall-clock milliseconds at which its state was captured. */
+  readonly created: number;
+  readonly members: readonly string[];
+}
+
+/** See `RaftNode.verifyBackup`. */
+export function verifyBackup(backup: AsyncIterable<Uint8Array>): Promise<BackupInfo> {
+  return withBackup(backup, async ({ header, snapshot }) => {
+    await readThrough(snapshot);
+    const { index, term, size: bytes, created, configuration } = header.snapshot;
+    const members = configuration.members.map(({ id }) => id);
+    return {
+      id: backupId(header),
+      clusterId: header.clusterId,
+      nodeId: header.nodeId,
+      index,
+      term,
+      bytes,
+      created,
+      members,
+    };
+  });
+}
+
 /** See `RaftNode.restore`. */
 export function restore(
   backup: AsyncIterable<Uint8Array>,
   storage: Storage,
   options: RestoreOptions = {},
 ): Promise<RestoreResult> {
-  const { random = systemRandom } = options;
-  return withBackup(backup, ({ header, snapshot }) =>
+  return withBackup(backup, (open) =>
     withStorage(storage, async (opened) => {
       await refuseState(storage, opened);
-      const { nodeId, clusterId, address, port } = settle(header, options);
-      const { index, term, clusterTime, size, configuration } = header.snapshot;
-      const key: SnapshotKey = { origin: 'received', index, term };
-      await write(storage, key, snapshot);
-      // Nothing of it counts before this: a restore that was interrupted left an empty storage behind.
-      await found(
-        storage,
-        {
-          clusterId,
-          member: { id: nodeId, address, port },
-          last: { index, term },
-          term: laterGeneration(term, random),
-          clusterTime,
-          removed: configuration.members.map(({ id }) => id).filter((id) => id !== nodeId),
-          random,
-        },
-        [setRecord(logStartKey, { index, term }), setRecord(snapshotKey, { key, metadata: header.snapshot })],
-      );
-      return { nodeId, clusterId, index, bytes: size };
+      return restoreInto(storage, open, options);
     }),
   );
 }
 
-function settle(header: BackupHeader, options: RestoreOptions): Required<Omit<RestoreOptions, 'random'>> {
+async function restoreInto(
+  storage: Storage,
+  { header, snapshot }: OpenBackup,
+  options: RestoreOptions,
+): Promise<RestoreResult> {
+  const { random = systemRandom, clock = systemClock, dryRun = false } = options;
+  const { nodeId, clusterId, address, port } = settle(header, options);
+  const member = { id: nodeId, address, port };
+  checkMember(member);
+  const { index, term, clusterTime, size, configuration } = header.snapshot;
+  const result = { nodeId, clusterId, index, bytes: size };
+  if (dryRun) {
+    await readThrough(snapshot);
+    return result;
+  }
+  const key: SnapshotKey = { origin: 'received', index, term };
+  await write(storage, key, snapshot);
+  const next = await succeed(
+    { kind: 'restored', source: backupId(header), origin: configuration.origin, term, clusterTime },
+    clock,
+  );
+  const removed = configuration.members.map(({ id }) => id).filter((id) => id !== nodeId);
+  // Nothing of it counts before this: a restore that was interrupted left an empty storage behind.
+  await found(storage, { clusterId, member, last: { index, term }, ...next, removed, random }, [
+    setRecord(logStartKey, { index, term }),
+    setRecord(snapshotKey, { key, metadata: header.snapshot }),
+  ]);
+  return result;
+}
+
+/** Backups of one state are equal, whichever member made them. */
+function backupId({ clusterId, snapshot }: BackupHeader): string {
+  return sourceId(clusterId, snapshot.configuration.origin, snapshot.index, snapshot.term);
+}
+
+function settle(
+  header: BackupHeader,
+  options: RestoreOptions,
+): Required<Pick<RestoreOptions, 'nodeId' | 'clusterId' | 'address' | 'port'>> {
   const { nodeId = header.nodeId, clusterId = header.clusterId } = options;
   const known = memberOf(header.snapshot.configuration, nodeId);
   const address = options.address ?? known?.address;

@@ -63,6 +63,10 @@ export class EndedIds {
     while (this.list.length > 2 && this.list[0]!.keepUntil <= time) this.list.shift();
   }
 
+  postpone(ms: number): void {
+    for (const generation of this.list) if (generation.keepUntil > 0) generation.keepUntil += ms;
+  }
+
   delete(id: string): void {
     for (const { ids } of this.list) ids.delete(id);
   }

@@ -96,6 +96,13 @@ export class SessionTable {
     }
   }
 
+  /** Cluster time has jumped by `ms`: every session keeps the time that it had left. */
+  postpone(ms: number): void {
+    if (ms === 0) return;
+    for (const session of this.recency) session.expiresAt += ms;
+    this.ended.postpone(ms);
+  }
+
   /** Decides about a request; null for a new command: it is to be applied, and then recorded. */
   decide(request: SessionRequest, time: number): Verdict | null {
     const { holder, sequence, acknowledged, command } = request;

@@ -1,7 +1,8 @@
 import { crc32 } from 'node:zlib';
+import { timeJumpOf } from '../consensus/configuration.js';
 import type { Codec, StateMachine } from '../contracts/state-machine.js';
 import { CommandRejected } from '../errors.js';
-import type { LogEntry } from '../log/entry-block.js';
+import { EntryType, type LogEntry } from '../log/entry-block.js';
 import { Rejection } from '../node/apply-call.js';
 import { commandRejected } from '../node/refusals.js';
 import { isPromiseLike } from '../promise-like.js';
@@ -48,8 +49,9 @@ export class Sessions<R> {
     return this.journal?.written;
   }
 
-  /** To be called before every entry, with its cluster time: members cut the log into pieces of their own. */
-  expire(clusterTime: number): void {
+  /** To be called before every entry: members cut the log into pieces of their own. */
+  expire({ clusterTime, type, data }: LogEntry): void {
+    if (type === EntryType.config) this.table.postpone(timeJumpOf(data));
     if (this.table.size > 0 || this.table.keepsEvicted) this.table.expire(clusterTime);
   }
 

@@ -72,6 +72,15 @@ export function checkStateVersion(first: Uint8Array): void {
   if (first[0] !== version && first[0] !== keepsEvictedVersion) throw newerFormat(`a snapshot has version ${first[0]}`);
 }
 
+/** Reads a snapshot to its end, for the errors that this throws. */
+export async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
+  let isFirst = true;
+  for await (const chunk of snapshot) {
+    if (isFirst) checkStateVersion(chunk);
+    isFirst = false;
+  }
+}
+
 /** Takes the stream of a snapshot apart. What is left of it is read, or closed, through `machine`. */
 export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<State> {
   const chunks = stream[Symbol.asyncIterator]();

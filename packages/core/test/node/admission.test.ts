@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { laterGeneration } from '../../src/consensus/generation.js';
+import { nextEpochTerm } from '../../src/consensus/generation.js';
 import { applicant } from './support/applicant.js';
 
 describe('a node that starts', () => {
@@ -27,7 +27,7 @@ describe('a node that starts', () => {
   it('of a recovered cluster is accepted by that, whatever the former one has come to since', async () => {
     const former = { voters: ['a', 'b'], oldVoters: null, index: 5_000, committedIndex: 5_000 };
     const rulings = { b: 'accepted', c: 'accepted', d: 'unsure' } as const;
-    const term = laterGeneration(2, () => 0);
+    const term = nextEpochTerm(2, 0);
     expect(await applicant(rulings, { term }, { d: { configuration: former, term: 2 } }, { term })).toMatchObject({
       isAdmitted: true,
     });

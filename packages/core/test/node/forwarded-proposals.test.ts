@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ProposeResponse } from '../../src/contracts/messages.js';
 import { ForwardedProposals, type ForwardedProposalsParts } from '../../src/node/forwarded-proposals.js';
-import { capabilities } from './support/capabilities.js';
+import { capabilities, disk } from './support/capabilities.js';
 
 it.each([
   ['memory is short', [6, 6], 'RAFT_OVERLOADED'],
@@ -16,6 +16,7 @@ it.each([
   };
   const forwarded = new ForwardedProposals({
     capabilities,
+    disk,
     replica: { leadership: {}, term: 3, propose },
     driver: { input: (act: () => void) => act(), time: () => ({ now: 0, wall: 0 }) },
     transport: { send: (_to: string, answer: ProposeResponse) => answers.push(answer) },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { votersOnly } from '../../src/consensus/configuration.js';
-import { laterGeneration } from '../../src/consensus/generation.js';
+import { nextEpochTerm } from '../../src/consensus/generation.js';
 import type { Replica } from '../../src/consensus/replica.js';
 import { memoryStorage, silentLogger } from '../../src/index.js';
 import { Identification, type IdentificationParts } from '../../src/node/identification.js';
@@ -43,7 +43,7 @@ it('a node without a log does not hear the candidate of a recovered cluster befo
   replica.admitted = true;
   const hears = (term: number): boolean =>
     identification.hear({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
-  expect([3, laterGeneration(2, () => 0)].map(hears)).toEqual([true, false]);
+  expect([3, nextEpochTerm(2, 0)].map(hears)).toEqual([true, false]);
 });
 
 /** Found by the simulator: its last entries were dropped, so that it could hand over to nobody. */

@@ -9,7 +9,7 @@ import type { CallFigures } from '../../src/node/observing/call-figures.js';
 import { Proposals } from '../../src/node/proposals.js';
 import { overloaded, tooLarge } from '../../src/node/refusals.js';
 import { RequestIds } from '../../src/node/request-ids.js';
-import { capabilities } from './support/capabilities.js';
+import { capabilities, disk } from './support/capabilities.js';
 import { after, clock } from './support/clock.js';
 
 const limits = {
@@ -50,6 +50,7 @@ class Follower {
       figures,
       memory,
       capabilities,
+      disk,
     );
   }
 

@@ -9,7 +9,7 @@ import type { CallFigures } from '../../src/node/observing/call-figures.js';
 import { Proposals } from '../../src/node/proposals.js';
 import { ReadIndexes } from '../../src/node/reads.js';
 import { RequestIds } from '../../src/node/request-ids.js';
-import { capabilities } from './support/capabilities.js';
+import { capabilities, disk } from './support/capabilities.js';
 import { after, clock } from './support/clock.js';
 import { CountingClock } from './support/counting-clock.js';
 
@@ -222,6 +222,7 @@ describe('commands that are in a log', () => {
         admits: () => true,
       },
       capabilities,
+      disk,
     );
     const begun = clock.now();
     const lost = new Promise((resolve) => proposals.add(applyCall(resolve), undefined, 30_000));

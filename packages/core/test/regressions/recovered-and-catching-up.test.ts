@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { generationOf, laterGeneration } from '../../src/consensus/generation.js';
+import { isSameEpoch, nextEpochTerm } from '../../src/consensus/generation.js';
 import { memoryStorage, memoryTransport, RaftNode } from '../../src/index.js';
 import { after } from '../node/support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';
@@ -10,10 +10,10 @@ import { follower, fromB } from '../node/support/rulings.js';
  * others for nodes of another cluster, and they took it for one.
  */
 it('a node that has only what was before a recovery does not object to those that have more', async () => {
-  const term = laterGeneration(2, () => 0);
+  const term = nextEpochTerm(2, 0);
   const b = { ...fromB, life: 'b1.2.x', formerly: [], origin: 'new' };
   expect(await (await follower({ term, origin: 'old' })).rule({ ...b, term })).toMatchObject({ ruling: 'accepted' });
-  expect(generationOf(2)).toBe(0);
+  expect(isSameEpoch(2, term)).toBe(false);
   expect(await (await follower({ origin: 'old' })).rule(b)).toMatchObject({ ruling: 'otherCluster' });
 });
 

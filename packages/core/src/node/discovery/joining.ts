@@ -3,13 +3,17 @@ import type { Speaker } from '../../consensus/speaker.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import { RaftError } from '../../errors.js';
+import { sourceOf } from '../../log/origin.js';
 import type { LeaderCalls } from '../leader-calls.js';
 import type { RaftTuning } from '../options.js';
 import type { PeerCalls } from '../peer-calls.js';
-import { isLoopback, type Place } from './neighbours.js';
+import { isDialable, isLoopback, type Place } from './neighbours.js';
 
 /** Where the node that asks is reached. Who it is, its connection says. */
-type JoinRequest = Place;
+interface JoinRequest extends Place {
+  /** The backup that it was restored from. */
+  readonly source?: string;
+}
 
 /** Empty when the node was added; else why not. */
 interface JoinAnswer {
@@ -22,8 +26,10 @@ export interface JoiningParts {
   readonly leaderCalls: LeaderCalls;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly options: Pick<RaftTuning, 'membershipTimeoutMs' | 'electionTimeoutMaxMs'>;
-  address(): JoinRequest;
+  readonly options: Pick<RaftTuning, 'membershipTimeoutMs' | 'electionTimeoutMaxMs' | 'electionTimeoutMinMs'>;
+  address(): Place;
+  /** The node has this cluster's backup, and so nothing to catch up with. */
+  onRestoredPeer(id: string): void;
 }
 
 /**
@@ -50,6 +56,16 @@ export class Joining {
     });
   }
 
+  /** `peer` has started a cluster from the backup that this node was restored from. Others may be joining at once. */
+  askRestored(peer: string, place: Place, source: string): void {
+    const { peerCalls, clock, logger, options } = this.parts;
+    if (clock.now() < this.askedAt + options.electionTimeoutMinMs / 2) return;
+    this.askedAt = clock.now();
+    peerCalls.ask(peer, 'join', { ...place, source }, ({ refusal }: JoinAnswer) => {
+      if (refusal !== '') logger.info({ peer, refusal }, 'the restored cluster has not added this node yet');
+    });
+  }
+
   /** A leader is known: it learns where this member is, unless it knows. */
   announceAddress(): void {
     const { replica, leaderCalls, clock, logger, options, address } = this.parts;
@@ -58,7 +74,7 @@ export class Joining {
     if (this.hasMoved || member === undefined) return;
     if (member.address === now.address && member.port === now.port) return;
     // It listens everywhere, and knows less than those who have listed it.
-    if (isLoopback(now) && !isLoopback(member)) return;
+    if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
     this.hasMoved = true;
     logger.info({ before: `${member.address}:${member.port}`, now: `${now.address}:${now.port}` }, 'has moved');
     leaderCalls
@@ -70,11 +86,12 @@ export class Joining {
       });
   }
 
-  private async add({ id }: Speaker, { address, port }: JoinRequest): Promise<JoinAnswer> {
+  private async add({ id }: Speaker, { address, port, source }: JoinRequest): Promise<JoinAnswer> {
     const { replica, leaderCalls, options } = this.parts;
     try {
-      if (replica.wasRemoved(id)) {
-        const message = `node '${id}' was removed from this cluster; add it by hand if it is to come back`;
+      if (source === sourceOf(replica.configuration.origin)) this.parts.onRestoredPeer(id);
+      else if (replica.wasRemoved(id)) {
+        const message = `node '${id}' was removed from this cluster; run addNode('${id}') if it is to come back`;
         throw new RaftError('RAFT_NODE_REMOVED', message);
       }
       await leaderCalls.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);

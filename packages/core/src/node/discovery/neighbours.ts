@@ -22,6 +22,15 @@ export function isLoopback({ address }: Place): boolean {
   return /^(127\.|::1$)/.test(address);
 }
 
+export function isSamePlace(a: Place, b: Place): boolean {
+  return a.address === b.address && a.port === b.port;
+}
+
+/** A wildcard is for listening: another machine that dials it reaches itself. */
+export function isDialable(address: string): boolean {
+  return !/^(0\.0\.0\.0|\[?[0:]+\]?|\*)$/.test(address);
+}
+
 export interface NeighboursParts {
   readonly discovery: Discovery;
   readonly nodeId: string;
@@ -67,6 +76,8 @@ export function neighboursOf(
 export class Neighbours {
   /** Where the registry has this node, when that itself does not know where others reach it. */
   place: Place | null = null;
+  /** The registry has listed its nodes after this one registered: whoever is missing will see this one. */
+  hasAnswered = false;
   private readonly known = new Map<string, PeerAddress>();
   private readonly ending = new AbortController();
   private timer: Timer | null = null;
@@ -115,6 +126,8 @@ export class Neighbours {
       await discovery.register({ id: nodeId, ...address(), metadata: { [clusterKey]: clusterId } });
     }
     this.isRegistered = true;
+    if (!this.hasAnswered) for (const node of await discovery.getNodes()) this.apply({ type: 'added', node });
+    this.hasAnswered = true;
     for await (const change of discovery.watch({ signal: this.ending.signal })) {
       this.retryMs = firstRetryMs;
       this.apply(change);
@@ -136,8 +149,8 @@ export class Neighbours {
       return;
     }
     if (this.isForeign(node)) return;
-    if (type === 'added' && isStranger(node.id)) {
-      logger.warn({ node: node.id }, 'a node that is no member is registered; ignored until it asks to be added');
+    if (type === 'added' && !this.known.has(node.id) && isStranger(node.id)) {
+      logger.info({ node: node.id }, 'a node that is no member is registered; ignored until it asks to be added');
     }
     if (type === 'removed') this.known.delete(node.id);
     else this.known.set(node.id, { id: node.id, address: node.address, port: node.port });

@@ -5,6 +5,7 @@ import { certificatesCheck } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { diskSpaceCheck } from './checks/disk-space.js';
 import { eventLoopCheck } from './checks/event-loop.js';
+import { membershipCheck } from './checks/membership.js';
 import { memoryCheck } from './checks/memory.js';
 import { quorumCheck } from './checks/quorum.js';
 import { replicationLagCheck } from './checks/replication-lag.js';
@@ -29,6 +30,7 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
   return {
     'raft-node': () => raftNode(runtime, why),
     quorum: quorumCheck({ clusterInfo, why }),
+    membership: membershipCheck(runtime.rendezvous.agreement),
     storage: storageCheck({
       storage,
       options,
@@ -40,7 +42,7 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
       clusterInfo,
       applyLagMs: () => vitals.commitTimes.since(applied.current, clock.now()),
     }),
-    'disk-space': diskSpaceCheck(storage),
+    'disk-space': diskSpaceCheck(storage, options),
     'event-loop': eventLoopCheck({ options, delayMs: () => vitals.loopDelay.percentile(0.99) }),
     clock: clockCheck({ peers, options, others }),
     memory: memoryCheck({ memory: vitals.memory, options }),
@@ -53,7 +55,7 @@ function raftNode(
   { replica }: { readonly replica: Runtime<never, never, never, never>['replica'] },
   why: () => string,
 ) {
-  const takesPart = replica.log.lastIndex > 0 && replica.installing === null;
+  const takesPart = replica.hasCluster && replica.admitted && replica.installing === null;
   const message = why();
   return takesPart ? ({ level: 'healthy', message } as const) : ({ level: 'degraded', message } as const);
 }

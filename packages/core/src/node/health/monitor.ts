@@ -9,7 +9,12 @@ import { Verdict, worstOf } from './verdict.js';
 
 type Options = Pick<
   RaftTuning,
-  'healthCheckIntervalMs' | 'healthCheckTimeoutMs' | 'unhealthyThreshold' | 'healthyThreshold'
+  | 'heartbeatIntervalMs'
+  | 'electionTimeoutMaxMs'
+  | 'healthCheckIntervalMs'
+  | 'healthCheckTimeoutMs'
+  | 'unhealthyThreshold'
+  | 'healthyThreshold'
 > & { readonly clock: Clock; readonly logger: Logger };
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
@@ -23,7 +28,11 @@ export class HealthMonitor {
   private lastCheck: number | null = null;
   private round: Promise<void> | null = null;
   private timer: Timer | null = null;
+  private soon: Timer | null = null;
   private running = false;
+  /** Until then the node is looking for its peers and a leader: no cause for a warning. */
+  private settledAt = 0;
+  private hasWarned = false;
   /** Aborts the round under way when the node ends. */
   private controller = new AbortController();
 
@@ -49,6 +58,7 @@ export class HealthMonitor {
   start(builtIn: Readonly<Record<string, HealthProbe>>): void {
     this.builtIn = builtIn;
     this.running = true;
+    this.settledAt = this.options.clock.now() + 3 * this.options.electionTimeoutMaxMs;
     if (this.options.healthCheckIntervalMs > 0) void this.check();
   }
 
@@ -56,6 +66,7 @@ export class HealthMonitor {
     this.running = false;
     this.controller.abort();
     this.timer?.cancel();
+    this.soon?.cancel();
   }
 
   /** Runs all checks, or joins the round that is running. */
@@ -66,6 +77,16 @@ export class HealthMonitor {
       this.reschedule();
     });
     return this.round;
+  }
+
+  /** Something has changed: brings the next round forward, unless rounds are off. */
+  checkSoon(): void {
+    const { clock, healthCheckIntervalMs, heartbeatIntervalMs } = this.options;
+    if (!this.running || healthCheckIntervalMs === 0 || this.soon !== null) return;
+    this.soon = clock.setTimer(() => {
+      this.soon = null;
+      void this.check();
+    }, 2 * heartbeatIntervalMs);
   }
 
   /** Sets the next round to the interval that the options have now. */
@@ -97,6 +118,12 @@ export class HealthMonitor {
     const before = verdict.status;
     verdict.round(worstOf(checks.map(({ level }) => level)), options);
     const { status, successes } = verdict;
+    const failed = checks.filter(({ level }) => level !== 'healthy').map(({ name }) => name);
+    if (status !== before) this.hasWarned = false;
+    if (options.clock.now() >= this.settledAt && status !== 'healthy' && !this.hasWarned) {
+      this.hasWarned = true;
+      options.logger.warn({ failed }, `the node is ${status}`);
+    }
     if (status === before) {
       if (status !== 'unhealthy' || successes !== 1) return;
       emitter.emit('health.recovering', { passed: successes, required: options.healthyThreshold });
@@ -107,8 +134,6 @@ export class HealthMonitor {
       emitter.emit('health.healthy', {});
       return;
     }
-    const failed = checks.filter(({ level }) => level !== 'healthy').map(({ name }) => name);
-    options.logger.warn({ failed }, `the node is ${status}`);
     emitter.emit(`health.${status}`, { failed });
   }
 }

@@ -1,9 +1,12 @@
 import { laggingVoters, stalledForMs } from '../../consensus/check-commit.js';
+import { precedesOwnData } from '../../consensus/impostor.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { RaftError } from '../../errors.js';
+import { recoverAdvice } from '../advice.js';
 import type { NodeState } from '../api.js';
-import type { Formation } from '../formation.js';
+import type { DiskReserve } from '../disk-reserve.js';
 import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../member-status.js';
+import type { Rendezvous } from '../rendezvous.js';
 import type { Vitals } from '../vitals/vitals.js';
 
 export interface Explained {
@@ -16,7 +19,11 @@ export interface Explained {
 interface RunningParts {
   readonly replica: Replica;
   readonly vitals: Pick<Vitals, 'peers' | 'commitTimes'>;
-  readonly rendezvous: { readonly formation: Pick<Formation, 'waitsFor' | 'isBound' | 'existing'> };
+  readonly rendezvous: Pick<
+    Rendezvous,
+    'formation' | 'members' | 'probes' | 'agreement' | 'restoredStart' | 'waitsForRegistry' | 'hasOtherData'
+  >;
+  readonly disk: Pick<DiskReserve, 'why'>;
   readonly applied: { readonly current: number };
   readonly driver: { time(): { readonly now: number } };
 }
@@ -31,11 +38,37 @@ export function why({ nodeId, state, failure, runtime }: Explained): string {
     return `${nodeId} is starting: it reads its storage and restores the state machine; wait for start() to resolve.`;
   }
   const { now } = runtime.driver.time();
-  for (const explain of explanations) {
-    const reason = explain(runtime, now);
-    if (reason !== null) return `${nodeId} ${reason}.`;
-  }
-  return `${nodeId} follows ${runtime.replica.leader} and is ready: it forwards writes to the leader.`;
+  const reason = explanations.reduce<string | null>((found, explain) => found ?? explain(runtime, now), null);
+  const ready = `follows ${runtime.replica.leader} and is ready: it forwards writes to the leader`;
+  const warnings = runtime.rendezvous.agreement.warnings.filter(({ level }) => level === 'degraded');
+  const notices = runtime.rendezvous.agreement.warnings.filter(({ level }) => level === 'notice');
+  return [
+    `${nodeId} ${reason ?? ready}.`,
+    ...warnings.map(({ message, nextStep }) => `Warning: ${message}: ${nextStep}.`),
+    ...notices.map(({ message }) => `Note: ${message}.`),
+  ].join(' ');
+}
+
+/** The ids with the addresses that are dialled. */
+function located({ rendezvous }: RunningParts, ids: readonly string[], separator: string): string {
+  return ids
+    .map((id) => {
+      const place = rendezvous.members.dialled(id);
+      return place === null ? id : `${id} (${place.address}:${place.port})`;
+    })
+    .join(separator);
+}
+
+/** The quorum that is missing among the voters that are reached and have their data, and what to do; else null. */
+function missingQuorum(running: RunningParts): string | null {
+  const { replica, vitals, rendezvous } = running;
+  const isThere = (id: string): boolean =>
+    id === replica.id || (vitals.peers.lossOf(id) === null && !rendezvous.hasOtherData(id));
+  const lack = quorumLack(replica.configuration, isThere);
+  if (lack === null) return null;
+  const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
+  const moved = 'if their addresses changed, correct peers and restart';
+  return `${reached}: bring back ${located(running, lack.missing, ' or ')}, or the network to them; ${moved}; ${recoverAdvice}`;
 }
 
 function endOf(state: NodeState, failure: RaftError | null): string | null {
@@ -45,21 +78,35 @@ function endOf(state: NodeState, failure: RaftError | null): string | null {
   return state === 'failed' ? `has failed and stopped: ${failure?.message ?? 'see its log'}` : null;
 }
 
-const notFormed: Explanation = ({ replica, rendezvous: { formation } }) => {
-  if (replica.log.lastIndex > 0) return null;
+const notFormed: Explanation = (running) => {
+  const { replica, rendezvous } = running;
+  const { formation } = rendezvous;
+  if (replica.hasCluster || !replica.log.isWhole) return null;
+  if (rendezvous.waitsForRegistry)
+    return 'waits for the registry to answer before it forms or joins a cluster: check the discovery settings';
   const missing = formation.waitsFor;
-  if (missing === null) return 'belongs to no cluster yet: call addNode with its id and address on a member of one';
-  const { existing } = formation;
-  if (existing !== null)
-    return `belongs to no cluster yet, and ${existing} to one: call addNode with its id and address on a member of that`;
-  if (missing.length === 0) return 'is forming its cluster with the other founding members: wait a moment';
-  const names = missing.join(', ');
+  const add = `run addNode('${replica.id}')`;
+  if (missing === null)
+    return `belongs to no cluster yet: start the other initial members, or ${add} on a member of a cluster`;
+  const { existing, uncleared } = formation;
+  if (existing !== null) return `belongs to no cluster yet, and ${existing} to one: ${add} on a member of that`;
+  if (missing.length === 0 && uncleared.length > 0) {
+    const next = 'start them, or take them out of the registry';
+    return `starts no cluster, because ${located(running, uncleared, ', ')} may have one already and must answer first: ${next}`;
+  }
+  if (missing.length === 0) {
+    return 'is forming its cluster with the other founding members; if this lasts, check that all reach each other and list the same peers';
+  }
+  const names = located(running, missing, ', ');
   if (formation.isBound) {
-    const next = 'start them, or, if their data are lost, empty the storages of all nodes that wait';
+    const next =
+      'start them, or correct their addresses in peers; if their data are lost, move the data directories of all waiting nodes aside';
     return `has agreed to found a cluster with ${names} and hears nothing from them: ${next}`;
   }
   return `waits for all founding members to come up once, and has not heard from ${names}: start them, or correct peers`;
 };
+
+const diskLow: Explanation = ({ disk }) => disk.why;
 
 const diskStalled: Explanation = ({ replica }, now) => {
   const sinceMs = now - replica.writes.writingSince;
@@ -74,27 +121,32 @@ const installing: Explanation = ({ replica }) => {
 
 const outside: Explanation = ({ replica }) => {
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
-  if (replica.wasRemoved(replica.id)) return 'is no member of the cluster any more: add it again, or stop it';
+  if (replica.wasRemoved(replica.id))
+    return `is no member of the cluster any more: run addNode('${replica.id}') on a member, or stop it`;
   return 'is catching up, and has not come to the entry yet that adds it: wait';
 };
 
-const notAdmitted: Explanation = ({ replica, vitals }) => {
+const notAdmitted: Explanation = (running) => {
+  const { replica } = running;
   if (replica.admitted) return null;
-  const silent = replica.others().filter((id) => vitals.peers.lossOf(id) !== null);
-  const missing = silent.length === 0 ? '' : `; not reached: ${silent.join(', ')}`;
-  return `has a majority of the others confirm that its data are current before it takes part: wait a moment${missing}`;
+  const missing = replica.hasCluster ? missingQuorum(running) : null;
+  if (missing !== null) return `cannot start, because a majority must confirm its data and it ${missing}`;
+  return `waits for a majority of the members to confirm its data; if this lasts, look at their logs and their data; ${recoverAdvice}`;
+};
+
+const incomplete: Explanation = ({ replica }) => {
+  if (replica.leader !== null || (replica.log.isWhole && !precedesOwnData(replica))) return null;
+  return `has lost data and cannot vote until a leader has repaired it: start the other members; ${recoverAdvice}`;
 };
 
 /** Nobody leads, as far as this node knows: either too few can be reached, or it takes a moment. */
-const leaderless: Explanation = ({ replica, vitals }, now) => {
-  const { leader, id, configuration } = replica;
+const leaderless: Explanation = (running, now) => {
+  const { replica } = running;
+  const { leader, id } = replica;
   const isSilent = leader !== null && leader !== id && statusOf(replica, leader, now) !== 'active';
   if (leader !== null && !isSilent) return null;
-  const lack = quorumLack(configuration, (voter) => voter === id || vitals.peers.lossOf(voter) === null);
-  if (lack !== null) {
-    const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
-    return `has no leader and ${reached}: bring back ${lack.missing.join(' or ')}, or the network to them`;
-  }
+  const missing = missingQuorum(running);
+  if (missing !== null) return `has no leader and ${missing}`;
   if (isSilent) {
     return `has not heard from its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: an election follows`;
   }
@@ -106,7 +158,7 @@ const cutOff: Explanation = ({ replica }, now) => {
   const lack = quorumLack(replica.configuration, (id) => statusOf(replica, id, now) === 'active');
   if (lack === null) return null;
   const heard = `hears only ${lack.available} of the ${lack.required} voters that a quorum needs`;
-  return `leads, but ${heard}, so nothing can be committed: bring back ${lack.missing.join(' or ')}`;
+  return `leads, but ${heard}, so nothing can be committed: bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
 };
 
 const stalled: Explanation = ({ replica }, now) => {
@@ -142,14 +194,17 @@ const learning: Explanation = ({ replica }) => {
 };
 
 const explanations: readonly Explanation[] = [
+  ({ rendezvous }) => rendezvous.restoredStart.why,
   notFormed,
   diskStalled,
   installing,
   outside,
   notAdmitted,
+  incomplete,
   leaderless,
   cutOff,
   stalled,
+  diskLow,
   leading,
   behind,
   learning,

@@ -10,6 +10,8 @@ export interface Introduction extends ClockReading {
   /** Where its administrators' interface is reached. */
   readonly adminUrl: string | null;
   readonly capabilities?: StatedCapabilities;
+  /** Its disk is below the free-space reserve. */
+  readonly isDiskLow?: boolean;
 }
 
 /** A peer that is new, or does not answer, is asked this often; one that is known, every ten seconds. */

@@ -3,6 +3,7 @@ import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { QuorumStatus } from '../../events.js';
 import type { Capabilities } from '../capabilities.js';
+import type { DiskReserve } from '../disk-reserve.js';
 import type { Emitter } from '../events.js';
 import type { PeerCalls } from '../peer-calls.js';
 import { coreVersion } from '../version.js';
@@ -21,6 +22,7 @@ export interface VitalsParts {
   readonly emitter: Emitter;
   readonly peerCalls: PeerCalls;
   readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
+  readonly disk: Pick<DiskReserve, 'isLow' | 'review'>;
   readonly options: {
     readonly logger: Logger;
     readonly heartbeatIntervalMs: number;
@@ -71,7 +73,10 @@ export class Vitals {
       peerCalls,
       self: () => this.introduction(),
       members: () => replica.others(),
-      onIntroduced: (id, { capabilities }) => parts.capabilities.learn(id, capabilities),
+      onIntroduced: (id, { capabilities }) => {
+        parts.capabilities.learn(id, capabilities);
+        parts.disk.review(clock.now());
+      },
     });
     this.pulse = new Pulse(
       clock,
@@ -127,6 +132,12 @@ export class Vitals {
     const { clock, options } = this.parts;
     const { adminUrl = null } = options;
     const times = { now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
-    return { version: coreVersion(), adminUrl, capabilities: this.parts.capabilities.stated, ...times };
+    return {
+      version: coreVersion(),
+      adminUrl,
+      capabilities: this.parts.capabilities.stated,
+      isDiskLow: this.parts.disk.isLow,
+      ...times,
+    };
   }
 }

@@ -30,7 +30,7 @@ export async function applicant(
   const end = isEmpty ? { lastIndex: 0, configurationIndex: 0 } : { lastIndex: 5, configurationIndex: 3 };
   const log = { ...end, promised: null, termAt: () => 1, snapshot: null };
   const rest = { committedConfigurationIndex: 0, term, others: () => ids.slice(1) };
-  const replica = { id: 'a', admitted: false, configuration, log, ...rest };
+  const replica = { id: 'a', admitted: false, hasCluster: true, configuration, log, ...rest };
   const refused: RaftError[] = [];
   const electorate = { ...votersNamed(ids), index: 3, committedIndex: 3 };
   const nothing = {

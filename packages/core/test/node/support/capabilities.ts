@@ -5,3 +5,6 @@ export const capabilities = {
   suffices: () => true,
   learn: () => {},
 };
+
+/** A disk with room. */
+export const disk = { admit: () => null };

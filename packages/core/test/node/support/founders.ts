@@ -55,7 +55,9 @@ class Founder {
           if (!isDead() && message.type === 'formation') world.letters.push({ from: this, incarnation, to, message });
         },
       },
+      mayPropose: () => true,
       clock: {
+        wallNow: () => 0,
         setTimer: (callback) => {
           this.timer = callback;
           return { cancel: () => {} };

@@ -15,6 +15,7 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
   const replica = {
     id: 'a',
     admitted: true,
+    hasCluster: true,
     configuration: votersOnly(members, origin),
     committedConfigurationIndex: 1,
     term,
@@ -29,7 +30,14 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
     on: (_: string, answer: (from: null, application: Application) => Promise<Answer>) =>
       (rule = (application) => answer(null, application)),
   };
-  new Rulings({ capabilities, replica, registry, peerCalls: peerCalls as unknown as PeerCalls, onForgotten: () => {} });
+  new Rulings({
+    capabilities,
+    replica,
+    registry,
+    peerCalls: peerCalls as unknown as PeerCalls,
+    onForgotten: () => {},
+    onMismatch: () => {},
+  });
   return { registry, rule: (application: Application) => rule(application) };
 }
 

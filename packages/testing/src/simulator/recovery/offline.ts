@@ -1,9 +1,12 @@
-import type { RaftError, Storage } from '@raft/core';
+import type { Clock, RaftError, Storage } from '@raft/core';
+import { VirtualClock } from '../clock.js';
 import { VirtualStorage } from '../disk/storage.js';
 import { Violation } from '../engine/violation.js';
 import type { Host } from '../host.js';
 import type { Backup } from '../invariants/backups.js';
 import { Run } from '../run.js';
+
+type Work = (storage: Storage, clock: Clock) => Promise<void>;
 
 /** Terms of one cluster epoch; a recovered cluster begins a later one. */
 const termsPerEpoch = 2 ** 32;
@@ -17,10 +20,10 @@ export function* restore(host: Host, { bytes, index }: Backup): Generator<void, 
     for (let at = 0; at < bytes.length; at += pieceBytes) yield bytes.subarray(at, at + pieceBytes);
   }
   const options = { nodeId, address: address.address, port: address.port, random: random.next };
-  yield* untilDone(host, async (storage) => {
+  yield* untilDone(host, async (storage, clock) => {
     // The attempt before the power cut may have been complete.
     if (await world.engine.RaftNode.hasState(storage)) return;
-    const result = await world.engine.RaftNode.restore(pieces(), storage, options);
+    const result = await world.engine.RaftNode.restore(pieces(), storage, { ...options, clock });
     if (result.index !== index)
       world.violate('recovery reports', `the backup at ${index} is restored at ${result.index}`);
   });
@@ -31,13 +34,13 @@ export function* restore(host: Host, { bytes, index }: Backup): Generator<void, 
 export function* recover(host: Host): Generator<void, void> {
   const { world, id: nodeId, address, disk, random } = host;
   const options = { nodeId, clusterId: 'simulated', address: address.address, port: address.port, random: random.next };
-  yield* untilDone(host, async (storage) => {
+  yield* untilDone(host, async (storage, clock) => {
     const { lastIndex, lastTerm } = disk.durableLog;
     const before = disk.live.get('i');
     const plan = await world.engine.RaftNode.recoverCluster({ ...options, storage, dryRun: true });
     if (disk.live.get('i') !== before)
       world.violate('recovery reports', `a dry run has changed the storage of ${nodeId}`);
-    for (const report of [plan, await world.engine.RaftNode.recoverCluster({ ...options, storage })]) {
+    for (const report of [plan, await world.engine.RaftNode.recoverCluster({ ...options, storage, clock })]) {
       if (report.lastIndex === lastIndex && report.lastTerm === lastTerm) continue;
       const what = `the log of ${nodeId} ends at ${lastIndex}/${lastTerm}, not ${report.lastIndex}/${report.lastTerm}`;
       world.violate('recovery reports', what);
@@ -47,7 +50,7 @@ export function* recover(host: Host): Generator<void, void> {
 }
 
 /** The power may fail during the first attempt, and always fails right after the last. */
-function* untilDone(host: Host, work: (storage: Storage) => Promise<void>): Generator<void, void> {
+function* untilDone(host: Host, work: Work): Generator<void, void> {
   const { world, rng, disk, id } = host;
   const wasDone = rng.chance(0.4) && (yield* attempt(host, work, rng.scaled(1, 300)));
   if (!wasDone && !(yield* attempt(host, work, longestMs))) {
@@ -60,13 +63,13 @@ function* untilDone(host: Host, work: (storage: Storage) => Promise<void>): Gene
 }
 
 /** False when the power failed before the work was done. */
-function* attempt(host: Host, work: (storage: Storage) => Promise<void>, limitMs: number): Generator<void, boolean> {
+function* attempt(host: Host, work: Work, limitMs: number): Generator<void, boolean> {
   const { world, id } = host;
   const run = new Run(0, false);
   const end = world.now + limitMs;
   let isDone = false;
   world.schedule(0, () => {
-    work(new VirtualStorage(host, run)).then(
+    work(new VirtualStorage(host, run), new VirtualClock(host, run)).then(
       () => {
         isDone = true;
       },

@@ -14,13 +14,16 @@ export interface ClockCheckParts {
 export function clockCheck({ peers, options, others }: ClockCheckParts): HealthProbe {
   return () => {
     let compared = 0;
+    let offset: HealthFinding | undefined;
     for (const id of others()) {
       const skew = peers.skewOf(id);
       if (skew === null) continue;
       compared++;
       if (Math.abs(skew.drift) > options.maxClockDrift) return drifts(id, skew.drift, options.enableLeasedReads);
-      if (Math.abs(skew.wallMs) > maxSkewMs) return differs(id, skew.wallMs);
+      if (Math.abs(skew.wallMs) > maxSkewMs) offset ??= differs(id, skew.wallMs);
     }
+    // Only after all were compared: another's drift is worse.
+    if (offset !== undefined) return offset;
     return compared === 0 ? null : { level: 'healthy', message: `the clocks agree with those of ${compared} others` };
   };
 }

@@ -46,7 +46,7 @@ const unsynced: HealthFinding = {
 const differs: HealthFinding = {
   level: 'unhealthy',
   message: 'the storage gave back something else than was written',
-  nextStep: 'replace the disk of this node, and add the node again with empty data',
+  nextStep: 'replace the disk of this node, then run replaceNode() for it',
 };
 
 function hangs(ms: number): HealthFinding {

@@ -1,0 +1,56 @@
+import { emptyConfiguration } from '../consensus/configuration.js';
+import type { Storage } from '../contracts/storage.js';
+import type { EntryBlock } from '../log/entry-block.js';
+import { sourceOf } from '../log/origin.js';
+import { RaftLog } from '../log/raft-log.js';
+import type { LogPosition } from '../log/terms.js';
+import type { DurableLog } from './durable-log.js';
+import { unstartedKey } from './keys.js';
+import { readWhole } from './record.js';
+import type { StoredState } from './stored-state.js';
+
+/** How the cluster of one in a storage was made, as long as no node has started it. */
+export type Unstarted = 'restored' | 'recovered';
+
+/** A restored or recovered cluster whose start is held back until the peers have been asked. */
+export interface HeldStart {
+  readonly kind: Unstarted;
+  /** See `sourceOf`. */
+  readonly source: string;
+  /** The last entry that was taken over. */
+  readonly last: LogPosition;
+  /** Of a restored cluster: its first entry, which is left out of the log until this node starts it. */
+  readonly firstBlock: EntryBlock | null;
+}
+
+/**
+ * Holds back the start of a restored or recovered cluster if the node has peers, since they may have been restored too.
+ * A restored node then runs with the backup's state and no membership, so that it can start the cluster or join it.
+ */
+export async function holdStart(
+  state: StoredState,
+  {
+    storage,
+    durable,
+    hasPeers,
+  }: { readonly storage: Storage; readonly durable: DurableLog; readonly hasPeers: boolean },
+): Promise<{ readonly state: StoredState; readonly held: HeldStart | null }> {
+  const kind = await readWhole<Unstarted>(storage, unstartedKey);
+  if (kind === undefined) return { state, held: null };
+  const { log, snapshot } = state;
+  const source = sourceOf(log.configuration.origin);
+  const index = log.lastIndex - 1;
+  // The first release starts such a cluster and leaves the record: the log has then grown.
+  const isUnstarted = log.configurationIndex === log.lastIndex && log.configuration.members.length === 1;
+  if (kind === null || source === null || !isUnstarted || !hasPeers || state.isDamaged) {
+    await storage.delete(unstartedKey, { sync: true });
+    return { state, held: null };
+  }
+  const held = { kind, source, last: { index, term: log.termAt(index) ?? 0 }, firstBlock: null };
+  if (kind === 'recovered' || snapshot?.metadata.index !== index)
+    return { state, held: { ...held, kind: 'recovered' } };
+  const [firstBlock = null] = await durable.read(index + 1, 1, Number.POSITIVE_INFINITY);
+  durable.distrustFrom(index + 1);
+  const bare = new RaftLog({ ...snapshot.metadata, configuration: emptyConfiguration, configurationIndex: 0 });
+  return { state: { ...state, log: bare, hardState: { term: 0, vote: null } }, held: { ...held, firstBlock } };
+}

@@ -1,0 +1,15 @@
+import type { ClusterWarning } from '../../api.js';
+import type { HealthProbe } from '../types.js';
+
+/** Where the configured or discovered peers disagree with the stored membership; absent while they agree. */
+export function membershipCheck(agreement: { readonly warnings: readonly ClusterWarning[] }): HealthProbe {
+  return () => {
+    const { warnings } = agreement;
+    if (warnings.length === 0) return null;
+    return {
+      level: warnings.some(({ level }) => level === 'degraded') ? 'degraded' : 'healthy',
+      message: warnings.map(({ message }) => message).join('; '),
+      nextStep: warnings.map(({ nextStep }) => nextStep).join('; '),
+    };
+  };
+}
