@@ -8,6 +8,7 @@ export const targets = {
   observe: script('examples/observability/start.mjs'),
   sim: script('packages/testing/dist/simulator/cli.js'),
   'sim:mutants': script('tooling/mutants/run.mjs'),
+  chaos: script('tooling/chaos/run.mjs'),
   bench: script('tooling/bench/run.mjs'),
   verify: script('tooling/verify/run.mjs'),
   pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false },

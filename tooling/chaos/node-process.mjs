@@ -1,0 +1,102 @@
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+
+/**
+ * @typedef {import('./member.mjs').Methods} Methods
+ * @typedef {{ code: string, message: string, indeterminate: boolean }} Failure
+ * @typedef {{ id?: number, value?: unknown, error?: Failure, leaderIn?: number }} Message
+ */
+/**
+ * @template T
+ * @typedef {{ value: T, error?: undefined } | { value?: undefined, error: Failure }} Reply
+ */
+
+/** The parent's handle on a node, across its restarts. */
+export class NodeProcess {
+  /** @type {import('node:child_process').ChildProcess | undefined} */
+  child;
+  /** Why the last start was refused. @type {Failure | undefined} */
+  refusal;
+  /** The end of the node's log. */
+  log = '';
+  isUp = false;
+  /** The port of its proxy, which the other nodes dial. */
+  port = 0;
+  /** @type {Map<number, (message: Message) => void>} */
+  #pending = new Map();
+  #lastId = 0;
+
+  /** @param {string} id @param {string} host @param {string} data @param {(term: number) => void} onElected */
+  constructor(id, host, data, onElected) {
+    this.id = id;
+    this.host = host;
+    this.data = data;
+    this.onElected = onElected;
+  }
+
+  /** Resolves when the node is up or has refused to start. @param {object} spec see member.mjs */
+  async start(spec) {
+    const args = [JSON.stringify({ host: this.host, ...spec })];
+    const child = fork(new URL('./member.mjs', import.meta.url), args, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+    this.child = child;
+    child.stderr?.on('data', (bytes) => {
+      this.log = (this.log + bytes).slice(-8_000);
+    });
+    child.on('message', (/** @type {Message} */ message) => {
+      if (message.leaderIn !== undefined) this.onElected(message.leaderIn);
+      if (message.id !== undefined) this.#pending.get(message.id)?.(message);
+    });
+    child.on('close', (code, signal) => {
+      this.isUp = false;
+      this.child = undefined;
+      const error = { code: 'EXITED', message: `the process ended with ${signal ?? code}`, indeterminate: true };
+      for (const resolve of this.#pending.values()) resolve({ error });
+    });
+    this.refusal = (await this.#reply(0, 60_000)).error;
+    if (this.refusal === undefined) this.isUp = true;
+    else await this.kill();
+  }
+
+  /**
+   * Never rejects.
+   * @template {keyof Methods} M
+   * @param {M} method
+   * @param {Parameters<Methods[M]>} args
+   * @returns {Promise<Reply<Awaited<ReturnType<Methods[M]>>>>}
+   */
+  async call(method, args, timeoutMs = 10_000) {
+    if (!this.isUp) return { error: { code: 'DOWN', message: `${this.id} is down`, indeterminate: false } };
+    const id = ++this.#lastId;
+    this.child?.send({ id, method, args }, () => {});
+    return /** @type {Reply<Awaited<ReturnType<Methods[M]>>>} */ (await this.#reply(id, timeoutMs));
+  }
+
+  /** Resolves to whether a running process was ended by the signal. */
+  async kill() {
+    if (this.child === undefined) return false;
+    this.isUp = false;
+    const closed = once(this.child, 'close');
+    this.child.kill('SIGKILL');
+    return (await closed)[1] === 'SIGKILL';
+  }
+
+  /** A graceful shutdown. */
+  async stop() {
+    await this.call('stop', []);
+    return this.kill();
+  }
+
+  /** @param {number} id @param {number} timeoutMs @returns {Promise<Message>} */
+  #reply(id, timeoutMs) {
+    return new Promise((resolve) => {
+      const finish = (/** @type {Message} */ message) => {
+        clearTimeout(timer);
+        this.#pending.delete(id);
+        resolve(message);
+      };
+      const error = { code: 'NO_REPLY', message: `${this.id} did not reply`, indeterminate: true };
+      const timer = setTimeout(finish, timeoutMs, { error });
+      this.#pending.set(id, finish);
+    });
+  }
+}
