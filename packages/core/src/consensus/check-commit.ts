@@ -19,7 +19,9 @@ export function checkCommit(replica: Replica, leadership: Leadership): void {
   if (commit >= log.lastIndex) replica.commitStalls = 0;
   const mark = progressMark(replica, leadership);
   const isHeard = time.now - quorumContact(replica, leadership) < options.electionTimeoutMinMs;
-  if (commit >= replica.writes.durableIndex || !isHeard) leadership.stall = null;
+  // While its own disk is what the commit waits for, `checkDisk` decides.
+  const waitsForOthers = replica.writes.durableIndex >= Math.max(commit + 1, leadership.firstIndex);
+  if (!waitsForOthers || !isHeard) leadership.stall = null;
   else if (leadership.stall?.mark !== mark) leadership.stall = { mark, since: time.now };
   const sinceMs = stalledForMs(leadership, time.now);
   if (sinceMs < patience * options.electionTimeoutMaxMs * 2 ** Math.min(replica.commitStalls, maxDoublings)) return;

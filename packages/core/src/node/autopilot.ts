@@ -40,7 +40,6 @@ export class Autopilot {
     const { replica, options } = this.parts;
     if (replica.leadership === null) {
       this.healthySince.clear();
-      this.expedited.clear();
       return;
     }
     this.watchLearners(replica.configuration, now);

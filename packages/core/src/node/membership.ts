@@ -64,9 +64,12 @@ export class Membership {
   /** Adds a learner, and waits until it votes unless it is to stay one. */
   async add(member: NewMember, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const plan = planAdd(member);
-    await this.parts.newMembers.checkStorage(member.id);
-    const added = await this.change(plan, timeoutMs, options);
-    return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, timeoutMs, options);
+    const { driver, newMembers } = this.parts;
+    const deadline = driver.time().now + timeoutMs;
+    const left = (): number => Math.max(1, deadline - driver.time().now);
+    await newMembers.checkStorage(member.id);
+    const added = await this.change(plan, left(), options);
+    return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, left(), options);
   }
 
   /** Lets a member start again with empty storage, and waits until it has the vote back that it had. */

@@ -109,7 +109,8 @@ export class Snapshots {
       },
     });
     // A restart may have interrupted a compaction.
-    this.compactLater(Math.min(options.compactionIntervalMs, 5 * options.electionTimeoutMaxMs));
+    const soonMs = parts.latest === null ? Number.POSITIVE_INFINITY : 5 * options.electionTimeoutMaxMs;
+    this.compactLater(Math.min(options.compactionIntervalMs, soonMs));
   }
 
   /** What consensus wants of snapshots after a turn. */

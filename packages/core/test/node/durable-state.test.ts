@@ -201,7 +201,7 @@ describe('with a state machine that is durable by itself', () => {
       await RaftNode.recoverCluster({ storage, nodeId: 'a' });
       if (!takesSnapshot) {
         const refused = cluster.make('a', { stateMachine: new StoredCounter(kept) });
-        await expect(refused.start()).rejects.toThrow("Empty the state machine's own data");
+        await expect(refused.start()).rejects.toThrow("Move the state machine's own data aside");
         Object.assign(kept, emptyStore());
       }
       const recovered = await cluster.start('a', { stateMachine: new StoredCounter(kept) });

@@ -39,7 +39,7 @@ async function refusalOf(node: { readonly state: string; readonly failure: unkno
   return node.failure;
 }
 
-const conflict = { code: 'RAFT_IDENTITY_CONFLICT', message: expect.stringContaining('removeNode') };
+const conflict = { code: 'RAFT_IDENTITY_CONFLICT', message: expect.stringContaining('replaceNode') };
 
 describe('an old copy of the data', () => {
   it('is refused once the node has started again since, and the way out works', async () => {

@@ -12,7 +12,8 @@ it('a member with two addresses is given time at one before the other has its tu
   const members = new Members({
     replica: { id: 'a', configuration, committedConfiguration: configuration } as unknown as Replica,
     transport: { addPeer: ({ address }: { address: string }) => dialled.push(address) } as unknown as Transport,
-    founders: () => [],
+    accepted: () => [],
+    options: { peers: [], electionTimeoutMinMs: 1_000 },
     neighbours: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
     clock: { now: () => now },
     isReached: () => false,

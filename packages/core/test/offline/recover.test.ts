@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { generationOf, laterGeneration } from '../../src/consensus/generation.js';
+import { isSameEpoch, nextEpochTerm } from '../../src/consensus/generation.js';
 import { hardStateKey, indexIn } from '../../src/disk/keys.js';
 import { setRecord } from '../../src/disk/record.js';
 import { RaftNode } from '../../src/index.js';
@@ -33,11 +33,12 @@ describe('recoverCluster', () => {
 
   it('begins a later epoch than its term, also when its log is of an earlier one', async () => {
     const storage = await survivor();
-    const term = laterGeneration(1, () => 0.5);
+    const term = nextEpochTerm(1, Date.UTC(2100, 0));
     await opened(storage, () => storage.batch([setRecord(hardStateKey, { term, vote: null })]));
     expect((await RaftNode.inspect(storage)).term).toBe(term);
     await RaftNode.recoverCluster({ storage, nodeId: 'a', random: () => 0 });
-    expect(generationOf((await RaftNode.inspect(storage)).term)).toBeGreaterThan(generationOf(term));
+    const next = (await RaftNode.inspect(storage)).term;
+    expect([next > term, isSameEpoch(next, term)]).toEqual([true, false]);
   });
 
   it('remembers where the log ended before the first of two recoveries', async () => {

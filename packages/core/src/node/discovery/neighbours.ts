@@ -150,7 +150,7 @@ export class Neighbours {
     }
     if (this.isForeign(node)) return;
     if (type === 'added' && !this.known.has(node.id) && isStranger(node.id)) {
-      logger.info({ node: node.id }, 'a node that is no member is registered; ignored until it asks to be added');
+      logger.warn({ node: node.id }, 'a node that is no member is registered; ignored until it asks to be added');
     }
     if (type === 'removed') this.known.delete(node.id);
     else this.known.set(node.id, { id: node.id, address: node.address, port: node.port });

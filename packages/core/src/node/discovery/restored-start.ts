@@ -105,7 +105,8 @@ export class RestoredStart {
     const { probes, options } = this.parts;
     const found = held.kind === 'restored' ? this.againstRestore(peers, held) : this.againstRecovery(peers, held);
     if (found !== null || this.isChosen) return found;
-    const unheard = peers.filter((id) => !probes.of(id).isAnswered && probes.of(id).loss === null);
+    // Also those that refuse connections: nodes that are started together listen a moment apart.
+    const unheard = peers.filter((id) => !probes.of(id).isAnswered);
     if (unheard.length === 0 || now - this.since >= options.electionTimeoutMaxMs) return null;
     return { reason: `asks ${unheard.join(', ')} whether they were ${held.kind} too`, isConflict: false };
   }

@@ -19,6 +19,8 @@ type Options = Pick<
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
 
+const clusterChecks = ['raft-node', 'quorum', 'membership', 'transport', 'disk-space'];
+
 /** Runs the checks in rounds while the node runs, and says what follows from them. */
 export class HealthMonitor {
   private readonly custom = new Map<string, HealthProbe>();
@@ -72,20 +74,26 @@ export class HealthMonitor {
   /** Runs all checks, or joins the round that is running. */
   check(): Promise<void> {
     if (!this.running) return Promise.resolve();
-    this.round ??= this.runAll().then(() => {
+    this.round ??= this.run(() => true).then(() => {
       this.round = null;
       this.reschedule();
     });
     return this.round;
   }
 
-  /** Something has changed: brings the next round forward, unless rounds are off. */
+  /** The cluster has changed: repeats the checks that look at it, unless rounds are off. They write nothing. */
   checkSoon(): void {
     const { clock, healthCheckIntervalMs, heartbeatIntervalMs } = this.options;
     if (!this.running || healthCheckIntervalMs === 0 || this.soon !== null) return;
     this.soon = clock.setTimer(() => {
       this.soon = null;
-      void this.check();
+      if (this.round !== null) this.checkSoon();
+      else {
+        this.round = this.run((name) => clusterChecks.includes(name)).then(() => {
+          this.round = null;
+          this.reschedule();
+        });
+      }
     }, 2 * heartbeatIntervalMs);
   }
 
@@ -97,7 +105,8 @@ export class HealthMonitor {
     this.timer = clock.setTimer(() => void this.check(), healthCheckIntervalMs);
   }
 
-  private async runAll(): Promise<void> {
+  /** Runs the checks that are wanted, and keeps the last results of the others. */
+  private async run(isWanted: (name: string) => boolean): Promise<void> {
     this.controller = new AbortController();
     const { signal } = this.controller;
     // Every check listens to it.
@@ -105,7 +114,11 @@ export class HealthMonitor {
     const probes = Object.entries({ ...this.builtIn, ...Object.fromEntries(this.custom) });
     const { clock, healthCheckTimeoutMs } = this.options;
     const results = await Promise.all(
-      probes.map(([name, probe]) => runProbe({ name, probe, clock, timeoutMs: healthCheckTimeoutMs, signal })),
+      probes.map(async ([name, probe]) =>
+        isWanted(name)
+          ? runProbe({ name, probe, clock, timeoutMs: healthCheckTimeoutMs, signal })
+          : (this.checks.find((check) => check.name === name) ?? null),
+      ),
     );
     if (signal.aborted) return;
     this.checks = results.filter((result) => result !== null);

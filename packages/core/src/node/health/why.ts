@@ -87,7 +87,7 @@ const notFormed: Explanation = (running) => {
   const missing = formation.waitsFor;
   const add = `run addNode('${replica.id}')`;
   if (missing === null)
-    return `belongs to no cluster yet: start the other initial members, or ${add} on a member of a cluster`;
+    return `belongs to no cluster yet: ${add} on a member of one, or start the other initial members`;
   const { existing, uncleared } = formation;
   if (existing !== null) return `belongs to no cluster yet, and ${existing} to one: ${add} on a member of that`;
   if (missing.length === 0 && uncleared.length > 0) {

@@ -56,7 +56,7 @@ describe('the check of the disk', () => {
     [0.05, 0.2, 'unhealthy'],
   ])('with %d of %d GiB free is %s', async (free, total, level) => {
     const diskSpace = async () => ({ freeBytes: free * GiB, totalBytes: total * GiB });
-    expect(await levelOf(diskSpaceCheck({ diskSpace } as Storage))).toBe(level);
+    expect(await levelOf(diskSpaceCheck({ diskSpace } as Storage, { diskReserveBytes: 0 }))).toBe(level);
   });
 });
 

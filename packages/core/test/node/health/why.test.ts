@@ -7,7 +7,7 @@ describe('why()', () => {
     const node = cluster.make('a');
     expect(node.why()).toBe('a has not been started: await start().');
     await node.start();
-    expect(node.why()).toContain('has not heard from b, c: start them');
+    expect(node.why()).toContain('has not heard from b (memory:99), c (memory:100): start them');
     await cluster.start('b');
     await until(() => node.why().includes('has not heard from c:'));
     await node.stop();
@@ -17,14 +17,14 @@ describe('why()', () => {
   it('tells of a node that waits to be added', async () => {
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('d', { peers: [] });
-    expect(node.why()).toContain('belongs to no cluster yet: call addNode');
+    expect(node.why()).toContain('belongs to no cluster yet: run addNode');
   });
 
   it('tells of a node that was to found a cluster that exists', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const node = await cluster.start('d', { peers: ['a', 'b', 'c', 'd'].map(addressOf) });
-    await until(() => /belongs to no cluster yet, and [abc] to one: call addNode/.test(node.why()));
+    await until(() => /belongs to no cluster yet, and [abc] to one: run addNode/.test(node.why()));
   });
 
   it('tells who leads, and who follows', async () => {
