@@ -58,7 +58,7 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     const message = `there is nothing at ${req.path}; GET ${base}/openapi.json lists what there is`;
     return refusal(node, new RaftError('RAFT_NODE_NOT_FOUND', message));
   });
-  app.onError((error) => refusal(node, error));
+  app.onError((error) => refusal(node, reworded(error, options)));
   return {
     fetch: async (request, caller = { address: 'unknown' }) => app.fetch(request, caller),
     close: () => events.close(),
@@ -72,6 +72,12 @@ function byPath(all: readonly Route[]): Map<string, Route[]> {
   }
   // `/nodes/add` before `/nodes/{id}`, which it would be taken for.
   return new Map([...paths].sort(([a], [b]) => Number(a.includes('{')) - Number(b.includes('{'))));
+}
+
+function reworded(error: Error, { reword }: AdminApiOptions): Error {
+  if (reword === undefined || !(error instanceof RaftError)) return error;
+  const message = reword(error.message);
+  return message === error.message ? error : RaftError.fromJSON({ ...error.toJSON(), message });
 }
 
 function refusal(node: AnyNode, error: unknown): Response {
@@ -116,8 +122,8 @@ async function serve(
 }
 
 /** The member that a change is about, for the audit log. */
-function subjectOf({ node_id: id, target_node_id: target }: { node_id?: string; target_node_id?: string }): string[] {
-  return [id, target].filter((one) => one !== undefined);
+function subjectOf(body: { node_id?: string; target_node_id?: string; dry_run?: boolean }): string[] {
+  return [body.node_id, body.target_node_id, body.dry_run ? '(dry run)' : undefined].filter((one) => one !== undefined);
 }
 
 async function callOf(

@@ -52,7 +52,16 @@ interface ReadQuery {
   readonly maxStalenessMs?: number;
 }
 
-type Guard = { readonly expectedIndex?: number };
+type Guard = {
+  readonly expectedIndex?: number;
+  /** Runs the checks and changes nothing. A node that does not support dry runs rejects the request. */
+  readonly dryRun?: boolean;
+};
+
+type Waiting = Guard & {
+  /** Waits for an unreachable node until the timeout, instead of 5 seconds. */
+  readonly wait?: boolean;
+};
 
 /** The administrators' interface of a node, from elsewhere. Refusals are `RaftError`s, as on the node itself. */
 export class AdminClient {
@@ -93,15 +102,22 @@ export class AdminClient {
 
   addNode(
     member: { id: string; address: string; port: number; learner?: boolean },
-    guard?: Guard,
+    guard?: Waiting,
   ): Promise<MembershipResult> {
     const { id: node_id, ...others } = member;
     return this.post('/nodes/add', { node_id, ...others, ...guarded(guard) });
   }
+  updateNode({ id, address, port }: { id: string; address: string; port: number }, guard?: Guard): Promise<MembershipResult> {
+    return this.post('/nodes/update', { node_id: id, address, port, ...guarded(guard) });
+  }
+  /** Resets a member that has lost its disk. `pending`: it was reset, and is not running yet. */
+  replaceNode({ id, address, port }: { id: string; address: string; port: number }, guard?: Waiting): Promise<{ readonly pending: boolean }> {
+    return this.post('/nodes/replace', { node_id: id, address, port, ...guarded(guard) });
+  }
   removeNode(id: string, guard?: Guard): Promise<MembershipResult> {
     return this.post('/nodes/remove', { node_id: id, ...guarded(guard) });
   }
-  promoteNode(id: string, guard?: Guard): Promise<MembershipResult> {
+  promoteNode(id: string, guard?: Waiting): Promise<MembershipResult> {
     return this.post('/nodes/promote', { node_id: id, ...guarded(guard) });
   }
   demoteNode(id: string, guard?: Guard): Promise<MembershipResult> {
@@ -217,8 +233,13 @@ function typeOf({ headers }: Response): string {
   return headers.get('content-type') ?? '';
 }
 
-function guarded(guard: Guard | undefined): { expected_index?: number } {
-  return guard?.expectedIndex === undefined ? {} : { expected_index: guard.expectedIndex };
+/** Only fields that are set are sent: older nodes reject those that they do not know. */
+function guarded({ expectedIndex, dryRun, wait }: Waiting = {}): object {
+  return {
+    ...(expectedIndex !== undefined && { expected_index: expectedIndex }),
+    ...(dryRun === true && { dry_run: true }),
+    ...(wait === true && { wait }),
+  };
 }
 
 function errorOf({ code, detail, details, retryable, indeterminate, leader, leaderUrl }: ProblemDocument): RaftError {

@@ -31,6 +31,8 @@ export interface AdminApiOptions {
   readonly dashboard?: boolean;
   /** The last events that a reader of `GET /events` can ask for again: at least 100. Default 1,000. */
   readonly eventHistory?: number;
+  /** Rewrites the text of errors, health checks and `/why`: `forOperators` of `@raft/config`. Default: unchanged. */
+  readonly reword?: (message: string) => string;
   /** Default: silent. */
   readonly logger?: Logger;
 }

@@ -1,3 +1,4 @@
+import { forOperators } from '@raft/config';
 import { RaftError } from '@raft/core';
 import { Command, CommanderError, Option } from 'commander';
 import { endpoints, milliseconds } from './arguments.js';
@@ -13,7 +14,7 @@ import { addRecoveryCommands } from './commands/recovery.js';
 import { addStartCommand } from './commands/start.js';
 import { addStateCommands } from './commands/state.js';
 import { addStorageCommands } from './commands/storage.js';
-import { ExitCode, exitCodeOf } from './exit-codes.js';
+import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
 import type { Io } from './io.js';
 import { formats } from './output/printer.js';
 import { defaultEndpoint } from './session.js';
@@ -31,7 +32,7 @@ function makeProgram(shell: Shell): Command {
       new Option('--timeout <duration>', 'how long an answer may take').argParser(milliseconds).default(30_000, '30s'),
     )
     .option('-y, --yes', 'do not ask', false)
-    .option('--dry-run', 'only say what would be changed', false)
+    .option('--dry-run', 'run the checks, and change nothing', false)
     .version(cliVersion(), '-V, --version', 'the version of this program')
     .exitOverride()
     .configureOutput({ writeOut: io.out, writeErr: io.note });
@@ -68,7 +69,9 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
     return code;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.healthy : ExitCode.error;
-    io.note(`${RaftError.from(error).message}\n`);
+    const message = forOperators(RaftError.from(error).message);
+    io.note(`${message}\n`);
+    if (exitCodeOf(error) === ExitCode.noQuorum && !message.includes('raft recover')) io.note(`${withoutQuorum}\n`);
     return exitCodeOf(error);
   }
 }

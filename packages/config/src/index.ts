@@ -17,6 +17,7 @@ export { type ConfigSource, type LoadedConfig, type LoadOptions, loadConfig } fr
 export { ConfiguredNode, type ReloadResult } from './node/configured-node.js';
 export { type CreateNodeOptions, createNode } from './node/create-node.js';
 export { type ConfiguredStorage, type CreateStorageOptions, createStorage } from './node/create-storage.js';
+export { forOperators } from './node/operator-words.js';
 export type { ConfigProblem } from './problems.js';
 export { type ConfigGroup, type ConfigKey, configReference } from './reference.js';
 export type { Config, ResolvedConfig } from './schema/config.js';

@@ -1,6 +1,7 @@
 import type { HealthStatus } from '@raft/core';
 import { z } from 'zod';
 import type { AnyNode } from '../node.js';
+import type { AdminApiOptions } from '../options.js';
 import { type Route, route } from '../route.js';
 
 interface Check {
@@ -41,6 +42,10 @@ const probeQuery = z.strictObject({
   exclude: z.string().optional().describe('Checks to leave out, separated by commas.'),
 });
 
+function worded(text: string, { reword }: AdminApiOptions): string {
+  return reword?.(text) ?? text;
+}
+
 function answer(status: HealthStatus, body: unknown): Response {
   return Response.json(body, { status: status.healthy ? 200 : 503 });
 }
@@ -52,10 +57,10 @@ export const healthRoutes: readonly Route[] = [
     role: null,
     summary: 'Whether the process lives. Never fails because others are away: restarting would not help.',
     query: probeQuery,
-    handle: ({ node, query }) => {
+    handle: ({ node, query, options }) => {
       const isAlive = node.state !== 'failed' && node.state !== 'stopped';
       const message = node.failure?.message ?? `the node is ${node.state}`;
-      return probe([{ name: 'node', ok: isAlive, message }], query.verbose !== undefined);
+      return probe([{ name: 'node', ok: isAlive, message: worded(message, options) }], query.verbose !== undefined);
     },
   }),
   route({
@@ -64,10 +69,11 @@ export const healthRoutes: readonly Route[] = [
     role: null,
     summary: 'Whether requests should come here: a leader is known, the state is up to date, the storage works.',
     query: probeQuery,
-    handle: ({ node, query }) => {
+    handle: ({ node, query, options }) => {
       const excluded = query.exclude?.split(',') ?? [];
       const checks = readiness(node).filter(({ name }) => !excluded.includes(name));
-      return probe(checks, query.verbose !== undefined);
+      const shown = checks.map((check) => ({ ...check, message: worded(check.message, options) }));
+      return probe(shown, query.verbose !== undefined);
     },
   }),
   route({
@@ -88,9 +94,14 @@ export const healthRoutes: readonly Route[] = [
     query: z.strictObject({
       latest: z.enum(['true']).optional().describe('Checks nothing anew, and says what the last round has found.'),
     }),
-    handle: async ({ node, query }) => {
+    handle: async ({ node, query, options }) => {
       const status = query.latest === undefined ? await node.healthCheck() : node.health();
-      return answer(status, status);
+      const checks = status.checks.map((check) => ({
+        ...check,
+        message: worded(check.message, options),
+        ...(check.nextStep && { nextStep: worded(check.nextStep, options) }),
+      }));
+      return answer(status, { ...status, checks });
     },
   }),
   route({
@@ -98,6 +109,6 @@ export const healthRoutes: readonly Route[] = [
     path: '/why',
     role: 'read',
     summary: 'Why this node is not ready, does not lead or refuses writes, in a sentence with the next step.',
-    handle: ({ node }) => ({ why: node.why() }),
+    handle: ({ node, options }) => ({ why: worded(node.why(), options) }),
   }),
 ];

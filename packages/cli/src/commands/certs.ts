@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { RaftError } from '@raft/core';
 import {
   type CertificateAndKey,
   createAuthority,
@@ -10,6 +12,7 @@ import {
 } from '@raft/security';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
+import { checkWritable } from '../files.js';
 import { isDry, Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
@@ -26,6 +29,13 @@ async function read(dir: string, name: string): Promise<CertificateAndKey> {
   return { cert: await readFile(certFile, 'utf8'), key: await readFile(keyFile, 'utf8') };
 }
 
+async function checkNew(dir: string, name: string): Promise<void> {
+  const present = Object.values(fileNames(dir, name)).find((path) => existsSync(path));
+  if (present !== undefined)
+    throw new RaftError('RAFT_VALIDATION', `nothing was written: ${present} is there already; choose another --dir`);
+  await checkWritable(dir, { mayCreate: true });
+}
+
 /** Commands for the certificates of a cluster: they work on files. */
 export function addCertificateCommands(program: Command, { io, act }: Shell): void {
   const certs = program.command('certs').description('certificates for TLS between nodes');
@@ -34,6 +44,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     .description('make an authority: ca.crt and ca.key')
     .action(
       act(async ({ dir }: Folder, command: Command) => {
+        await checkNew(dir, 'ca');
         if (isDry(command, io, `make an authority in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(fileNames(dir, 'ca'), await createAuthority());
         io.out(`${dir}/ca.crt and ${dir}/ca.key: give the first to every node, and the second to nobody\n`);
@@ -46,9 +57,10 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     .description('make the certificate of a node')
     .action(
       act(async (nodeId: string, hosts: string[], { dir }: Folder, command: Command) => {
+        const issued = await issueCertificate({ authority: await read(dir, 'ca'), nodeId, hosts });
+        await checkNew(dir, nodeId);
         if (isDry(command, io, `make the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
-        const authority = await read(dir, 'ca');
-        await writeCertificateFiles(fileNames(dir, nodeId), await issueCertificate({ authority, nodeId, hosts }));
+        await writeCertificateFiles(fileNames(dir, nodeId), issued);
         io.out(`${dir}/${nodeId}.crt and ${dir}/${nodeId}.key\n`);
         return ExitCode.healthy;
       }),
@@ -58,11 +70,11 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     .description('replace the certificate of a node by one that lives longer; a running node takes it over')
     .action(
       act(async (nodeId: string, { dir }: Folder, command: Command) => {
-        if (isDry(command, io, `replace the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
         const [authority, current] = await Promise.all([read(dir, 'ca'), read(dir, nodeId)]);
-        await writeCertificateFiles(fileNames(dir, nodeId), await renewCertificate({ authority, ...current }), {
-          replace: true,
-        });
+        const renewed = await renewCertificate({ authority, ...current });
+        await checkWritable(dir);
+        if (isDry(command, io, `replace the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
+        await writeCertificateFiles(fileNames(dir, nodeId), renewed, { replace: true });
         io.out(`${dir}/${nodeId}.crt is new\n`);
         return ExitCode.healthy;
       }),

@@ -1,4 +1,5 @@
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { forOperators } from '@raft/config';
 import type { NodeInfo } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
@@ -46,6 +47,7 @@ async function everybody(
 
 function codeOf({ cluster }: NodeStatus, rows: readonly MemberRow[]): ExitCode {
   if (!cluster.hasQuorum) return ExitCode.noQuorum;
+  if (rows.some(({ own }) => own?.cluster.warnings?.some(({ level }) => level === 'degraded'))) return ExitCode.degraded;
   const isWell = ({ status, own }: MemberRow): boolean => own !== null || status === 'active' || status === null;
   return rows.every(isWell) ? ExitCode.healthy : ExitCode.degraded;
 }
@@ -70,7 +72,11 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
         return repeated(session, options.watch, async () => {
           const { status, rows, client } = await everybody(session);
           io.note(`cluster ${status.cluster.id}: ${summaryOf(status)}\n`);
-          if (!status.cluster.hasQuorum) io.note(`${await client.why()}\n`);
+          if (!status.cluster.hasQuorum) io.note(`${forOperators(await client.why())}\n`);
+          for (const { id, own } of rows) {
+            for (const { level, message, nextStep } of own?.cluster.warnings ?? [])
+              io.note(`${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}\n`);
+          }
           session.print.rows('members', rows, memberView);
           if (rows.some(({ own, status: heard }) => own === null && heard === null))
             io.note('how a member does that cannot be asked itself is known to the leader: name it with --endpoint\n');
@@ -98,8 +104,8 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
         const { client, status: node } = await session.anyNode();
         const { checks, status } = await client.health();
         session.print.rows('checks', checks, {
-          columns: { check: ({ name }) => name, level: ({ level }) => level, message: ({ message }) => message },
-          wide: { 'next step': ({ nextStep }) => nextStep, ms: ({ durationMs }) => durationMs.toFixed(1) },
+          columns: { check: ({ name }) => name, level: ({ level }) => level, message: ({ message }) => forOperators(message) },
+          wide: { 'next step': ({ nextStep }) => nextStep && forOperators(nextStep), ms: ({ durationMs }) => durationMs.toFixed(1) },
         });
         io.note(`the node is ${status}\n`);
         if (!node.cluster.hasQuorum) return ExitCode.noQuorum;
@@ -112,7 +118,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
-        const why = await (await session.anyNode()).client.why();
+        const why = forOperators(await (await session.anyNode()).client.why());
         session.print.one('why', { why }, why);
         return ExitCode.healthy;
       }),

@@ -1,3 +1,4 @@
+import type { NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
@@ -12,6 +13,25 @@ function addressOf(text: string): { readonly address: string; readonly port: num
   throw new RaftError('RAFT_VALIDATION', `'${text}' must be HOST:PORT, where the others reach the node`);
 }
 
+const waitHelp = 'wait for an unreachable node until --timeout, instead of 5 seconds';
+
+interface Waiting {
+  readonly wait?: boolean;
+}
+
+function notAMember(id: string, { cluster }: NodeStatus): RaftError | null {
+  const members = cluster.nodes.map((one) => one.id);
+  if (members.includes(id)) return null;
+  const message = `'${id}' is not a member, and nothing was changed; the members are ${members.join(', ')}`;
+  return new RaftError('RAFT_NODE_NOT_FOUND', message);
+}
+
+/** Makes a change once it is confirmed; with `--dry-run`, has the leader check it. Null when nothing was changed. */
+async function change<T>(session: Session, what: string, call: (guard: { dryRun: boolean }) => Promise<T>): Promise<T | null> {
+  if (session.options.dryRun) await call({ dryRun: true });
+  return (await session.confirms(what)) ? call({ dryRun: false }) : null;
+}
+
 /** Commands that change who takes part. */
 export function addMemberCommands(program: Command, { io, act }: Shell): void {
   const member = program.command('member').description('change who takes part');
@@ -20,14 +40,30 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .argument('<id>')
     .argument('<address>', 'HOST:PORT, where the others reach it')
     .option('--learner', 'it stays without a vote until it is promoted')
+    .option('--wait', waitHelp)
     .description('add a member: it catches up, and then votes')
     .action(
-      act(async (id: string, where: string, options: { learner?: boolean }, command: Command) => {
+      act(async (id: string, where: string, { learner, wait = false }: Waiting & { learner?: boolean }, command: Command) => {
         const session = Session.of(command, io);
-        const target = { id, ...addressOf(where), ...(options.learner === true && { learner: true }) };
-        if (!(await session.confirms(`add ${id} at ${where}`))) return ExitCode.healthy;
-        const { index } = await (await session.anyNode()).client.addNode(target);
-        session.print.one('change', { index }, `${id} is a member`);
+        const target = { id, ...addressOf(where), ...(learner === true && { learner }) };
+        const { client } = await session.anyNode();
+        const done = await change(session, `add ${id} at ${where}`, (guard) => client.addNode(target, { ...guard, wait }));
+        if (done !== null) session.print.one('change', done, `${id} is a member`);
+        return ExitCode.healthy;
+      }),
+    );
+  member
+    .command('update')
+    .argument('<id>')
+    .argument('<address>', 'HOST:PORT, where the others reach it from now on')
+    .description('change the address of a member')
+    .action(
+      act(async (id: string, where: string, _, command: Command) => {
+        const session = Session.of(command, io);
+        const target = { id, ...addressOf(where) };
+        const { client } = await session.anyNode();
+        const done = await change(session, `move ${id} to ${where}`, (guard) => client.updateNode(target, guard));
+        if (done !== null) session.print.one('change', done, `${id} is at ${where}`);
         return ExitCode.healthy;
       }),
     );
@@ -36,7 +72,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     promote: ['give a learner a vote', (id: string) => `give ${id} a vote`, 'promoteNode', 'votes'],
     demote: ['take the vote of a member', (id: string) => `take the vote of ${id}`, 'demoteNode', 'votes no longer'],
   } as const;
-  for (const [name, [description, what, method, done]] of Object.entries(changes)) {
+  for (const [name, [description, what, method, text]] of Object.entries(changes)) {
     member
       .command(name)
       .argument('<id>')
@@ -44,11 +80,18 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
       .action(
         act(async (id: string, _, command: Command) => {
           const session = Session.of(command, io);
-          if (!(await session.confirms(what(id)))) return ExitCode.healthy;
           const { client, status } = await session.anyNode();
-          const { index } = await client[method](id);
-          const isKnown = status.cluster.nodes.some((one) => one.id === id);
-          session.print.one('change', { index }, isKnown ? `${id} ${done}` : `${id} is no member, and was none`);
+          const unknown = notAMember(id, status);
+          if (unknown !== null) {
+            if (name !== 'remove') throw unknown;
+            // A repeated removal succeeds. The index guards against a node whose view is out of date.
+            const { index: expectedIndex } = await client.configuration();
+            const same = await client.removeNode(id, { expectedIndex, dryRun: session.options.dryRun });
+            session.print.one('change', same, unknown.message);
+            return ExitCode.healthy;
+          }
+          const done = await change(session, what(id), (guard) => client[method](id, guard));
+          if (done !== null) session.print.one('change', done, `${id} ${text}`);
           return ExitCode.healthy;
         }),
       );
@@ -56,28 +99,47 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
   member
     .command('replace')
     .argument('<old>')
-    .argument('<new>')
+    .argument('<new>', 'the same id for a member that has lost its disk')
     .argument('<address>', 'HOST:PORT of the new one')
-    .description('add a member, and once it votes take another one out')
+    .option('--wait', waitHelp)
+    .description('reset a member that has lost its disk, or add a member and then remove another')
     .action(
-      act(async (old: string, id: string, where: string, _, command: Command) => {
+      act(async (old: string, id: string, where: string, { wait = false }: Waiting, command: Command) => {
         const session = Session.of(command, io);
         const target = { id, ...addressOf(where) };
         const { client, status } = await session.anyNode();
-        const members = status.cluster.nodes.map((one) => one.id);
-        if (!members.includes(old)) {
-          const message = `${old} is no member, and nothing was changed; the members are ${members.join(', ')}`;
-          throw new RaftError('RAFT_NODE_NOT_FOUND', message);
+        const unknown = notAMember(old, status);
+        if (unknown !== null) throw unknown;
+        if (old === id) {
+          const reset = await change(session, `reset ${id} for empty storage at ${where}`, (guard) => client.replaceNode(target, { ...guard, wait }));
+          const next = reset?.pending ? `: start it at ${where} with empty storage, and it gets its vote back` : '';
+          if (reset !== null) session.print.one('change', reset, `${id} was reset${next}`);
+          return ExitCode.healthy;
         }
-        if (!(await session.confirms(`replace ${old} by ${id} at ${where}`))) return ExitCode.healthy;
-        await client.addNode(target);
-        io.note(`${id} votes; removing ${old}\n`);
-        const { index } = await client.removeNode(old);
-        session.print.one('change', { index }, `${id} has taken the place of ${old}`);
+        if (status.cluster.nodes.some((one) => one.id === id && one.suffrage === 'voter')) {
+          const next = `to shrink the cluster, run \`raft member remove ${old}\``;
+          throw new RaftError('RAFT_INVALID_PEER', `${id} is a voter already, and nothing was changed: ${next}`);
+        }
+        const done = await change(session, `replace ${old} by ${id} at ${where}`, async (guard) => {
+          const added = await client.addNode(target, { ...guard, wait });
+          if (guard.dryRun) return added;
+          io.note(`${id} votes; removing ${old}\n`);
+          return client.removeNode(old);
+        });
+        if (done !== null) session.print.one('change', done, `${id} has taken the place of ${old}`);
         return ExitCode.healthy;
       }),
     );
   addLeaderCommands(program, { io, act });
+}
+
+function checkTransfer(status: NodeStatus, to: string | undefined): void {
+  const { hasQuorum, nodes, leader } = status.cluster;
+  if (!hasQuorum) throw new RaftError('RAFT_NO_QUORUM', 'the cluster has no quorum');
+  const unknown = to === undefined ? null : notAMember(to, status);
+  if (unknown !== null) throw unknown;
+  if (nodes.some(({ id, suffrage }) => suffrage === 'voter' && (to === undefined ? id !== leader : id === to))) return;
+  throw new RaftError('RAFT_INVALID_PEER', to === undefined ? 'there is no other voter' : `'${to}' is not a voter`);
 }
 
 function addLeaderCommands(program: Command, { io, act }: Shell): void {
@@ -94,7 +156,8 @@ function addLeaderCommands(program: Command, { io, act }: Shell): void {
       }),
     );
   const handOver = async (session: Session, to: string | undefined): Promise<ExitCode> => {
-    const { client } = await session.anyNode();
+    const { client, status } = await session.anyNode();
+    if (session.options.dryRun) checkTransfer(status, to);
     if (!(await session.confirms(`hand leadership to ${to ?? 'the member that is furthest'}`))) return ExitCode.healthy;
     const result = await client.transferLeadership(to);
     session.print.one('leader', result, `${result.leader} leads`);

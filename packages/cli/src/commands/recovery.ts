@@ -1,11 +1,13 @@
-import { createReadStream, createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createStorage } from '@raft/config';
-import { RaftError, RaftNode } from '@raft/core';
+import { memoryStorage, RaftError, RaftNode } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
+import { checkStoragePlace, checkWritable } from '../files.js';
 import { withProgress } from '../output/progress.js';
 import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
@@ -19,19 +21,25 @@ const configHelp = 'of the node, which must not run';
 
 /** Commands for the day on which something is gone. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
-  program
+  const backups = program
     .command('backup')
     .argument('<file>')
     .description('write the replicated state to a file, while the cluster runs')
     .action(
       act(async (file: string, _, command: Command) => {
-        const { client } = await Session.of(command, io).anyNode();
+        const session = Session.of(command, io);
+        const { client } = await session.anyNode();
+        await checkWritable(dirname(file));
+        if (existsSync(file) && (await stat(file)).isDirectory())
+          throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
+        if (session.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
         const partial = `${file}.part`;
         try {
           await pipeline(
             Readable.from(withProgress(client.backup(io.signal), io)),
             createWriteStream(partial, { mode: 0o600, flush: true }),
           );
+          await RaftNode.verifyBackup(createReadStream(partial));
           await rename(partial, file);
         } finally {
           await rm(partial, { force: true });
@@ -40,24 +48,46 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         return ExitCode.healthy;
       }),
     );
+  backups
+    .command('verify')
+    .argument('<file>')
+    .description('read a backup to its end and check it; needs no cluster')
+    .action(
+      act(async (file: string, _, command: Command) => {
+        const { size } = await stat(file);
+        const info = await RaftNode.verifyBackup(withProgress(createReadStream(file), io, size));
+        const made = new Date(info.created).toISOString();
+        const text = `${file} is intact: cluster ${info.clusterId}, entry ${info.index}, made ${made}`;
+        Session.of(command, io).print.one('backup', info, text);
+        return ExitCode.healthy;
+      }),
+    );
   program
     .command('restore')
     .argument('<file>')
     .requiredOption(configFlag, configHelp)
-    .description('make an empty storage that of a new cluster of one, from a backup')
+    .description('fill an empty storage from a backup; nodes restored from the same backup form one cluster')
     .action(
       act(async (file: string, { config: path }: WithConfig, command: Command) => {
         const session = Session.of(command, io);
         const { size } = await stat(file);
-        const { storage, config, reachedAt } = await createStorage(path, { env: io.env });
+        const configured = await createStorage(path, { env: io.env });
+        const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
+        const options = { nodeId, clusterId, ...reachedAt };
+        await checkStoragePlace(configured);
+        if (session.options.dryRun) {
+          // Opening a store that does not exist would create it.
+          const isNew = configured.path !== undefined && !existsSync(configured.path);
+          await RaftNode.restore(createReadStream(file), isNew ? memoryStorage() : storage, { ...options, dryRun: true });
+        }
         if (!(await session.confirms(`restore ${file} into the storage of ${nodeId}`))) return ExitCode.healthy;
         const backup = withProgress(createReadStream(file), io, size);
-        const result = await RaftNode.restore(backup, storage, { nodeId, clusterId, ...reachedAt });
+        const result = await RaftNode.restore(backup, storage, options);
         session.print.one(
           'restore',
           result,
-          `${nodeId} has the state of entry ${result.index}: start it, and add the others`,
+          `${nodeId} has the state of entry ${result.index}: start it. Restore the same backup on its peers, or add them empty`,
         );
         return ExitCode.healthy;
       }),
@@ -69,8 +99,8 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
         const session = Session.of(command, io);
-        const { storage, config } = await createStorage(path, { env: io.env, existing: true });
-        const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id };
+        const { storage, config, reachedAt } = await createStorage(path, { env: io.env, existing: true });
+        const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
         const found = await RaftNode.recoverCluster({ ...which, dryRun: true });
         io.note(
           `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}\n`,

@@ -1,8 +1,10 @@
 import { once } from 'node:events';
-import { createNode } from '@raft/config';
+import { createNode, createStorage } from '@raft/config';
 import { KvStateMachine } from '@raft/kv';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
+import { checkStoragePlace } from '../files.js';
+import { type Flags, isDry } from '../session.js';
 import type { Shell } from '../shell.js';
 
 /** A node in this process, with a replicated map as its state machine. */
@@ -12,7 +14,13 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
     .requiredOption('-c, --config <file>', 'what the node is: see docs/configuration.md')
     .description('run a node with a replicated map, until Ctrl-C')
     .action(
-      act(async ({ config }: { config: string }) => {
+      act(async ({ config }: { config: string }, command: Command) => {
+        if (command.optsWithGlobals<Flags>().dryRun) {
+          const configured = await createStorage(config, { env: io.env });
+          await checkStoragePlace(configured);
+          isDry(command, io, `start ${configured.config.node_id}`);
+          return ExitCode.healthy;
+        }
         const node = await createNode(config, {
           stateMachine: new KvStateMachine(),
           logTo: { write: io.note },

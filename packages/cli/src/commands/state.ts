@@ -62,8 +62,9 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
+        const { client } = await session.anyNode();
         if (session.isDry('take a snapshot')) return ExitCode.healthy;
-        const { index, bytes, ...rest } = await (await session.anyNode()).client.snapshot();
+        const { index, bytes, ...rest } = await client.snapshot();
         session.print.one('snapshot', { index, bytes, ...rest }, `snapshot of entry ${index}, ${bytes} bytes`);
         return ExitCode.healthy;
       }),

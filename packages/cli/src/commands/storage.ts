@@ -1,4 +1,4 @@
-import { createStorage } from '@raft/config';
+import { createStorage, forOperators } from '@raft/config';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
@@ -37,8 +37,11 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .description('look for damage; nothing is changed')
     .action(
       act(async ({ config: path }: WithConfig) => {
-        const problems = await withStoreProblems(path);
-        for (const problem of problems) io.out(`${problem}\n`);
+        const problems = await withStoreProblems(path).catch((error: unknown) => {
+          if (error instanceof RaftError && error.details.lostWrites) return [error.message];
+          throw error;
+        });
+        for (const problem of problems) io.out(`${forOperators(problem)}\n`);
         if (problems.length === 0) io.out('no damage was found\n');
         return problems.length === 0 ? ExitCode.healthy : ExitCode.degraded;
       }),
@@ -47,9 +50,9 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .description('give free space back to the file system')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
-        if (isDry(command, io, 'write the storage anew without its free space')) return ExitCode.healthy;
         return withStore(path, async (store) => {
           if (store.compact === undefined) throw needs('compaction: it frees space by itself');
+          if (isDry(command, io, 'write the storage anew without its free space')) return ExitCode.healthy;
           await store.compact();
           io.out('compacted\n');
           return ExitCode.healthy;
@@ -60,9 +63,9 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .description('encrypt everything under the present key, so that previous keys are no longer needed')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
-        if (isDry(command, io, 'encrypt every record under the present key')) return ExitCode.healthy;
         return withStore(path, async (store) => {
           if (store.rekey === undefined) throw needs('encryption: set security.enable_encryption');
+          if (isDry(command, io, 'encrypt every record under the present key')) return ExitCode.healthy;
           await store.rekey();
           io.out('every record is under the present key\n');
           return ExitCode.healthy;

@@ -4,6 +4,7 @@ import { describeConfig } from '../describe.js';
 import { isWildcard } from '../rules/cluster.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './configured-node.js';
+import { forOperators } from './operator-words.js';
 import { load } from './packages.js';
 import { credentialsOf } from './tls.js';
 import { advertised } from './transport.js';
@@ -33,6 +34,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         corsOrigins: cors_origins,
         allowUnauthenticated: allow_unauthenticated,
         dashboard,
+        reword: forOperators,
         config: () => describeConfig(node.config),
         reload: () => node.reload(),
         metrics: (accept) => node.metrics(accept),

@@ -12,6 +12,8 @@ import { advertised } from './transport.js';
 export interface ConfiguredStorage {
   readonly storage: Storage;
   readonly config: ResolvedConfig;
+  /** The file or directory of an embedded store, which may not exist yet; undefined for other stores. */
+  readonly path?: string;
   /** Where the node is reached, as far as the configuration says so. */
   readonly reachedAt: { readonly address?: string; readonly port?: number };
 }
@@ -30,7 +32,9 @@ export async function createStorage(
   const { config } = await loadConfig(source, reading);
   if (existing) requireData(config);
   const storage = await encrypted(await storageOf(config, logger), config, logger);
-  return { storage, config, reachedAt: reachedAt(config) };
+  const kind = storageKind(config.storage);
+  const place = kind === 'postgres' || kind === 'memory' ? {} : { path: storageOptions(config)[kind].path };
+  return { storage, config, ...place, reachedAt: reachedAt(config) };
 }
 
 function requireData(config: ResolvedConfig): void {

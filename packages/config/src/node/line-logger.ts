@@ -1,13 +1,39 @@
+import { EventEmitter } from 'node:events';
 import type { Logger } from '@raft/core';
 import type { LoggerOptions } from 'pino';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './configured-node.js';
+import { forOperators } from './operator-words.js';
 
 /** Where lines are written to: `process.stderr`, or anything else that takes text. */
 export interface LineSink {
   write(line: string): unknown;
   /** Whether lines for people may be coloured. Default: no. */
   hasColors?(): boolean;
+}
+
+function ignore(): void {}
+
+/** Drops the lines that cannot be written: a full disk or a closed pipe must not stop the node. */
+function writerTo(sink: LineSink): (line: string) => void {
+  if (sink instanceof EventEmitter && !sink.listeners('error').includes(ignore)) sink.on('error', ignore);
+  return (line) => {
+    try {
+      const result = sink.write(line);
+      if (result instanceof Promise) result.catch(ignore);
+    } catch {
+      // There is no other place to report it.
+    }
+  };
+}
+
+/** The fields of a line that hold sentences. */
+const prose = new Set(['message', 'nextStep', 'reason', 'error', 'why']);
+
+function reworded(line: string): string {
+  const reword = (key: string, value: unknown): unknown =>
+    typeof value === 'string' && prose.has(key) ? forOperators(value) : value;
+  return `${JSON.stringify(JSON.parse(line), reword)}\n`;
 }
 
 /** Writes one JSON object a line, or text for people, as the configuration says at the moment. */
@@ -25,8 +51,9 @@ export async function lineLogger(
   };
   const pretty = prettyFactory({ messageKey: 'message', singleLine: true, colorize: to.hasColors?.() ?? false });
   let { enable_structured: isStructured } = config.observability.logging;
+  const write = writerTo(to);
   return {
-    logger: pino(options, { write: (line) => void to.write(isStructured ? line : pretty(line)) }),
+    logger: pino(options, { write: (line) => write(isStructured ? reworded(line) : pretty(reworded(line))) }),
     companion: {
       adopt({ observability }) {
         isStructured = observability.logging.enable_structured;

@@ -48,7 +48,8 @@ export function rejectChangedType({ storage }: ResolvedConfig): void {
 /** The store that a configuration names. */
 export async function storageOf(config: ResolvedConfig, logger: Logger): Promise<Storage> {
   const options = storageOptions(config);
-  const common = { sync: config.storage.sync_writes, logger };
+  // The store always can sync: with `sync_writes: false` the node still asks it to for its identity and its votes.
+  const common = { logger };
   const kind = storageKind(config.storage);
   rejectChangedType(config);
   switch (kind) {

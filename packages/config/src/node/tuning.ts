@@ -75,6 +75,11 @@ const tables = {
   readonly [G in keyof ResolvedConfig]?: Readonly<Partial<Record<keyof ResolvedConfig[G], Option>>>;
 };
 
+/** Each option with the full name of its key. */
+export const optionKeys: readonly (readonly [string, string])[] = Object.entries(tables).flatMap(([group, table]) =>
+  Object.entries(table).map(([key, option]) => [option, `${group}.${key}`] as const),
+);
+
 /** The numbers of the engine that a configuration decides. */
 export function tuningOf({
   raft,

@@ -1,0 +1,34 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { Cluster } from './support/cluster.js';
+import { raft } from './support/shell.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-operations-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+it('dry runs check and write nothing, and a stopped member is reset in one step', async () => {
+  await using cluster = await Cluster.start(['a', 'b', 'c']);
+  const env = { RAFT_ENDPOINT: cluster.leader.server.url };
+  const [file, config] = [join(folder, 'backup'), join(folder, 'd.yaml')];
+  const storage = `  storage: { type: sqlite, path: ${join(folder, 'd')} }\n`;
+  writeFileSync(config, `consensus:\n  node_id: d\n  advertise_addr: 127.0.0.1\n${storage}`);
+  expect((await raft(['backup', file, '--dry-run'], env)).code).toBe(0);
+  expect(readdirSync(folder)).toEqual(['d.yaml']);
+  await raft(['backup', file], env);
+  expect((await raft(['backup', 'verify', file])).out).toContain('is intact');
+  expect((await raft(['backup', 'verify', config])).code).toBe(1);
+  expect((await raft(['restore', file, '-c', config, '--dry-run'])).code).toBe(0);
+  expect((await raft(['restore', config, '-c', config, '--dry-run'])).code).toBe(1);
+  expect((await raft(['start', '-c', config, '--dry-run'])).code).toBe(0);
+  expect(readdirSync(folder)).toEqual(['backup', 'd.yaml']);
+
+  const { node } = cluster.members.find((one) => !one.node.isLeader)!;
+  const id = node.nodeId;
+  expect((await raft(['member', 'update', id, '0.0.0.0:9', '--dry-run'], env)).code).toBe(1);
+  await node.stop({ graceful: false });
+  expect((await raft(['member', 'update', id, 'memory:9', '-y'], env)).out).toBe(`${id} is at memory:9\n`);
+  const reset = await raft(['member', 'replace', id, id, 'memory:9', '-y'], env);
+  expect(reset).toMatchObject({ code: 0, out: expect.stringContaining('was reset: start it') });
+}, 60_000);
