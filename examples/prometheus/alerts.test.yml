@@ -41,6 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
+              runbook_url: "docs/operations.md#troubleshooting"
               summary: "Cluster c has no leader: nothing can be written"
               next: "Ask any node why: GET /why. Are a majority of the voters up, and do they reach each other?"
   - name: RaftFrequentElections fires
@@ -53,6 +54,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#troubleshooting"
               summary: "Cluster c changes its leader again and again"
               next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
   - name: RaftQuorumAtRisk fires
@@ -66,6 +68,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
+              runbook_url: "docs/operations.md#replace-a-node"
               summary: "Cluster c stops when it loses one more node"
               next: "Bring the silent members back, or replace them: raft member replace"
   - name: RaftReplicationLag fires
@@ -78,6 +81,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, peer: b, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#troubleshooting"
               summary: "b is 20000 entries behind its leader"
               next: "Is its disk or its network slower than the others'?"
   - name: RaftSlowSync fires
@@ -92,6 +96,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#troubleshooting"
               summary: "The disk of a takes 0.991 s to make a write durable"
               next: "Who else writes there? Each write waits for the disks of a majority"
   - name: RaftSnapshotFailing fires
@@ -104,6 +109,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#disk-full"
               summary: "a cannot take snapshots: its log grows"
               next: "The node's log says why"
   - name: RaftHighErrorRate fires
@@ -117,6 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#troubleshooting"
               summary: "More than one write in twenty fails in cluster c"
               next: "The label reason of raft_proposals_rejected_total says why"
   - name: RaftDiskNearlyFull fires
@@ -129,6 +136,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, check: disk-space, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#disk-full"
               summary: "The disk of a is nearly full"
               next: "Free some space: a full disk stops the node"
   - name: RaftCertificateExpiring fires
@@ -141,6 +149,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, check: certificates, severity: warning }
             exp_annotations:
+              runbook_url: "docs/operations.md#tls-and-encryption"
               summary: "The certificate of a expires soon"
               next: "raft certs renew; the node takes the new one without a restart"
   - name: RaftSyncWritesOff fires
@@ -153,5 +162,6 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: critical }
             exp_annotations:
+              runbook_url: "docs/operations.md#troubleshooting"
               summary: "a acknowledges writes that a power cut can lose"
               next: "Set storage.sync_writes to true"

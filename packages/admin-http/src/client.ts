@@ -107,11 +107,17 @@ export class AdminClient {
     const { id: node_id, ...others } = member;
     return this.post('/nodes/add', { node_id, ...others, ...guarded(guard) });
   }
-  updateNode({ id, address, port }: { id: string; address: string; port: number }, guard?: Guard): Promise<MembershipResult> {
+  updateNode(
+    { id, address, port }: { id: string; address: string; port: number },
+    guard?: Guard,
+  ): Promise<MembershipResult> {
     return this.post('/nodes/update', { node_id: id, address, port, ...guarded(guard) });
   }
   /** Resets a member that has lost its disk. `pending`: it was reset, and is not running yet. */
-  replaceNode({ id, address, port }: { id: string; address: string; port: number }, guard?: Waiting): Promise<{ readonly pending: boolean }> {
+  replaceNode(
+    { id, address, port }: { id: string; address: string; port: number },
+    guard?: Waiting,
+  ): Promise<{ readonly pending: boolean }> {
     return this.post('/nodes/replace', { node_id: id, address, port, ...guarded(guard) });
   }
   removeNode(id: string, guard?: Guard): Promise<MembershipResult> {

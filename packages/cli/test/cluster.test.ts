@@ -104,7 +104,7 @@ describe('changing', () => {
     const mistaken = await raft(['member', 'replace', 'aa', 'd', '127.0.0.1:9', '-y'], env);
     expect([mistaken.code, mistaken.notes]).toEqual([
       1,
-      expect.stringContaining(''aa' is not a member, and nothing was changed'),
+      expect.stringContaining("'aa' is not a member, and nothing was changed"),
     ]);
     expect((await raft(['members'], env)).out).not.toMatch(/^d /m);
   });
@@ -113,7 +113,9 @@ describe('changing', () => {
     const unknown = await raft(['member', 'promote', 'z', '-y'], env);
     expect([unknown.code, unknown.out]).toEqual([1, '']);
     expect(unknown.notes).toContain("'z'");
-    expect((await raft(['member', 'remove', 'z', '-y'], env)).out).toContain("'z' is not a member, and nothing was changed; the members are a, b, c");
+    expect((await raft(['member', 'remove', 'z', '-y'], env)).out).toContain(
+      "'z' is not a member, and nothing was changed; the members are a, b, c",
+    );
     expect((await raft(['member', 'add', 'z', 'nowhere', '-y'], env)).notes).toContain('HOST:PORT');
   });
 });

@@ -2,6 +2,7 @@ export { describeConfig } from './describe.js';
 export type { AdminAPIConfig } from './groups/admin-api.js';
 export type { AdvancedConfig } from './groups/advanced.js';
 export type { AutopilotConfig } from './groups/autopilot.js';
+export type { BackupConfig } from './groups/backup.js';
 export type { DiscoveryConfig } from './groups/discovery.js';
 export type { ElectionConfig } from './groups/election.js';
 export type { EventsConfig } from './groups/events.js';

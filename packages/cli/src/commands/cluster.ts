@@ -47,7 +47,8 @@ async function everybody(
 
 function codeOf({ cluster }: NodeStatus, rows: readonly MemberRow[]): ExitCode {
   if (!cluster.hasQuorum) return ExitCode.noQuorum;
-  if (rows.some(({ own }) => own?.cluster.warnings?.some(({ level }) => level === 'degraded'))) return ExitCode.degraded;
+  if (rows.some(({ own }) => own?.cluster.warnings?.some(({ level }) => level === 'degraded')))
+    return ExitCode.degraded;
   const isWell = ({ status, own }: MemberRow): boolean => own !== null || status === 'active' || status === null;
   return rows.every(isWell) ? ExitCode.healthy : ExitCode.degraded;
 }
@@ -75,7 +76,9 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
           if (!status.cluster.hasQuorum) io.note(`${forOperators(await client.why())}\n`);
           for (const { id, own } of rows) {
             for (const { level, message, nextStep } of own?.cluster.warnings ?? [])
-              io.note(`${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}\n`);
+              io.note(
+                `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}\n`,
+              );
           }
           session.print.rows('members', rows, memberView);
           if (rows.some(({ own, status: heard }) => own === null && heard === null))
@@ -104,8 +107,15 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
         const { client, status: node } = await session.anyNode();
         const { checks, status } = await client.health();
         session.print.rows('checks', checks, {
-          columns: { check: ({ name }) => name, level: ({ level }) => level, message: ({ message }) => forOperators(message) },
-          wide: { 'next step': ({ nextStep }) => nextStep && forOperators(nextStep), ms: ({ durationMs }) => durationMs.toFixed(1) },
+          columns: {
+            check: ({ name }) => name,
+            level: ({ level }) => level,
+            message: ({ message }) => forOperators(message),
+          },
+          wide: {
+            'next step': ({ nextStep }) => nextStep && forOperators(nextStep),
+            ms: ({ durationMs }) => durationMs.toFixed(1),
+          },
         });
         io.note(`the node is ${status}\n`);
         if (!node.cluster.hasQuorum) return ExitCode.noQuorum;

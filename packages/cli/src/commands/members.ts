@@ -27,7 +27,11 @@ function notAMember(id: string, { cluster }: NodeStatus): RaftError | null {
 }
 
 /** Makes a change once it is confirmed; with `--dry-run`, has the leader check it. Null when nothing was changed. */
-async function change<T>(session: Session, what: string, call: (guard: { dryRun: boolean }) => Promise<T>): Promise<T | null> {
+async function change<T>(
+  session: Session,
+  what: string,
+  call: (guard: { dryRun: boolean }) => Promise<T>,
+): Promise<T | null> {
   if (session.options.dryRun) await call({ dryRun: true });
   return (await session.confirms(what)) ? call({ dryRun: false }) : null;
 }
@@ -43,14 +47,23 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .option('--wait', waitHelp)
     .description('add a member: it catches up, and then votes')
     .action(
-      act(async (id: string, where: string, { learner, wait = false }: Waiting & { learner?: boolean }, command: Command) => {
-        const session = Session.of(command, io);
-        const target = { id, ...addressOf(where), ...(learner === true && { learner }) };
-        const { client } = await session.anyNode();
-        const done = await change(session, `add ${id} at ${where}`, (guard) => client.addNode(target, { ...guard, wait }));
-        if (done !== null) session.print.one('change', done, `${id} is a member`);
-        return ExitCode.healthy;
-      }),
+      act(
+        async (
+          id: string,
+          where: string,
+          { learner, wait = false }: Waiting & { learner?: boolean },
+          command: Command,
+        ) => {
+          const session = Session.of(command, io);
+          const target = { id, ...addressOf(where), ...(learner === true && { learner }) };
+          const { client } = await session.anyNode();
+          const done = await change(session, `add ${id} at ${where}`, (guard) =>
+            client.addNode(target, { ...guard, wait }),
+          );
+          if (done !== null) session.print.one('change', done, `${id} is a member`);
+          return ExitCode.healthy;
+        },
+      ),
     );
   member
     .command('update')
@@ -111,7 +124,9 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
         const unknown = notAMember(old, status);
         if (unknown !== null) throw unknown;
         if (old === id) {
-          const reset = await change(session, `reset ${id} for empty storage at ${where}`, (guard) => client.replaceNode(target, { ...guard, wait }));
+          const reset = await change(session, `reset ${id} for empty storage at ${where}`, (guard) =>
+            client.replaceNode(target, { ...guard, wait }),
+          );
           const next = reset?.pending ? `: start it at ${where} with empty storage, and it gets its vote back` : '';
           if (reset !== null) session.print.one('change', reset, `${id} was reset${next}`);
           return ExitCode.healthy;

@@ -79,7 +79,10 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         if (session.options.dryRun) {
           // Opening a store that does not exist would create it.
           const isNew = configured.path !== undefined && !existsSync(configured.path);
-          await RaftNode.restore(createReadStream(file), isNew ? memoryStorage() : storage, { ...options, dryRun: true });
+          await RaftNode.restore(createReadStream(file), isNew ? memoryStorage() : storage, {
+            ...options,
+            dryRun: true,
+          });
         }
         if (!(await session.confirms(`restore ${file} into the storage of ${nodeId}`))) return ExitCode.healthy;
         const backup = withProgress(createReadStream(file), io, size);

@@ -6,6 +6,7 @@ import { type LineSink, lineLogger } from './line-logger.js';
 import { type FromCode, nodeOptions } from './node-options.js';
 import { Observation } from './observation.js';
 import { checkPackages } from './packages.js';
+import { scheduledBackups } from './scheduled-backups.js';
 
 /** How a configuration is read, and what a node needs that no file can say. */
 export interface CreateNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown>
@@ -37,6 +38,7 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   const observation = new Observation();
   const companions: Companion[] = [{ refresh: (next) => checkPackages(next, fromCode) }, threshold, observation];
   if (lines !== undefined) companions.push(lines.companion);
+  companions.push(...scheduledBackups(config, logger));
   try {
     const options = await nodeOptions(config, { ...fromCode, logger }, companions);
     return new ConfiguredNode({ options, companions, observation, loaded, load });

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { adminApi } from '../groups/admin-api.js';
 import { advanced } from '../groups/advanced.js';
 import { autopilot } from '../groups/autopilot.js';
+import { backup } from '../groups/backup.js';
 import { discovery } from '../groups/discovery.js';
 import { election } from '../groups/election.js';
 import { events } from '../groups/events.js';
@@ -25,6 +26,7 @@ export const configSchema = z.strictObject(
     storage,
     election,
     health,
+    backup,
     observability,
     security,
     resilience,

@@ -1,0 +1,10 @@
+import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
+import { count, duration, text } from '../schema/value-type.js';
+
+export const backup = group('Scheduled backups, written by this node.', {
+  directory: optionalKey('Where backups are written. Without it, none are.', text()),
+  interval: key('The age of the newest backup at which the next one is written.', duration({ min: 1_000 }), 3_600_000),
+  retain: key('How many backups of this node are kept.', count({ min: 1 }), 24),
+});
+
+export type BackupConfig = GroupConfig<typeof backup>;

@@ -1,0 +1,83 @@
+import { createReadStream, createWriteStream } from 'node:fs';
+import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { type Logger, RaftError, RaftNode } from '@raft/core';
+import type { ResolvedConfig } from '../schema/config.js';
+import type { AnyConfiguredNode, Companion } from './configured-node.js';
+
+const pollMs = 1_000;
+const retryMs = 60_000;
+
+/** Writes verified backups. The schedule follows the times in the file names, so a restart does not reset it. */
+export function scheduledBackups(config: ResolvedConfig, logger: Logger): Companion[] {
+  const { directory, interval, retain } = config.backup;
+  if (directory === undefined) return [];
+  // No id contains `@` after encoding, so nodes and clusters can share a directory.
+  const prefix = `${encodeURIComponent(config.cluster_id)}@${config.node_id}@`;
+  const pathOf = (time: number): string => join(directory, `${prefix}${time}.backup`);
+  const stopped = new AbortController();
+  let timer: NodeJS.Timeout | undefined;
+  let running: Promise<void> | undefined;
+  let failure: string | null = null;
+  let dueAt = 0;
+
+  const write = async (node: AnyConfiguredNode, path: string): Promise<void> => {
+    const partial = join(directory, `${prefix}part`);
+    const { signal } = stopped;
+    try {
+      await pipeline(node.backup({ signal }), createWriteStream(partial, { mode: 0o600, flush: true }), { signal });
+      await RaftNode.verifyBackup(createReadStream(partial));
+      await rename(partial, path);
+    } finally {
+      await rm(partial, { force: true });
+    }
+    // The new name must be durable before older backups are deleted. Windows cannot sync a directory.
+    if (process.platform === 'win32') return;
+    const folder = await open(directory, 'r');
+    await folder.sync().finally(() => folder.close());
+  };
+
+  const writeIfDue = async (node: AnyConfiguredNode): Promise<void> => {
+    await mkdir(directory, { recursive: true });
+    const now = Date.now();
+    const times = (await readdir(directory))
+      .filter((name) => name.startsWith(prefix) && /^[1-9]\d{12}\.backup$/.test(name.slice(prefix.length)))
+      .map((name) => Number.parseInt(name.slice(prefix.length), 10))
+      .sort((a, b) => b - a);
+    dueAt = (times.find((time) => time <= now) ?? 0) + interval;
+    if (now < dueAt) return;
+    await write(node, pathOf(now));
+    dueAt = now + interval;
+    logger.info({ file: pathOf(now) }, 'wrote a backup');
+    for (const time of times.slice(retain - 1)) await rm(pathOf(time), { force: true });
+    failure = null;
+  };
+
+  const onFailure = (error: unknown): void => {
+    if (stopped.signal.aborted) return;
+    failure = `the scheduled backup failed: ${RaftError.from(error).message}`;
+    dueAt = Date.now() + Math.min(interval, retryMs);
+    logger.error({ directory }, failure);
+  };
+
+  const start = async (node: AnyConfiguredNode): Promise<void> => {
+    const nextStep = 'check that backup.directory is writable and has room, and that the cluster has a leader';
+    node.addHealthCheck('backup', () => (failure === null ? null : { level: 'degraded', message: failure, nextStep }));
+    timer = setInterval(() => {
+      if (node.state !== 'running' || node.leader === null || Date.now() < dueAt) return;
+      running ??= writeIfDue(node)
+        .catch(onFailure)
+        .finally(() => {
+          running = undefined;
+        });
+    }, pollMs).unref();
+  };
+
+  const stop = async (): Promise<void> => {
+    clearInterval(timer);
+    stopped.abort();
+    await running;
+  };
+  return [{ start, stop }];
+}
