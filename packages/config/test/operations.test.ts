@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { createNode, forOperators } from '../src/index.js';
 
@@ -26,10 +27,19 @@ it('a scheduled backup replaces only its own old files, also when the log cannot
   const write = (): never => {
     throw new Error('no space');
   };
-  const parts = { storage: { type: 'memory' }, transport: { type: 'memory' } } as const;
+  const parts = {
+    peers: [{ id: 'a', address: 'memory', port: 1 }],
+    admin_api: { enabled: false },
+    storage: { type: 'memory' },
+    transport: { type: 'memory' },
+  } as const;
   const node = await createNode(
     { node_id: 'a', cluster_id: 'c', backup: { directory, retain: 1 }, ...parts },
-    { env: {}, logTo: { write }, stateMachine: { apply() {}, snapshot: () => new Uint8Array(1), restore() {} } },
+    {
+      env: {},
+      logTo: { write },
+      stateMachine: { apply() {}, snapshot: () => Readable.from([new Uint8Array(1)]), restore() {} },
+    },
   );
   onTestFinished(() => node.stop().then(() => rmSync(directory, { recursive: true })));
   await node.start();
