@@ -57,8 +57,8 @@ export const offline = [
   {
     name: 'a recovery stays in its epoch',
     file: 'offline/recover.ts',
-    find: 'laterGeneration(Math.max(hardState.term, log.lastTerm), random)',
-    replace: 'Math.max(hardState.term, log.lastTerm) + 1',
+    find: 'last, ...next, removed',
+    replace: 'last, ...next, term: known.term + 1, removed',
     plan: recovery,
   },
   {
@@ -120,8 +120,8 @@ export const offline = [
   {
     name: 'a restore stays in its epoch',
     file: 'offline/restore.ts',
-    find: 'laterGeneration(term, random)',
-    replace: 'term + 1',
+    find: '...next, removed',
+    replace: '...next, term: term + 1, removed',
     plan: restore,
     fast: true,
   },

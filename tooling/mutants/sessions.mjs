@@ -27,8 +27,8 @@ export const sessions = [
     name: "sessions expire by each node's own clock",
     fast: true,
     file: 'node/applier.ts',
-    find: 'this.parts.sessions.expire(entry.clusterTime);',
-    replace: 'this.parts.sessions.expire(this.parts.clock.now());',
+    find: 'this.parts.sessions.expire(entry);',
+    replace: 'this.parts.sessions.expire({ ...entry, clusterTime: this.parts.clock.now() });',
     only: ['crashes', 'stops'],
   },
   {

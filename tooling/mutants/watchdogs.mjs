@@ -18,8 +18,8 @@ export const watchdogs = [
   {
     name: 'a learner that is to vote never does',
     file: 'node/autopilot.ts',
-    find: 'since !== undefined && now - since >= this.parts.options.stabilizationTimeMs',
-    replace: 'since !== undefined && now - since >= 1e9',
+    find: '(this.expedited.has(id) || now - since >= this.parts.options.stabilizationTimeMs)',
+    replace: 'now - since >= 1e9',
     only: ['membership'],
   },
 ];

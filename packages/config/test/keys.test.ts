@@ -4,6 +4,7 @@ import { adminApi, adminTls } from './keys/admin-api.js';
 import { advanced } from './keys/advanced.js';
 import { autopilot } from './keys/autopilot.js';
 import { level, lmdb, postgres, rocksdb } from './keys/backends.js';
+import { backup } from './keys/backup.js';
 import { discovery } from './keys/discovery.js';
 import { election } from './keys/election.js';
 import { events } from './keys/events.js';
@@ -31,6 +32,7 @@ const observations: Readonly<Record<string, Readonly<Record<string, Observation>
   'storage.rocksdb': rocksdb,
   'storage.lmdb': lmdb,
   'storage.postgres': postgres,
+  backup,
   election,
   health,
   security,

@@ -34,8 +34,11 @@ async function isRemoved(autopilot: AutopilotConfig): Promise<boolean> {
 
 const removal = (says: string, key: AutopilotConfig, expected: boolean): Observation => [
   says,
-  async () => expect(await isRemoved({ dead_server_cleanup: true, ...key })).toBe(expected),
+  async () => expect(await isRemoved({ ...atOnce, dead_server_cleanup: true, ...key })).toBe(expected),
 ];
+
+/** Without the grace period and the minimum size that hold by default. */
+const atOnce = { auto_remove_after: 0, min_quorum: 0 };
 
 export const autopilot: Observations<AutopilotConfig> = {
   stabilization_time: [
@@ -72,8 +75,8 @@ export const autopilot: Observations<AutopilotConfig> = {
   dead_server_cleanup: [
     'a member that is gone is removed',
     async () => {
-      expect(await isRemoved({ dead_server_cleanup: true })).toBe(true);
-      expect(await isRemoved({ dead_server_cleanup: false })).toBe(false);
+      expect(await isRemoved({ ...atOnce, dead_server_cleanup: true })).toBe(true);
+      expect(await isRemoved({ ...atOnce, dead_server_cleanup: false })).toBe(false);
     },
   ],
   auto_remove_after: removal('a member stays until it was silent for so long', { auto_remove_after: '5m' }, false),

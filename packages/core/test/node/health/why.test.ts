@@ -9,7 +9,7 @@ describe('why()', () => {
     await node.start();
     expect(node.why()).toContain('has not heard from b (memory:99), c (memory:100): start them');
     await cluster.start('b');
-    await until(() => node.why().includes('has not heard from c:'));
+    await until(() => node.why().includes('has not heard from c (memory:100):'));
     await node.stop();
     expect(node.why()).toMatch(/^a was stopped: /);
   });
@@ -44,7 +44,7 @@ describe('why()', () => {
     await until(() => leader.why().includes(`bring back ${others.join(' or ')}`));
     await until(() => !leader.isLeader);
     await until(() => leader.why().includes(`has no leader and reaches only 1 of the 2 voters`));
-    expect(leader.why()).toContain(`bring back ${others.join(' or ')}`);
+    expect(leader.why()).toMatch(new RegExp(`bring back ${others.join(' .* or ')} .*recoverCluster`));
   });
 
   it('tells of a failure with its reason', async () => {

@@ -1,0 +1,5 @@
+import { shownBy } from './observation.js';
+
+const scheduled = shownBy(['config/test/operations.test.ts', 'a scheduled backup replaces only its own old files']);
+
+export const backup = { directory: scheduled, interval: scheduled, retain: scheduled };
