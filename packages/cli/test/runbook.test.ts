@@ -1,0 +1,146 @@
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { raft } from './support/shell.js';
+
+const runbook = readFileSync(new URL('../../../docs/operations.md', import.meta.url), 'utf8');
+const folder = mkdtempSync(join(tmpdir(), 'raft-runbook-'));
+const nodes = new Map();
+const patiently = { timeout: 30_000, interval: 100 };
+let movedAside = 0;
+
+afterAll(async () => {
+  await stop(...nodes.keys());
+  rmSync(folder, { recursive: true });
+});
+
+function freePort() {
+  return new Promise((resolve) => {
+    const server = createServer().listen(0, '127.0.0.1', () => {
+      const { port } = server.address();
+      server.close(() => resolve(port));
+    });
+  });
+}
+
+function configure(ids) {
+  const peers = ids.map((id) => ({ id, address: '127.0.0.1', port: nodes.get(id).port }));
+  for (const id of ids) {
+    const { port, adminPort } = nodes.get(id);
+    const consensus = {
+      node_id: id,
+      bind_addr: '127.0.0.1',
+      bind_port: port,
+      peers,
+      transport: { type: 'tcp' },
+      admin_api: { bind_port: adminPort },
+      raft: { heartbeat_interval: '50ms', election_timeout_min: '500ms', election_timeout_max: '1s' },
+      autopilot: { stabilization_time: '100ms' },
+      storage: { path: join(folder, id) },
+    };
+    if (!nodes.get(id).running) writeFileSync(join(folder, `${id}.yaml`), JSON.stringify({ consensus }));
+  }
+}
+
+const envOf = (id) => ({ RAFT_ENDPOINT: `http://127.0.0.1:${nodes.get(id).adminPort}/consensus` });
+
+/** The arguments of a command of the runbook, for node `id`: its files lie in the folder, and its addresses on loopback. */
+function printed(command, id) {
+  expect(runbook).toContain(`\`${command}\``);
+  const words = command.split(' ').slice(1);
+  return words.map((word, i) => {
+    if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1]).port}`;
+    if (word === 'n1.yaml') return join(folder, `${id}.yaml`);
+    return word === 'cluster.backup' ? join(folder, word) : word;
+  });
+}
+
+async function run(command, id = 'n1', code = 0) {
+  const result = await raft([...printed(command, id), '--yes'], command.includes(' -c ') ? {} : envOf(id));
+  expect(result, `${command}: ${result.notes}`).toMatchObject({ code });
+  return result;
+}
+
+function start(...ids) {
+  for (const id of ids) {
+    const controller = new AbortController();
+    const ended = raft(printed('raft start -c n1.yaml', id), {}, [], controller.signal);
+    nodes.get(id).running = { controller, ended };
+  }
+}
+
+async function stop(...ids) {
+  for (const node of ids.map((id) => nodes.get(id))) {
+    node.running?.controller.abort();
+    await node.running?.ended;
+    node.running = undefined;
+  }
+}
+
+function moveAside(...ids) {
+  for (const id of ids) renameSync(join(folder, id), join(folder, `aside-${++movedAside}`));
+}
+
+/** Until these are the healthy voters, and each of them reads the value. */
+async function expectCluster(...ids) {
+  const voters = async () => {
+    const { code, out } = await raft([...printed('raft status'), '-o', 'json'], envOf(ids[0]));
+    return code === 0 && JSON.parse(out).flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []));
+  };
+  await expect.poll(voters, patiently).toEqual(ids);
+  for (const id of ids) {
+    const read = async () => (await raft(['read', '{"type":"get","key":"kept"}', '--timeout', '2s'], envOf(id))).out;
+    await expect.poll(read, patiently).toContain('before');
+  }
+}
+
+it('the procedures of the runbook work as they are printed', async () => {
+  for (const id of ['n1', 'n2', 'n3', 'n4']) nodes.set(id, { port: await freePort(), adminPort: await freePort() });
+  const three = ['n1', 'n2', 'n3'];
+  configure(three);
+  start(...three);
+  const write = async () => (await raft(['apply', 'set', '{"key":"kept","value":"before"}'], envOf('n1'))).code;
+  await expect.poll(write, patiently).toBe(0);
+  await expectCluster(...three);
+
+  configure([...three, 'n4']);
+  start('n4');
+  await run('raft member add n4 10.0.0.4:7000');
+  await expectCluster(...three, 'n4');
+  await run('raft leader stepdown');
+  await run('raft member remove n4');
+  await stop('n4');
+  await expectCluster(...three);
+
+  await stop('n2');
+  moveAside('n2');
+  await run('raft member replace n2 n2 10.0.0.2:7000');
+  start('n2');
+  await expectCluster(...three);
+
+  await stop(...three);
+  for (const id of three) nodes.get(id).port = await freePort();
+  configure(three);
+  start(...three);
+  await expectCluster(...three);
+
+  await run('raft snapshot');
+  await run('raft backup cluster.backup');
+  await run('raft backup verify cluster.backup');
+  await stop(...three);
+  await run('raft storage compact -c n1.yaml');
+  moveAside(...three);
+  for (const id of three) await run('raft restore cluster.backup -c n1.yaml', id);
+  start(...three);
+  await expectCluster(...three);
+
+  await stop('n2', 'n3');
+  await expect.poll(async () => (await run('raft why')).out, patiently).toContain('raft recover');
+  await stop('n1');
+  await run('raft recover -c n1.yaml --dry-run', 'n1', 2);
+  await run('raft recover -c n1.yaml');
+  start('n1');
+  await expectCluster('n1');
+}, 180_000);
