@@ -87,7 +87,7 @@ function moveAside(...ids) {
 async function expectCluster(...ids) {
   const voters = async () => {
     const { code, out } = await raft([...printed('raft status'), '-o', 'json'], envOf(ids[0]));
-    return code === 0 && JSON.parse(out).flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []));
+    return code === 0 && JSON.parse(out).data.flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []));
   };
   await expect.poll(voters, patiently).toEqual(ids);
   for (const id of ids) {
