@@ -240,7 +240,7 @@ function* routesIn(folder: string): Generator<string> {
       yield `${method} ${path}`;
       for (const [, alias] of aliases.matchAll(/'([^']+)'/g)) yield `${method} ${alias}`;
     }
-    for (const [, field] of text.matchAll(/\b([a-z_]+): (?:nodeId|z\.)/g)) yield `{ ${field} }`;
+    for (const [, field] of text.matchAll(/\b([a-z_]+)(?::| =) (?:nodeId|z\.)/g)) yield `{ ${field} }`;
   }
 }
 

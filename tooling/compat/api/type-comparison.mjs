@@ -8,7 +8,7 @@ import { versionOf } from './declarations.mjs';
  */
 
 /** Types that a program passes in but never makes: it gets them from the library, so they may gain required members. */
-const madeByLibrary = new Set(['LoadedConfig', 'ResolvedConfig', 'TransportSettings']);
+const madeByLibrary = new Set(['Coverage', 'LoadedConfig', 'ResolvedConfig', 'TransportSettings']);
 
 const { TypeFlags } = ts;
 const absent = TypeFlags.Undefined | TypeFlags.Null | TypeFlags.Void;
@@ -40,6 +40,8 @@ const isPrivate = ({ name, valueDeclaration }) =>
 export class TypeComparison {
   #checker;
   #exported;
+  /** By identity, because an alias of a computed type, such as `z.output<…>`, does not keep its name. */
+  #madeByLibrary;
   /** Results by direction and pair of types; empty while a pair is being compared. @type {Map<string, string[]>} */
   #results = new Map();
   /** @type {Map<ts.Type, number>} */
@@ -56,6 +58,8 @@ export class TypeComparison {
   constructor(checker, exported) {
     this.#checker = checker;
     this.#exported = exported;
+    const made = [...exported].filter(({ name }) => madeByLibrary.has(name));
+    this.#madeByLibrary = new Set(made.map((symbol) => checker.getDeclaredTypeOfSymbol(symbol)));
   }
 
   /**
@@ -79,7 +83,8 @@ export class TypeComparison {
   compare(old, now, given, path) {
     if (old === now) return [];
     const named = old.aliasSymbol ?? old.getSymbol();
-    const direction = isClass(named) || madeByLibrary.has(named?.name ?? '') ? 'out' : given;
+    const isMade = madeByLibrary.has(named?.name ?? '') || this.#madeByLibrary.has(old);
+    const direction = isClass(named) || isMade ? 'out' : given;
     if (named !== undefined) this.#uses.set(named, (this.#uses.get(named) ?? new Set()).add(direction));
     if (![...membersOf(old), ...membersOf(now)].some(isStructured)) return this.#types(old, now, direction, path);
     const key = `${direction} ${this.#idOf(old)} ${this.#idOf(now)}`;
@@ -137,6 +142,11 @@ export class TypeComparison {
     if (was === undefined && is === undefined) return this.#objects(old, now, direction, path);
     if (was !== undefined && was.generic === is?.generic) {
       return was.args.flatMap((arg, i) => this.compare(arg, is.args[i] ?? arg, direction, path));
+    }
+    // A list of names that the library provides may grow at its end.
+    const areTuples = this.#checker.isTupleType(old) && this.#checker.isTupleType(now);
+    if (direction === 'out' && areTuples && was !== undefined && is !== undefined && was.args.length < is.args.length) {
+      return was.args.flatMap((arg, i) => this.compare(arg, is.args[i] ?? arg, direction, `${path}[${i}]`));
     }
     if (this.#checker.isTypeAssignableTo(source, target)) return [];
     const [from, to] = direction === 'in' ? [was, is] : [is, was];

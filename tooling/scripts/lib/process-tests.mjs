@@ -15,7 +15,6 @@ export const processTests = {
   'apps/cluster/test/observability/observability.test.ts': all,
   'apps/cluster/test/start.test.ts': all,
   'packages/cli/test/program.test.ts': all,
-  'packages/cli/test/runbook.test.ts': all,
   'packages/config/test/discovery.test.ts': /^discovery\.type: (consul|etcd) > /,
   'packages/config/test/postgres.test.ts': /^storage\.type: postgres > /,
   'packages/discovery-consul/test/consul.test.ts': /^with a real /,

@@ -17,6 +17,8 @@ const changes: readonly Change[] = [
   ['a new argument of a callback', 'function f(listener: (a: 1«→, b: 2») => void): void;'],
   ['a new method of a class that is passed in', 'class C { private «x→y»; «→b(): void» } function f(c: C): void;'],
   ['a renamed type parameter', 'function f<«T→U»>(a: «T→U»): «T→U»;'],
+  ['a name at the end of a list', "function f(): readonly ['a', 'b'«→, 'c'»];"],
+  ['a name in the middle of a list', "function f(): readonly ['a', «→'c', »'b'];", '[1]: was "b", is "c"'],
   ['a removed export', '«function g(): void;→»', 'g: was removed'],
   ['a removed type', '«type T = 1;→»', 'T: was removed'],
   ['a class that became an interface', '«class→interface» C {}', 'is no longer a value'],
