@@ -9,14 +9,9 @@ import { eventually } from './cluster.mjs';
 /** Longer than a reboot that dead-server cleanup must not mistake for a death. */
 const REBOOT_MS = 11_000;
 
-/** @param {Cluster} cluster @param {string} id */
-function remove(cluster, id) {
-  return eventually(`${id} is removed`, async () => {
-    const leader = await cluster.leader();
-    await leader.call('removeNode', [id]);
-    return (await leader.call('status', [])).value?.members.every((member) => member.id !== id);
-  });
-}
+/** In all, more than a small disk holds. */
+const LARGE_WRITES = 140;
+const LARGE_BYTES = 1_000_000;
 
 /** @param {boolean} isAll @returns {Fault} */
 const move =
@@ -49,15 +44,11 @@ const wrongStart =
 /** @type {Record<string, Fault>} */
 export const accidents = {
   async churn({ cluster, victim }) {
-    await remove(cluster, victim.id);
+    await cluster.remove(victim.id);
     await victim.kill();
     cluster.wipe(victim);
     return async () => {
-      await eventually(`${victim.id} is added`, async () => {
-        const leader = await cluster.leader();
-        await leader.call('addNode', [victim.id, victim.host, victim.port], 500);
-        return (await leader.call('status', [])).value?.learners.includes(victim.id);
-      });
+      await cluster.add(victim);
       await cluster.start(victim);
       return true;
     };
@@ -89,39 +80,15 @@ export const accidents = {
     await cluster.start(victim);
     await cluster.settle();
     // The copy lacks a write that this very node has acknowledged.
-    await load.timeToWrite([victim]);
+    await eventually(`${victim.id} writes`, async () => (await load.append(victim)).value);
     await victim.kill();
-    cluster.wipe(victim);
+    rmSync(victim.data, { recursive: true });
     cpSync(copy, victim.data, { recursive: true });
     rmSync(copy, { recursive: true });
     cluster.harmed.add(victim);
     return async () => {
       await cluster.start(victim);
       return true;
-    };
-  },
-
-  async 'restore-all'({ cluster, load, victim }) {
-    const backup = join(cluster.options.folder, 'backup');
-    const kept = load.ledger.length;
-    await eventually('a backup is taken', async () => (await victim.call('backup', [backup])).error === undefined);
-    const writtenAfter = `after-backup/${load.epochs.length}`;
-    await eventually('a write follows the backup', async () => (await victim.call('set', [writtenAfter, 1])).value);
-    return async () => {
-      await load.stop();
-      await load.audit(victim);
-      await Promise.all(cluster.nodes.map((node) => node.kill()));
-      for (const node of cluster.nodes) cluster.wipe(node);
-      load.beginEpoch(kept);
-      await cluster.startAll(cluster.nodes, { restoreFrom: backup });
-      load.start(cluster.nodes);
-      return async () => {
-        const reply = await eventually('the restored cluster is read', async () => {
-          const attempt = await victim.call('get', [writtenAfter]);
-          return attempt.error === undefined ? attempt : undefined;
-        });
-        return reply.value === null;
-      };
     };
   },
 
@@ -142,11 +109,58 @@ export const accidents = {
   },
 
   async 'unreachable-member'({ cluster, victim }) {
-    // Nothing listens on port 1 of the victim's own loopback address.
-    const { error } = await victim.call('addNode', ['absent', victim.host, 1], 40_000);
-    return async () => {
-      await remove(cluster, 'absent');
-      return error?.code === 'RAFT_CATCH_UP_TIMEOUT';
+    const port = await cluster.network.deadEnd(victim.host);
+    await eventually('addNode names the unreachable node as the cause', async () => {
+      const { error } = await victim.call('addNode', ['absent', victim.host, port], 40_000);
+      return error?.code === 'RAFT_CATCH_UP_TIMEOUT' && /cannot be reached/.test(error.message);
+    });
+    return async () => async () => {
+      await cluster.remove('absent');
+      return true;
     };
+  },
+
+  async 'wrong-address'({ cluster, victim }) {
+    const { id, host } = victim;
+    const wrongPort = await cluster.network.deadEnd(host);
+    // A running node may correct its address at any time, so the answer is the only evidence.
+    await eventually(`${id} gets a wrong address`, async () => {
+      return (await (await cluster.leader()).call('updateNode', [id, host, wrongPort])).value;
+    });
+    return async () => async () => {
+      await cluster.change(
+        `the address of ${id} is corrected`,
+        (leader) => leader.call('updateNode', [id, host, victim.port]),
+        ({ members }) => members.some((member) => member.id === id && member.port === victim.port),
+      );
+      return true;
+    };
+  },
+
+  /** A new node with `bootstrap_expect: 1` and a slow registry must join, not bootstrap a cluster of its own. */
+  async 'scale-up'({ cluster, load }) {
+    // Its id is the lowest, which makes it the first choice to bootstrap.
+    const node = cluster.create(`a${cluster.processes.length}`, cluster.nodes.length);
+    await cluster.relocate(node);
+    await cluster.start(node, { registered: cluster.peers() });
+    if (node.refusal) throw new Error(`${node.id} refuses to start: ${node.refusal.message}`);
+    await eventually(`${node.id} writes`, async () => (await load.append(node)).value);
+    await load.audit(node);
+    return async () => async () => {
+      await eventually(`${node.id} votes`, async () => (await node.call('status', [])).value?.voters.includes(node.id));
+      await cluster.remove(node.id);
+      await node.kill();
+      cluster.wipe(node);
+      return true;
+    };
+  },
+
+  async 'large-values'({ victim }) {
+    /** @param {number} bytes */
+    const write = (bytes) =>
+      eventually('a large write succeeds', async () => (await victim.call('setLarge', [bytes])).value);
+    for (let i = 0; i < LARGE_WRITES; i++) await write(LARGE_BYTES);
+    await write(0);
+    return async () => true;
   },
 };

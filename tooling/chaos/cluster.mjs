@@ -26,27 +26,47 @@ export async function eventually(what, check) {
 /** The nodes, their network, and the operator who looks after them. */
 export class Cluster {
   network = new Network();
-  /** Nodes whose data a fault has harmed. No other node may need replacing. @type {Set<NodeProcess>} */
+  /** Nodes whose data a fault of this round has harmed. No other node may need replacing. @type {Set<NodeProcess>} */
   harmed = new Set();
+  /** Nodes with a damaged file: they may read the damaged part, and report it, many rounds later. @type {Set<NodeProcess>} */
+  damaged = new Set();
   /** Nodes whose disk was full. No other node may need a restart. @type {Set<NodeProcess>} */
   starved = new Set();
+  /** Also nodes that are members for one round only. @type {NodeProcess[]} */
+  processes = [];
   replacements = 0;
-  #key = randomBytes(32).toString('base64');
+  encryptionKey = randomBytes(32).toString('base64');
+  #onElected;
 
   /**
-   * @param {{ size: number, storage: string, folder: string, smallDisk: string | undefined, mutantUrl: string | undefined }} options
-   *   The first node has its data on `smallDisk`.
+   * @param {{ size: number, storage: string, folder: string, smallDisks: string[], mutantUrl: string | undefined,
+   *   records: import('./records.mjs').Records }} options The first nodes have their data on `smallDisks`.
    * @param {(id: string, term: number) => void} onElected
    */
   constructor(options, onElected) {
     this.options = options;
+    this.#onElected = onElected;
+    this.nodes = Array.from({ length: options.size }, (_, i) => this.create(`n${i + 1}`, i));
+  }
+
+  /** @param {string} id @param {number} slot decides the node's address and disk */
+  create(id, slot) {
+    const { smallDisks, folder, records } = this.options;
     // Loopback addresses derived from the process id, so that runs at the same time do not meet.
-    const subnet = `127.${1 + ((process.pid >> 8) % 250)}.${process.pid & 255}`;
-    this.nodes = Array.from({ length: options.size }, (_, i) => {
-      const id = `n${i + 1}`;
-      const data = join((i === 0 && options.smallDisk) || options.folder, id);
-      return new NodeProcess(id, `${subnet}.${i + 1}`, data, (term) => onElected(id, term));
+    const host = `127.${1 + ((process.pid >> 8) % 250)}.${process.pid & 255}.${slot + 1}`;
+    const disk = smallDisks[slot];
+    const place = { id, host, disk, data: join(disk ?? folder, id), logPath: records.logOf(id) };
+    const node = new NodeProcess(place, (term) => {
+      this.note(`${id} is leader in term ${term}`);
+      this.#onElected(id, term);
     });
+    this.processes.push(node);
+    return node;
+  }
+
+  /** @param {string} event */
+  note(event) {
+    this.options.records.note(event);
   }
 
   /** Gives a node a new address; every later start lists it in `peers`. @param {NodeProcess} node */
@@ -54,21 +74,37 @@ export class Cluster {
     node.port = await this.network.expose(node.host, BIND_PORT);
   }
 
-  /** @param {NodeProcess} node @param {{ withoutKey?: boolean, storage?: string, restoreFrom?: string }} [changes] */
-  start(node, { withoutKey = false, storage = this.options.storage, restoreFrom } = {}) {
+  /** @param {NodeProcess} node @param {{ withoutKey?: boolean, storage?: string } & import('./member.mjs').Preparation} [changes] */
+  async start(node, { withoutKey = false, storage = this.options.storage, ...preparation } = {}) {
+    const members =
+      preparation.registered === undefined
+        ? { peers: this.peers() }
+        : { bootstrap_expect: 1, advertise_port: node.port, discovery: { type: 'dns' } };
     const config = {
       node_id: node.id,
       bind_addr: node.host,
       bind_port: BIND_PORT,
-      peers: this.nodes.map(({ id, host, port }) => ({ id, address: host, port })),
-      raft: { election_timeout_max: ELECTION_TIMEOUT_MAX_MS, snapshot_threshold: 500, trailing_logs: 100 },
+      ...members,
+      raft: {
+        election_timeout_max: ELECTION_TIMEOUT_MAX_MS,
+        // Small enough that a node which was away for seconds needs a snapshot.
+        snapshot_threshold: 500,
+        snapshot_min_bytes: '64KiB',
+        trailing_logs: 20,
+        trailing_bytes: '4MiB',
+      },
       transport: { type: 'tcp' },
       autopilot: { stabilization_time: '300ms', dead_server_cleanup: true },
       storage: { type: storage, path: node.data },
-      security: withoutKey ? {} : { enable_encryption: true, encryption_key: this.#key },
+      security: withoutKey ? {} : { enable_encryption: true, encryption_key: this.encryptionKey },
       admin_api: { enabled: false },
     };
-    return node.start({ config, restoreFrom, mutantUrl: this.options.mutantUrl });
+    await node.start({ config, ...preparation, mutantUrl: this.options.mutantUrl });
+    this.note(node.refusal ? `${node.id} refuses to start: ${node.refusal.message}` : `${node.id} is up`);
+  }
+
+  peers() {
+    return this.nodes.map(({ id, host, port }) => ({ id, address: host, port }));
   }
 
   /** @param {NodeProcess[]} nodes @param {Parameters<Cluster['start']>[1]} [changes] */
@@ -79,11 +115,51 @@ export class Cluster {
   /** @param {NodeProcess} node */
   wipe(node) {
     rmSync(node.data, { recursive: true, force: true });
+    this.damaged.delete(node);
+  }
+
+  /**
+   * Repeats a membership change on the leader until its configuration shows the effect. The call itself is not awaited to
+   * its end, which may need a node that is not running yet.
+   * @param {string} what
+   * @param {(leader: NodeProcess) => Promise<unknown>} request
+   * @param {(configuration: ReturnType<import('./member.mjs').Methods['status']>) => boolean} isDone
+   */
+  async change(what, request, isDone) {
+    await eventually(what, async () => {
+      const leader = await this.leader();
+      await request(leader);
+      // The configuration is committed if an entry after it is.
+      const { value } = await leader.call('status', []);
+      if (!value?.isLeader || value.oldVoters !== null || !isDone(value)) return false;
+      const written = await leader.call('set', ['configured', 1]);
+      return written.error === undefined && (await leader.call('status', [])).value?.term === value.term;
+    });
+    this.note(what);
+  }
+
+  /** @param {NodeProcess} node */
+  add({ id, host, port }) {
+    return this.change(
+      `${id} is added`,
+      (leader) => leader.call('addNode', [id, host, port], 300),
+      ({ members }) => members.some((member) => member.id === id),
+    );
+  }
+
+  /** @param {string} id */
+  remove(id) {
+    return this.change(
+      `${id} is removed`,
+      (leader) => leader.call('removeNode', [id]),
+      ({ members }) => members.every((member) => member.id !== id),
+    );
   }
 
   leader() {
     return eventually('a leader is elected', async () => {
-      for (const node of this.nodes) if ((await node.call('status', [])).value?.isLeader) return node;
+      for (const node of this.processes)
+        if (node.isResponsive && (await node.call('status', [])).value?.isLeader) return node;
       return undefined;
     });
   }
@@ -119,19 +195,19 @@ export class Cluster {
 
   /** @param {NodeProcess} node @param {import('./node-process.mjs').Failure} failure */
   async #repair(node, { code, message }) {
+    this.note(`${node.id} has failed: ${code}: ${message}`);
     await node.kill();
     if (this.starved.delete(node)) return this.start(node);
-    if (!this.harmed.delete(node))
+    if (!this.harmed.delete(node) && !(code === 'RAFT_STORAGE_CORRUPT' && this.damaged.has(node)))
       throw new Error(`${node.id} failed although its data are intact: ${code}: ${message}`);
     if (!/replaceNode|aside|replace/i.test(message))
       throw new Error(`${node.id} failed without advice that can be followed: ${code}: ${message}`);
     this.wipe(node);
-    await eventually(`replaceNode('${node.id}') takes its vote`, async () => {
-      const leader = await this.leader();
-      // The call resolves only once the node has caught up, so its first effect is awaited instead.
-      await leader.call('replaceNode', [node.id], 1_000);
-      return (await leader.call('status', [])).value?.learners.includes(node.id);
-    });
+    await this.change(
+      `replaceNode('${node.id}') takes its vote`,
+      (leader) => leader.call('replaceNode', [node.id], 500),
+      ({ learners }) => learners.includes(node.id),
+    );
     this.replacements++;
     await this.start(node);
   }

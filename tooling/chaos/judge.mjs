@@ -5,7 +5,8 @@ import { checkLinearizable, kv } from '@raft/testing/linearizability';
  * @typedef {import('@raft/testing/linearizability').KvOutput<number>} Output
  * @typedef {{ key: string, value: unknown, version: number }} Entry
  * @typedef {{ leaders: { id: string, term: number }[], uuids: Set<string> }} Epoch
- * @typedef {{ faults: string[], missed: string[], healMs: number }} Round `missed`: planned faults that had no effect.
+ * @typedef {{ faults: string[], missed: string[], healMs: number, cpuWaitMs: number }} Round
+ *   `missed`: planned faults that had no effect. `cpuWaitMs`: the part of `healMs` in which the machine held a process up.
  */
 
 /** The acknowledged writes that are absent, or present with another value or version. @param {Entry[]} acknowledged @param {Entry[]} found */
@@ -20,21 +21,23 @@ export function lostWrites(acknowledged, found) {
 /**
  * Everything that is wrong with a run.
  * @param {{ history: import('@raft/testing/linearizability').Operation<Input, Output>[], epochs: Epoch[], rounds: Round[] }} run
- * @param {number} healLimitMs
+ * @param {{ healLimitMs: number, allowCpuWait?: boolean }} limits
  * @returns {string[]}
  */
-export function judge({ history, epochs, rounds }, healLimitMs) {
+export function judge({ history, epochs, rounds }, { healLimitMs, allowCpuWait = false }) {
   const violations = splits(epochs);
   const result = checkLinearizable(kv(), history);
   if (result.verdict === 'violation') violations.push(`not linearizable: ${result.explanation}`);
   if (result.verdict === 'unknown') violations.push(`linearizability is undecided: ${result.reason}`);
   if (!history.some(({ outcome }) => outcome === 'ok')) violations.push('no operation succeeded');
   if (rounds.length === 0) violations.push('no round of faults was completed');
-  for (const [i, { faults, missed, healMs }] of rounds.entries()) {
+  for (const [i, { faults, missed, healMs, cpuWaitMs }] of rounds.entries()) {
     const round = `round ${i + 1} (${faults.join(' + ')})`;
     for (const name of missed) violations.push(`${round}: ${name} had no effect`);
-    if (healMs > healLimitMs)
-      violations.push(`${round}: first write ${healMs} ms after the heal, limit ${healLimitMs} ms`);
+    if (healMs - (allowCpuWait ? cpuWaitMs : 0) > healLimitMs)
+      violations.push(
+        `${round}: first write ${healMs} ms after the heal (${cpuWaitMs} ms of CPU wait), limit ${healLimitMs} ms`,
+      );
   }
   return violations;
 }

@@ -3,9 +3,15 @@ import { createReadStream, createWriteStream } from 'node:fs';
 import { register, syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { pipeline } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-/** @type {{ host: string, config: import('@raft/config').Config, restoreFrom?: string, mutantUrl?: string }} */
-const { host, config, restoreFrom, mutantUrl } = JSON.parse(process.argv[2] ?? '');
+/**
+ * What an operator does to the storage before the start, and the nodes that a registry lists in place of `peers`.
+ * @typedef {{ restoreFrom?: string, recover?: boolean, registered?: import('@raft/core').DiscoveredNode[] }} Preparation
+ */
+
+/** @type {Preparation & { host: string, config: import('@raft/config').Config, mutantUrl?: string }} */
+const { host, config, restoreFrom, recover, registered, mutantUrl } = JSON.parse(process.argv[2] ?? '');
 process.on('disconnect', () => process.exit(0));
 if (mutantUrl !== undefined) register('./mutant-hooks.mjs', import.meta.url, { data: mutantUrl });
 
@@ -16,7 +22,7 @@ Object.assign(net, {
 });
 syncBuiltinESMExports();
 
-const { RaftNode } = await import('@raft/core');
+const { MemoryRegistry, memoryDiscovery, RaftNode } = await import('@raft/core');
 const { createNode, createStorage } = await import('@raft/config');
 const { KvClient, KvStateMachine } = await import('@raft/kv');
 
@@ -29,14 +35,34 @@ function failureOf(thrown) {
   return { code, message, indeterminate };
 }
 
-async function start() {
-  if (restoreFrom !== undefined) {
-    const { storage, config: resolved, reachedAt } = await createStorage(config, { env: {} });
-    await RaftNode.restore(createReadStream(restoreFrom), storage, { nodeId: resolved.node_id, ...reachedAt });
+/** A registry that takes a second to answer. @param {import('@raft/core').DiscoveredNode[]} nodes */
+async function slowRegistry(nodes) {
+  const registry = new MemoryRegistry();
+  for (const node of nodes) {
+    const other = memoryDiscovery({ registry });
+    await other.start();
+    await other.register(node);
   }
-  const node = await createNode(config, { stateMachine: new KvStateMachine(), env: {}, logTo: process.stderr });
+  const discovery = memoryDiscovery({ registry });
+  return { ...discovery, start: () => sleep(1_000).then(discovery.start) };
+}
+
+async function start() {
+  if (restoreFrom !== undefined || recover) {
+    const { storage, config: resolved, reachedAt } = await createStorage(config, { env: {} });
+    const self = { nodeId: resolved.node_id, ...reachedAt };
+    if (restoreFrom === undefined) await RaftNode.recoverCluster({ storage, ...self });
+    else await RaftNode.restore(createReadStream(restoreFrom), storage, self);
+  }
+  const node = await createNode(config, {
+    stateMachine: new KvStateMachine(),
+    env: {},
+    logTo: process.stderr,
+    ...(registered && { discovery: await slowRegistry(registered) }),
+  });
   node.on('role.leader', ({ data }) => send({ leaderIn: data.term }));
   await node.start();
+  node.on('snapshot.restored', () => send({ installedSnapshot: true }));
   return node;
 }
 
@@ -53,6 +79,8 @@ function methodsOf(node) {
     set: async (key, value) => ({ ...(await kv.set(key, value, options)), uuid: uuid() }),
     /** @param {string} key @param {number} expected @param {number} value */
     cas: (key, expected, value) => kv.cas(key, { value: expected }, value, options),
+    /** @param {number} bytes */
+    setLarge: async (bytes) => (await kv.set('large', 'x'.repeat(bytes))).version,
     /** @param {string} prefix */
     async scan(prefix) {
       const entries = [];
@@ -62,14 +90,20 @@ function methodsOf(node) {
     failure: () => node.failure && failureOf(node.failure),
     status: () => ({
       isLeader: node.isLeader,
+      term: node.term,
       why: node.why(),
       ...node.configuration().configuration,
     }),
     /** @param {string} path */
-    backup: (path) => pipeline(node.backup(), createWriteStream(path)),
+    async backup(path) {
+      await pipeline(node.backup(), createWriteStream(path));
+      return RaftNode.verifyBackup(createReadStream(path));
+    },
+    snapshot: () => node.snapshot(),
     stop: () => node.stop(),
     addNode: node.addNode.bind(node),
     removeNode: node.removeNode.bind(node),
+    updateNode: node.updateNode.bind(node),
     replaceNode: node.replaceNode.bind(node),
     transferLeadership: node.transferLeadership.bind(node),
   };

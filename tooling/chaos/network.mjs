@@ -7,24 +7,41 @@ import { connect, createServer } from 'node:net';
  * @typedef {'reset' | 'hold' | 'dead'} Mode
  */
 
+/** @param {string} host @param {(socket: import('node:net').Socket) => void} onConnection */
+async function listen(host, onConnection) {
+  const server = createServer({ noDelay: true }, onConnection);
+  await once(server.listen(0, host), 'listening');
+  return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
+}
+
 /** A proxy in front of each node. Unlike `TcpProxy` it tells senders apart, by source address, and cuts one direction. */
 export class Network {
   /** How often a cut has stopped traffic: the evidence that a partition happened. */
   blocked = 0;
   /** @type {Map<string, Mode>} */
   #cuts = new Map();
-  /** @type {Map<string, import('node:net').Server>} */
-  #servers = new Map();
+  /** The port at which each host is proxied now. @type {Map<string, number>} */
+  #ports = new Map();
   /** @type {Set<() => void>} */
   #flushes = new Set();
 
-  /** Proxies `host:port` at a new port, which it returns, and closes the previous one. @param {string} host @param {number} port */
+  /**
+   * Proxies `host:port` at a new port, which it returns. The previous one resets every connection from now on.
+   * @param {string} host
+   * @param {number} port
+   */
   async expose(host, port) {
-    const server = createServer({ noDelay: true }, (near) => this.#carry(near, host, port));
-    await once(server.listen(0, host), 'listening');
-    this.#servers.get(host)?.close();
-    this.#servers.set(host, server);
-    return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
+    const exposed = await listen(host, (near) => {
+      if (near.localPort === this.#ports.get(host)) this.#carry(near, host, port);
+      else near.destroy();
+    });
+    this.#ports.set(host, exposed);
+    return exposed;
+  }
+
+  /** A port at which every connection is reset. It stays bound, so that no other program gets the traffic. @param {string} host */
+  deadEnd(host) {
+    return listen(host, (socket) => socket.destroy());
   }
 
   /** @param {string} from @param {string} to @param {Mode} mode */

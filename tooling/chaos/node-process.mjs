@@ -1,10 +1,11 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { openSync } from 'node:fs';
 
 /**
  * @typedef {import('./member.mjs').Methods} Methods
  * @typedef {{ code: string, message: string, indeterminate: boolean }} Failure
- * @typedef {{ id?: number, value?: unknown, error?: Failure, leaderIn?: number }} Message
+ * @typedef {{ id?: number, value?: unknown, error?: Failure, leaderIn?: number, installedSnapshot?: true }} Message
  */
 /**
  * @template T
@@ -17,37 +18,50 @@ export class NodeProcess {
   child;
   /** Why the last start was refused. @type {Failure | undefined} */
   refusal;
-  /** The end of the node's log. */
-  log = '';
   isUp = false;
+  isPaused = false;
+  installedSnapshots = 0;
   /** The port of its proxy, which the other nodes dial. */
   port = 0;
   /** @type {Map<number, (message: Message) => void>} */
   #pending = new Map();
   #lastId = 0;
 
-  /** @param {string} id @param {string} host @param {string} data @param {(term: number) => void} onElected */
-  constructor(id, host, data, onElected) {
+  #log;
+
+  /**
+   * @param {{ id: string, host: string, data: string, disk: string | undefined, logPath: string }} place
+   *   `disk` is the mount point of a small file system that the node has for itself.
+   * @param {(term: number) => void} onElected
+   */
+  constructor({ id, host, data, disk, logPath }, onElected) {
     this.id = id;
     this.host = host;
     this.data = data;
+    this.disk = disk;
+    this.#log = openSync(logPath, 'a');
     this.onElected = onElected;
+  }
+
+  get isResponsive() {
+    return this.isUp && !this.isPaused;
   }
 
   /** Resolves when the node is up or has refused to start. @param {object} spec see member.mjs */
   async start(spec) {
     const args = [JSON.stringify({ host: this.host, ...spec })];
-    const child = fork(new URL('./member.mjs', import.meta.url), args, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
-    this.child = child;
-    child.stderr?.on('data', (bytes) => {
-      this.log = (this.log + bytes).slice(-8_000);
+    const child = fork(new URL('./member.mjs', import.meta.url), args, {
+      stdio: ['ignore', 'ignore', this.#log, 'ipc'],
     });
+    this.child = child;
     child.on('message', (/** @type {Message} */ message) => {
       if (message.leaderIn !== undefined) this.onElected(message.leaderIn);
+      if (message.installedSnapshot) this.installedSnapshots++;
       if (message.id !== undefined) this.#pending.get(message.id)?.(message);
     });
     child.on('close', (code, signal) => {
       this.isUp = false;
+      this.isPaused = false;
       this.child = undefined;
       const error = { code: 'EXITED', message: `the process ended with ${signal ?? code}`, indeterminate: true };
       for (const resolve of this.#pending.values()) resolve({ error });
@@ -78,6 +92,12 @@ export class NodeProcess {
     const closed = once(this.child, 'close');
     this.child.kill('SIGKILL');
     return (await closed)[1] === 'SIGKILL';
+  }
+
+  /** @param {boolean} isPaused */
+  setPaused(isPaused) {
+    this.isPaused = isPaused;
+    this.child?.kill(isPaused ? 'SIGSTOP' : 'SIGCONT');
   }
 
   /** A graceful shutdown. */

@@ -31,20 +31,25 @@ export class Dice {
   }
 }
 
+const cuts = ['partition', 'one-way', 'dead-connections'];
+
+/** The faults that can be added to `name`. None of them harms data. @param {string} name */
+function extrasFor(name) {
+  // Two partitions at once would share their evidence and their heal.
+  if ([...cuts, 'no-quorum', 'all-connections-dead'].includes(name)) return ['pause', 'kill'];
+  if (name === 'pause') return [...cuts, 'kill'];
+  return ['pause', ...cuts, ...(['full-disk', 'low-disks', 'large-values'].includes(name) ? ['kill'] : [])];
+}
+
 /**
- * Endless rounds, as names of faults. Every fault has its turn before any has a second one. Half of the rounds add a pause
- * or a partition, which lose no data: a round harms the data of at most one node.
+ * Endless rounds, as names of faults. Every fault has its turn before any has a second one. Half of the rounds add a pause,
+ * a kill or a partition, so a round harms the data of at most one node.
  * @param {number} seed
  * @param {string[]} names
  * @returns {Generator<string[], never>}
  */
 export function* plan(seed, names) {
   const dice = new Dice(`${seed}/plan`);
-  const extras = ['pause', 'partition', 'one-way', 'dead-connections'];
   for (;;)
-    for (const name of dice.shuffle(names)) {
-      // Two partitions at once would share their evidence and their heal.
-      const choices = name === 'pause' ? extras.slice(1) : extras.includes(name) ? ['pause'] : extras;
-      yield dice.int(2) === 0 ? [name] : [name, dice.pick(choices)];
-    }
+    for (const name of dice.shuffle(names)) yield dice.int(2) === 0 ? [name] : [name, dice.pick(extrasFor(name))];
 }

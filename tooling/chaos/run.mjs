@@ -7,17 +7,19 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SmallDisk, whyNoMount } from '../../packages/testing/dist/storage/mounts.js';
 import { Cluster, ELECTION_TIMEOUT_MAX_MS } from './cluster.mjs';
+import { diskFaults } from './faults.mjs';
 import { judge } from './judge.mjs';
 import { Load } from './load.mjs';
 import { Dice, plan } from './plan.mjs';
+import { Records } from './records.mjs';
 import { catalog, runRound } from './rounds.mjs';
 
 const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb] [--json]
-         [--faults NAME,...] [--mutant NAME] [--no-heal-limit]
+         [--faults NAME,...] [--mutant NAME] [--allow-cpu-wait]
 faults: ${Object.keys(catalog).join(', ')}`;
 const HEAL_LIMIT_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
-/** For the round that is under way when the time is up, and the final checks. */
-const OVERTIME_MS = 240_000;
+/** A stage that takes longer is stuck. */
+const STAGE_LIMIT_MS = 300_000;
 
 /** @param {string} problem @returns {never} */
 function reject(problem) {
@@ -33,10 +35,10 @@ function readOptions() {
         seed: { type: 'string', default: String(randomInt(1e6)) },
         nodes: { type: 'string', default: '3' },
         storage: { type: 'string', default: 'sqlite' },
-        faults: { type: 'string', default: Object.keys(catalog).join() },
+        faults: { type: 'string' },
         mutant: { type: 'string' },
         json: { type: 'boolean' },
-        'no-heal-limit': { type: 'boolean' },
+        'allow-cpu-wait': { type: 'boolean', default: false },
       },
     });
     const seconds = Number(values.seconds);
@@ -44,8 +46,8 @@ function readOptions() {
     if (!/^\d{1,15}$/.test(values.seed)) reject('--seed must be a whole number');
     if (!['3', '5'].includes(values.nodes)) reject('--nodes must be 3 or 5');
     if (!['sqlite', 'level', 'rocksdb', 'lmdb'].includes(values.storage)) reject(`unknown storage '${values.storage}'`);
-    const faults = values.faults.split(',');
-    for (const name of faults) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
+    const faults = values.faults?.split(',');
+    for (const name of faults ?? []) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
     return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
   } catch (error) {
     reject(/** @type {Error} */ (error).message);
@@ -79,61 +81,100 @@ const options = readOptions();
 const { seed, seconds, nodes: size, storage } = options;
 if (process.platform !== 'linux') reject('chaos needs Linux, where all of 127.0.0.0/8 is loopback');
 const mutantUrl = options.mutant === undefined ? undefined : await buildMutant(options.mutant);
-const noMount = options.faults.includes('full-disk') ? whyNoMount() : undefined;
-const names = options.faults.filter((name) => name !== 'full-disk' || noMount === undefined);
-if (names.length === 0) reject(`full-disk cannot run: ${noMount}`);
-const disk = names.includes('full-disk') ? new SmallDisk(128 << 20) : undefined;
+const names = options.faults ?? Object.keys(catalog);
+const needsDisks = names.some((name) => diskFaults.includes(name));
+const noMount = needsDisks ? whyNoMount() : undefined;
+if (noMount !== undefined)
+  reject(`${diskFaults.join(' and ')} cannot run: ${noMount}. Run as root, or select the other faults with --faults`);
+
+// A majority of the nodes gets small disks. The others stay on the real one, with its sync latency.
+const smallDisks = Array.from({ length: needsDisks ? (size + 1) / 2 : 0 }, () => {
+  const disk = new SmallDisk(128 << 20);
+  cleanups.push(() => disk.remove());
+  return disk.path;
+});
 const folder = mkdtempSync(join(tmpdir(), 'raft-chaos-'));
+const records = new Records(seed);
 const load = new Load(new Dice(`${seed}/load`));
-const cluster = new Cluster({ size, storage, folder, smallDisk: disk?.path, mutantUrl }, (id, term) => {
+const cluster = new Cluster({ size, storage, folder, smallDisks, mutantUrl, records }, (id, term) => {
   load.epoch.leaders.push({ id, term });
 });
 cleanups.push(
-  () => disk?.remove(),
   () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }),
   () => {
-    for (const { child } of cluster.nodes) child?.kill('SIGKILL');
+    for (const { child } of cluster.processes) child?.kill('SIGKILL');
   },
 );
 
+/** With --json, standard output is the report alone. */
+const progress = options.json ? console.error : console.log;
 /** @type {import('./judge.mjs').Round[]} */
 const rounds = [];
-let stage = 'start';
+
+/** @template T @param {string} name @param {() => Promise<T>} work */
+async function stage(name, work) {
+  records.note(`--- ${name}`);
+  /** @type {NodeJS.Timeout | undefined} */
+  let timer;
+  /** @type {Promise<never>} */
+  const stuck = new Promise((_, fail) => {
+    timer = setTimeout(fail, STAGE_LIMIT_MS, new Error(`not finished within ${STAGE_LIMIT_MS / 1_000} s`));
+  });
+  try {
+    return await Promise.race([work(), stuck]);
+  } catch (error) {
+    records.note(String(/** @type {Error} */ (error).stack));
+    throw new Error(`${name}: ${/** @type {Error} */ (error).message}`);
+  } finally {
+    clearTimeout(timer);
+  }
+}
 
 async function run() {
-  for (const node of cluster.nodes) await cluster.relocate(node);
-  await cluster.startAll(cluster.nodes);
-  await cluster.settle();
+  await stage('start', async () => {
+    for (const node of cluster.nodes) await cluster.relocate(node);
+    await cluster.startAll(cluster.nodes);
+    await cluster.settle();
+  });
   load.start(cluster.nodes);
   const end = performance.now() + seconds * 1_000;
   for (const faults of plan(seed, names)) {
-    if (performance.now() >= end) break;
-    stage = `round ${rounds.length + 1} (${faults.join(' + ')})`;
-    const round = await runRound(cluster, load, faults, `${seed}/${rounds.length}`);
+    // Faults that were asked for by name all get their turn, however slow the machine is.
+    if (performance.now() >= end && rounds.length >= (options.faults?.length ?? 1)) break;
+    const name = `round ${rounds.length + 1} (${faults.join(' + ')})`;
+    const round = await stage(name, () => runRound(cluster, load, faults, `${seed}/${rounds.length}`));
     rounds.push(round);
-    if (!options.json) console.log(`${stage}: first write ${round.healMs} ms after the heal`);
+    progress(`${name}: first write ${round.healMs} ms after the heal`);
   }
-  stage = 'final checks';
-  await load.stop();
-  for (const node of cluster.nodes) await load.audit(node);
+  await stage('final audit', async () => {
+    await load.stop();
+    for (const node of cluster.nodes) await load.audit(node);
+  });
 }
 
-if (!options.json) console.log(`seed ${seed}, ${size} nodes, ${storage}, ${seconds} s`);
-const overtime = new Promise((_, fail) => setTimeout(fail, seconds * 1_000 + OVERTIME_MS, new Error('out of time')));
-const aborted = await Promise.race([run(), overtime]).then(
+progress(`seed ${seed}, ${size} nodes, ${storage}, ${seconds} s; logs in ${records.folder}`);
+const aborted = await run().then(
   () => [],
-  (/** @type {Error} */ error) => [`${stage}: ${error.message}`],
+  (/** @type {Error} */ error) => [error.message],
 );
-if (aborted.length > 0)
-  for (const node of cluster.nodes) {
-    const why = (await node.call('status', [], 1_000)).value?.why ?? node.refusal?.message ?? 'down';
-    console.error(`--- ${node.id}: ${why}\n${node.log.split('\n').slice(-8).join('\n')}`);
-  }
+void load.stop();
+const statuses = await Promise.all(
+  cluster.nodes.map(async (node) => ({
+    id: node.id,
+    refusal: node.refusal,
+    ...(await node.call('status', [], 1_000)),
+  })),
+);
+await Promise.all(cluster.processes.map((node) => node.kill()));
+
 const history = load.recorder.history();
-const limitMs = options['no-heal-limit'] ? Number.POSITIVE_INFINITY : HEAL_LIMIT_MS;
-const violations = [...aborted, ...judge({ history, epochs: load.epochs, rounds }, limitMs)];
+// Before the checker runs, so that the history survives it.
+records.save('history.json', history);
+const limits = { healLimitMs: HEAL_LIMIT_MS, allowCpuWait: options['allow-cpu-wait'] };
+const violations = [...aborted, ...judge({ history, epochs: load.epochs, rounds }, limits)];
+const ok = violations.length === 0;
 const report = {
-  ok: violations.length === 0,
+  ok,
   seed,
   seconds,
   nodes: size,
@@ -143,22 +184,31 @@ const report = {
   indeterminate: history.filter(({ outcome }) => outcome === 'indeterminate').length,
   auditedWrites: load.ledger.length,
   elections: load.epochs.flatMap(({ leaders }) => leaders).length,
+  installedSnapshots: cluster.processes.reduce((sum, node) => sum + node.installedSnapshots, 0),
   replacements: cluster.replacements,
   slowestHealMs: Math.max(0, ...rounds.map(({ healMs }) => healMs)),
-  healLimitMs: HEAL_LIMIT_MS,
-  healLimitEnforced: !options['no-heal-limit'],
-  leftOut: noMount === undefined ? [] : [`full-disk: ${noMount}`],
+  ...limits,
   notReached: names.filter((name) => !rounds.some(({ faults }) => faults.includes(name))),
   rounds,
   violations,
+  records: ok ? undefined : records.folder,
 };
+if (ok) records.remove();
+else {
+  records.save('report.json', report);
+  records.save('ledger.json', { acknowledged: load.ledger, rejected: [...load.rejected] });
+  records.save('nodes.json', { encryptionKey: cluster.encryptionKey, statuses });
+  for (const node of cluster.nodes) records.copyData(node);
+}
 const summary = [
-  `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.replacements} nodes replaced`,
-  `slowest heal ${report.slowestHealMs} ms, limit ${HEAL_LIMIT_MS} ms${report.healLimitEnforced ? '' : ' (not enforced)'}`,
-  ...report.leftOut.map((what) => `left out: ${what}`),
+  `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.installedSnapshots} snapshots installed, ${report.replacements} nodes replaced`,
+  `slowest heal ${report.slowestHealMs} ms, limit ${HEAL_LIMIT_MS} ms${limits.allowCpuWait ? ' plus CPU wait' : ''}`,
   ...(report.notReached.length > 0 ? [`not reached in this run: ${report.notReached.join(', ')}`] : []),
+  ...(aborted.length > 0
+    ? statuses.map(({ id, value, refusal }) => `${id}: ${value?.why ?? refusal?.message ?? 'down'}`)
+    : []),
   ...violations.map((violation) => `VIOLATION ${violation}`),
-  report.ok ? 'ok' : `failed with seed ${seed}`,
+  ok ? 'ok' : `failed with seed ${seed}; logs, schedule, history and data are in ${records.folder}`,
 ];
 const text = options.json ? JSON.stringify(report, null, 2) : summary.join('\n');
-process.stdout.write(`${text}\n`, () => process.exit(report.ok ? 0 : 1));
+process.stdout.write(`${text}\n`, () => process.exit(ok ? 0 : 1));

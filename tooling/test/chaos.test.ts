@@ -1,10 +1,15 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { judge, lostWrites } from '../chaos/judge.mjs';
-import { plan } from '../chaos/plan.mjs';
+import { Load } from '../chaos/load.mjs';
+import { Dice, plan } from '../chaos/plan.mjs';
+import { runRound } from '../chaos/rounds.mjs';
+
+vi.mock('node:timers/promises', () => ({ setTimeout: async () => {} }));
 
 const write = { client: 1, input: { op: 'set', key: 'k', value: 1 }, outcome: 'ok', invokedAt: 0, returnedAt: 1 };
 const emptyRead = { client: 2, input: { op: 'get', key: 'k' }, outcome: 'ok', invokedAt: 2, returnedAt: 3 };
-const round = { faults: ['kill'], missed: [], healMs: 4_000 };
+const round = { faults: ['kill'], missed: [], healMs: 4_000, cpuWaitMs: 500 };
+const limits = { healLimitMs: 4_000 };
 const epoch = (terms, uuids = ['u']) => ({
   leaders: Object.entries(terms).map(([id, term]) => ({ id, term })),
   uuids: new Set(uuids),
@@ -13,8 +18,8 @@ const good = { history: [write], epochs: [epoch({ a: 1, b: 2 }), epoch({ a: 3 },
 
 describe('the judge of a chaos run', () => {
   it('accepts a correct run, in which an indeterminate write may be absent', () => {
-    expect(judge(good, 4_000)).toEqual([]);
-    expect(judge({ ...good, history: [{ ...write, outcome: 'indeterminate' }, emptyRead] }, 4_000)).toEqual([]);
+    expect(judge(good, limits)).toEqual([]);
+    expect(judge({ ...good, history: [{ ...write, outcome: 'indeterminate' }, emptyRead] }, limits)).toEqual([]);
   });
 
   it.each([
@@ -27,13 +32,52 @@ describe('the judge of a chaos run', () => {
     ['4001 ms after the heal', { rounds: [{ ...round, healMs: 4_001 }] }],
     ['no round', { rounds: [] }],
   ])('reports: %s', (text, change) => {
-    expect(judge({ ...good, ...change }, 4_000)).toEqual([expect.stringContaining(text)]);
+    expect(judge({ ...good, ...change }, limits)).toEqual([expect.stringContaining(text)]);
+  });
+
+  it('allows for the time that processes waited for a CPU when asked to, and for no more', () => {
+    const after = (healMs) => judge({ ...good, rounds: [{ ...round, healMs }] }, { ...limits, allowCpuWait: true });
+    expect(after(4_500)).toEqual([]);
+    expect(after(4_501)).toEqual([expect.stringContaining('4501 ms after the heal')]);
   });
 
   it('finds acknowledged writes that are absent, changed or applied again', () => {
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map((key) => ({ key, value: 1, version: 1 }));
     expect(lostWrites([a, b, c, d], [a, { ...c, value: 2 }, { ...d, version: 2 }])).toEqual([b, c, d]);
   });
+});
+
+describe('the audit of a node', () => {
+  const stored = { key: 'ledger/0/1', value: 1, version: 7 };
+  const failure = (indeterminate) => ({ error: { indeterminate } });
+
+  async function audit(reply, entries) {
+    const load = new Load(new Dice('test'));
+    const node = { id: 'n1', call: async (method) => (method === 'set' ? reply : { value: entries }) };
+    await load.append(node);
+    await load.audit(node, 0);
+  }
+
+  it('accepts an acknowledged write that is present, and either outcome of an indeterminate one', async () => {
+    await expect(audit({ value: stored }, [stored])).resolves.toBeUndefined();
+    for (const entries of [[], [stored]]) await expect(audit(failure(true), entries)).resolves.toBeUndefined();
+  });
+
+  it('fails when an acknowledged write is absent or a rejected one is present', async () => {
+    await expect(audit({ value: stored }, [])).rejects.toThrow('1 acknowledged writes are lost');
+    await expect(audit(failure(false), [stored])).rejects.toThrow('reported as not applied');
+  });
+});
+
+it.each([
+  ['kill', { kill: async () => false }],
+  ['pause', { setPaused: () => {} }],
+])('a round in which %s does not affect the process reports it as missed', async (name, behaviour) => {
+  const node = { id: 'n1', isUp: true, isResponsive: true, call: async () => ({ value: {} }), ...behaviour };
+  const nothing = async () => {};
+  const cluster = { nodes: [node], leader: async () => node, note: nothing, startAll: nothing, settle: nothing };
+  const load = { round: 0, timeToWrite: async () => 1, audit: nothing };
+  expect((await runRound(cluster, load, [name], 'seed')).missed).toEqual([name]);
 });
 
 it('a chaos schedule follows from its seed, and gives every fault a turn before any has a second', () => {

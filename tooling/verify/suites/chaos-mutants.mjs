@@ -1,0 +1,41 @@
+// Shows that a chaos run notices bugs: each mutant must fail it, with the violation that belongs to the bug.
+import { spawnSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+
+export const printsOnly = true;
+
+const lostWrite = /acknowledged writes are lost or changed|not linearizable/;
+const cases = [
+  {
+    mutant: 'entries are applied before they are committed',
+    faults: 'no-quorum',
+    expected: /acknowledged without a quorum/,
+  },
+  { mutant: 'an installed snapshot does not reach the state machine', faults: 'churn', expected: lostWrite },
+  {
+    mutant: 'a call that may still be done is reported as failed',
+    faults: 'no-quorum,pause',
+    expected: /reported as not applied|not linearizable/,
+  },
+];
+
+/** @param {{ root: string, log: (line: string) => void }} context */
+export async function run({ root, log }) {
+  const results = cases.map(({ mutant, faults, expected }) => {
+    // A run ends at the first failed audit; the time is only used up when the mutant survives.
+    const args = ['--seconds', '60', '--seed', '1', '--faults', faults, '--mutant', mutant, '--json'];
+    const { stdout, stderr } = spawnSync(process.execPath, ['tooling/chaos/run.mjs', ...args], {
+      cwd: root,
+      encoding: 'utf8',
+    });
+    if (stdout === '') throw new Error(`chaos did not run with '${mutant}': ${stderr}`);
+    /** @type {{ violations: string[], records?: string }} */
+    const { violations, records } = JSON.parse(stdout);
+    const caughtBy = violations.find((violation) => expected.test(violation))?.split('\n')[0];
+    log(`${caughtBy === undefined ? 'SURVIVED' : 'caught'}: ${mutant}`);
+    if (caughtBy === undefined) return { mutant, caught: false, violations, records };
+    if (records !== undefined) rmSync(records, { recursive: true });
+    return { mutant, caught: true, caughtBy };
+  });
+  return { passed: results.every(({ caught }) => caught), results };
+}
