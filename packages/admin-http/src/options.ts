@@ -1,4 +1,4 @@
-import type { Logger, TlsOptions } from '@raft/core';
+import type { LoggerLike, TlsOptions } from '@raft/core';
 import type { AccessControl } from '@raft/security';
 
 /** What `GET /metrics` answers with. */
@@ -34,7 +34,7 @@ export interface AdminApiOptions {
   /** Rewrites the text of errors, health checks and `/why`: `forOperators` of `@raft/config`. Default: unchanged. */
   readonly reword?: (message: string) => string;
   /** Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 export interface AdminServerOptions extends AdminApiOptions {

@@ -4,7 +4,7 @@ export type { Clock, Random, Timer } from './contracts/clock.js';
 export type { Command } from './contracts/command.js';
 export type { Configuration, Member } from './contracts/configuration.js';
 export type { DiscoveredNode, Discovery, DiscoveryChange } from './contracts/discovery.js';
-export { type Logger, type LogMethod, silentLogger } from './contracts/logger.js';
+export { type Logger, type LoggerLike, type LogMethod, silentLogger, toLogger } from './contracts/logger.js';
 export type {
   AppendRequest,
   AppendResponse,

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import type { DiscoveredNode, Discovery, Logger } from '@raft/core';
+import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import Consul from 'consul';
 
@@ -26,7 +26,7 @@ export interface ConsulDiscoveryOptions {
   /** `false`: look every `refreshIntervalMs` instead of being told. Default true. */
   readonly watch?: boolean;
   /** Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** Finds nodes through Consul's catalogue: each registers a service with a check that it keeps passing. */

@@ -1,5 +1,5 @@
 import { getServers } from 'node:dns';
-import type { DiscoveredNode, Discovery, Logger } from '@raft/core';
+import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import type { Answer, SrvAnswer, StringAnswer, TxtAnswer } from 'dns-packet';
 import { parseServer, Resolver } from './resolver.js';
@@ -21,7 +21,7 @@ export interface DnsDiscoveryOptions {
   /** The longest time between two look-ups; records that live shorter are looked up sooner. Default 30,000. */
   readonly refreshIntervalMs?: number;
   /** Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** Records that live for no time at all are still not asked for more often than this. */

@@ -1,4 +1,4 @@
-import type { DiscoveredNode, Discovery, Logger } from '@raft/core';
+import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import { Etcd3, type IOptions, isRecoverableError, type Lease } from 'etcd3';
 
@@ -23,7 +23,7 @@ export interface EtcdDiscoveryOptions {
   /** `false`: look every `refreshIntervalMs` instead of being told. Default true. */
   readonly watch?: boolean;
   /** Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** Finds nodes through etcd: each keeps a key alive under a lease. */

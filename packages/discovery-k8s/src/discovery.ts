@@ -9,7 +9,7 @@ import {
   type V1EndpointSliceList,
   Watch,
 } from '@kubernetes/client-node';
-import type { DiscoveredNode, Discovery, Logger } from '@raft/core';
+import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 
 export interface K8sDiscoveryOptions {
@@ -30,7 +30,7 @@ export interface K8sDiscoveryOptions {
   /** `false`: look every `refreshIntervalMs` instead of being told. Default true. */
   readonly watch?: boolean;
   /** Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { type ApplyOptions, type ApplyResult, RaftError, type RaftNode, type ReadOptions } from '@raft/core';
 import { commandProblem } from './checks.js';
-import type { JsonValue } from './json.js';
+import type { JsonFields, JsonValue } from './json.js';
 import type {
   KvAnswer,
   KvAnswerTo,
@@ -17,11 +17,11 @@ import type {
 export type KvNode = Pick<RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>, 'apply' | 'applyMany' | 'read'>;
 
 /** What a write did, and the log index at which it did it: `minIndex` of a later read on another node. */
-export type KvWritten<V extends JsonValue = JsonValue> = KvResult<V> & { readonly index: number };
+export type KvWritten<V = JsonValue> = KvResult<V> & { readonly index: number };
 /** A write without a condition is always done. */
 export type KvDone = Extract<KvWritten, { ok: true }>;
 
-export interface KvDeleteOptions<V extends JsonValue = JsonValue> extends ApplyOptions {
+export interface KvDeleteOptions<V = JsonValue> extends ApplyOptions {
   /** Delete only if this holds. Default: in any case. */
   readonly expect?: KvExpectation<V>;
 }
@@ -32,7 +32,7 @@ export interface KvDeleteOptions<V extends JsonValue = JsonValue> extends ApplyO
  *
  * `V` is the caller's promise about the values: what is read is not checked against it.
  */
-export class KvClient<V extends JsonValue = JsonValue> {
+export class KvClient<V extends JsonValue | JsonFields<V> = JsonValue> {
   readonly #node: KvNode;
 
   constructor(node: KvNode) {
@@ -102,7 +102,7 @@ export class KvClient<V extends JsonValue = JsonValue> {
 }
 
 /** `V` is the caller's promise, see the class. */
-function written<V extends JsonValue>({ value, index }: ApplyResult<KvResult>): KvWritten<V> {
+function written<V>({ value, index }: ApplyResult<KvResult>): KvWritten<V> {
   return { ...(value as KvResult<V>), index };
 }
 

@@ -7,6 +7,14 @@ export type JsonValue =
   | readonly JsonValue[]
   | { readonly [name: string]: JsonValue };
 
+/**
+ * `T` if all its fields are JSON. An interface has no index signature, so it is never a `JsonValue`; it is checked field by
+ * field instead. Types with methods, such as `Date` and `Map`, do not pass.
+ */
+export type JsonFields<T> = { readonly [K in keyof T]: JsonField<T[K]> } & object;
+
+type JsonField<T> = T extends JsonValue ? T : T extends (...args: never) => unknown ? never : JsonFields<T>;
+
 /** Deeper values are refused: writing JSON recurses, and where the stack ends differs from node to node. */
 export const maxJsonDepth = 100;
 

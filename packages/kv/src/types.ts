@@ -4,7 +4,7 @@ import type { JsonValue } from './json.js';
  * What must be the case for a conditional command to change anything: the key has this version, where 0 says that it
  * is absent, or this value, compared as JSON.
  */
-export type KvExpectation<V extends JsonValue = JsonValue> = { readonly version: number } | { readonly value: V };
+export type KvExpectation<V = JsonValue> = { readonly version: number } | { readonly value: V };
 
 /** What changes the map. */
 export type KvCommand =
@@ -13,7 +13,7 @@ export type KvCommand =
   | { readonly type: 'delete'; readonly key: string; readonly expect?: KvExpectation };
 
 /** A key with what it holds. */
-export interface KvEntry<V extends JsonValue = JsonValue> {
+export interface KvEntry<V = JsonValue> {
   readonly key: string;
   readonly value: V;
   /** The log index of the command that wrote it last: it only grows, also over a deletion. */
@@ -21,7 +21,7 @@ export interface KvEntry<V extends JsonValue = JsonValue> {
 }
 
 /** What a command did. */
-export type KvResult<V extends JsonValue = JsonValue> =
+export type KvResult<V = JsonValue> =
   /** Done. `version` is the key's version now, 0 when it is gone; `existed` tells whether it was there before. */
   | { readonly ok: true; readonly version: number; readonly existed: boolean }
   /** The expectation did not hold and nothing was changed; `current` is what the key holds. */
@@ -53,14 +53,14 @@ export interface KvCount {
 }
 
 /** One page. It ends early, after at least one entry, where its values exceed 4 MiB. */
-export interface KvPage<V extends JsonValue = JsonValue> {
+export interface KvPage<V = JsonValue> {
   readonly entries: readonly KvEntry<V>[];
   /** What to pass as `after` for the next page; null at the end. */
   readonly next: string | null;
 }
 
 /** The answer to a query of type `Q`. */
-export type KvAnswerTo<Q extends KvQuery, V extends JsonValue = JsonValue> = Q extends KvGet
+export type KvAnswerTo<Q extends KvQuery, V = JsonValue> = Q extends KvGet
   ? KvEntry<V> | null
   : Q extends KvRange
     ? KvPage<V>

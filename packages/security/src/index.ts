@@ -15,6 +15,7 @@ export {
   tokenAuthenticator,
 } from './access/token-authenticator.js';
 export { type AuthorityOptions, createAuthority, type RsaKeyBits } from './certificates/authority.js';
+export type { CertificateAndKey } from './certificates/certificate-and-key.js';
 export { type CertificateDetails, inspectCertificates } from './certificates/inspect.js';
 export {
   type ClientCertificateOptions,
@@ -24,7 +25,6 @@ export {
   type NodeCertificateOptions,
 } from './certificates/issue.js';
 export { type RenewOptions, renewCertificate } from './certificates/renew.js';
-export type { CertificateAndKey } from './certificates/sign.js';
 export type { ValidityOptions } from './certificates/validity.js';
 export { type CertificateFiles, type WriteFilesOptions, writeCertificateFiles } from './certificates/write-files.js';
 export { type EncryptionKey, encryptionKeyId, parseEncryptionKey } from './encryption/key.js';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Logger, RaftError, silentLogger } from '@raft/core';
+import { type LoggerLike, RaftError, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 import type { LevelDatabase } from './database.js';
 
@@ -30,7 +30,7 @@ export interface LevelStorageOptions {
    */
   readonly writeBufferBytes?: number;
   /** Told about `sync: false`. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** The libraries that the package knows how to open. */
@@ -47,7 +47,7 @@ export interface LevelSettings {
   readonly sync: boolean;
   readonly cacheBytes: number;
   readonly writeBufferBytes: number;
-  readonly logger: Logger;
+  readonly logger: LoggerLike;
 }
 
 const isBuffer = between(65_536, 0x7fffffff);

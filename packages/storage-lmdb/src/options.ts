@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Logger, silentLogger } from '@raft/core';
+import { type LoggerLike, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 
 /** What `lmdbStorage` takes. A wrong value throws `RAFT_INVALID_CONFIG`, which lists every problem. */
@@ -20,7 +20,7 @@ export interface LmdbStorageOptions {
    */
   readonly mapSizeBytes?: number;
   /** Told about `sync: false`. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** The options with defaults, checked. */

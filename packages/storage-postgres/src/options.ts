@@ -1,5 +1,5 @@
 import type { ConnectionOptions } from 'node:tls';
-import { type Logger, silentLogger } from '@raft/core';
+import { type LoggerLike, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, type OptionRule, withDefaults } from '@raft/core/storage';
 import { hasValidTls, isDsn } from './dsn.js';
 
@@ -33,7 +33,7 @@ export interface PostgresStorageOptions {
    */
   readonly lockTimeoutMs?: number;
   /** Told about `sync: false`, and when the connection is lost and found. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** The options with defaults, checked. */

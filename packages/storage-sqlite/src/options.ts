@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Logger, silentLogger } from '@raft/core';
+import { type LoggerLike, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 import type { SqliteDriver } from './driver.js';
 import { type SqliteDriverName, sqliteDriverNames } from './drivers/pick.js';
@@ -34,7 +34,7 @@ export interface SqliteStorageOptions {
    */
   readonly walCheckpointBytes?: number;
   /** Told about `sync: false` and about checkpoints that fail. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** The options with defaults, checked. */

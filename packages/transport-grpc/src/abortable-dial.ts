@@ -13,6 +13,8 @@ export function abortableTarget(remote: string, signal: AbortSignal): readonly [
  * Finds hosts as the library does, and puts the signal into their addresses, which it gives to `net.connect` as they are.
  * Closing a channel is not enough: what is being connected then goes on, what is connected waits for the other side to
  * close it as well, and what has failed is tried once more.
+ *
+ * The `experimental` API may change in any release, so package.json pins the library. test/hanging-up.test.ts covers this class.
  */
 class AbortableResolver implements experimental.Resolver {
   private readonly resolver: experimental.Resolver;

@@ -14,10 +14,9 @@ export async function addReflection(server: Server): Promise<void> {
 
 async function load() {
   try {
-    const [{ ReflectionService }, { loadSync }] = await Promise.all([
-      import('@grpc/reflection'),
-      import('@grpc/proto-loader'),
-    ]);
+    // Each awaited directly: only then does a bundler see that it may be missing.
+    const { ReflectionService } = await import('@grpc/reflection');
+    const { loadSync } = await import('@grpc/proto-loader');
     return { ReflectionService, loadSync };
   } catch (cause) {
     const message = 'reflection needs two more packages: npm install @grpc/reflection @grpc/proto-loader';

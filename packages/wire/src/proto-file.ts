@@ -1,2 +1,3 @@
 /** Where raft.proto stands: for gRPC servers that describe themselves, and for clients in other languages. */
-export const protoFile: URL = new URL('../raft.proto', import.meta.url);
+// A CommonJS bundle has no `import.meta.url`, and must load all the same.
+export const protoFile: URL = new URL('../raft.proto', import.meta.url ?? 'file:///');

@@ -8,7 +8,6 @@ import {
   type RaftTuning,
   type StopOptions,
 } from '@raft/core';
-import type { MetricsPage } from '@raft/observability';
 import { withDerived } from '../derived.js';
 import { invalidConfig, type LoadedConfig, missingFile } from '../load.js';
 import { brokenIn, rules } from '../rules/validate.js';
@@ -16,7 +15,7 @@ import type { ResolvedConfig } from '../schema/config.js';
 import { changedKeys, withValuesOf } from './changes.js';
 import { FileWatch } from './file-watch.js';
 import { isLive } from './live-keys.js';
-import type { Observation } from './observation.js';
+import type { MetricsPage, Observation } from './observation.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
 
 /** What lives as long as a node and is not part of it: its server for operators, the certificates that it follows. */

@@ -1,4 +1,4 @@
-import { silentLogger } from '@raft/core';
+import { silentLogger, toLogger } from '@raft/core';
 import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
 import { type Companion, ConfiguredNode } from './configured-node.js';
 import { LogThreshold, levelLogger } from './level-logger.js';
@@ -32,7 +32,7 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   const { config, warnings } = loaded;
   const threshold = new LogThreshold(config);
   const lines = logTo === undefined ? undefined : await lineLogger(config, logTo);
-  const logger = levelLogger(fromCode.logger ?? lines?.logger ?? silentLogger, threshold);
+  const logger = levelLogger(toLogger(fromCode.logger ?? lines?.logger ?? silentLogger), threshold);
   for (const { path, message } of warnings) logger.warn({ key: path }, message);
   await checkPackages(config, fromCode);
   const observation = new Observation();

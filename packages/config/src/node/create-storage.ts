@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { type Logger, RaftError, type Storage, silentLogger } from '@raft/core';
+import { type LoggerLike, RaftError, type Storage, silentLogger } from '@raft/core';
 import { listeningPort } from '../derived.js';
 import { type ConfigSource, type LoadOptions, loadConfig } from '../load.js';
 import { isWildcard } from '../rules/cluster.js';
@@ -19,7 +19,7 @@ export interface ConfiguredStorage {
 }
 
 export interface CreateStorageOptions extends LoadOptions {
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
   /** Rejects where no node has kept anything yet, instead of making an empty storage. Default false. */
   readonly existing?: boolean;
 }

@@ -11,79 +11,84 @@ interface Package {
   readonly by: string;
 }
 
+/** A bundler fails on a package that is not installed, unless the import has a `catch`. */
+function rethrow(error: unknown): never {
+  throw error;
+}
+
 const packages = {
   '@raft/transport-grpc': {
-    load: () => import('@raft/transport-grpc'),
+    load: () => import('@raft/transport-grpc').catch(rethrow),
     isNamed: ({ transport }) => transport.type === 'grpc',
     by: 'transport.type: grpc',
   },
   '@raft/transport-tcp': {
-    load: () => import('@raft/transport-tcp'),
+    load: () => import('@raft/transport-tcp').catch(rethrow),
     isNamed: ({ transport }) => transport.type === 'tcp',
     by: 'transport.type: tcp',
   },
   '@raft/storage-sqlite': {
-    load: () => import('@raft/storage-sqlite'),
+    load: () => import('@raft/storage-sqlite').catch(rethrow),
     isNamed: ({ storage }) => storageKind(storage) === 'sqlite',
     by: 'storage.type: sqlite',
   },
   '@raft/storage-level': {
-    load: () => import('@raft/storage-level'),
+    load: () => import('@raft/storage-level').catch(rethrow),
     isNamed: ({ storage }) => ['level', 'rocksdb'].includes(storageKind(storage)),
     by: 'storage.type: level or rocksdb',
   },
   '@raft/storage-lmdb': {
-    load: () => import('@raft/storage-lmdb'),
+    load: () => import('@raft/storage-lmdb').catch(rethrow),
     isNamed: ({ storage }) => storageKind(storage) === 'lmdb',
     by: 'storage.type: lmdb',
   },
   '@raft/storage-postgres': {
-    load: () => import('@raft/storage-postgres'),
+    load: () => import('@raft/storage-postgres').catch(rethrow),
     isNamed: ({ storage }) => storageKind(storage) === 'postgres',
     by: 'storage.type: postgres',
   },
   '@raft/discovery-dns': {
-    load: () => import('@raft/discovery-dns'),
+    load: () => import('@raft/discovery-dns').catch(rethrow),
     isNamed: ({ discovery }) => discovery.type === 'dns',
     by: 'discovery.type: dns',
   },
   '@raft/discovery-consul': {
-    load: () => import('@raft/discovery-consul'),
+    load: () => import('@raft/discovery-consul').catch(rethrow),
     isNamed: ({ discovery }) => discovery.type === 'consul',
     by: 'discovery.type: consul',
   },
   '@raft/discovery-etcd': {
-    load: () => import('@raft/discovery-etcd'),
+    load: () => import('@raft/discovery-etcd').catch(rethrow),
     isNamed: ({ discovery }) => discovery.type === 'etcd',
     by: 'discovery.type: etcd',
   },
   '@raft/discovery-k8s': {
-    load: () => import('@raft/discovery-k8s'),
+    load: () => import('@raft/discovery-k8s').catch(rethrow),
     isNamed: ({ discovery }) => discovery.type === 'kubernetes',
     by: 'discovery.type: kubernetes',
   },
   '@raft/resilience': {
-    load: () => import('@raft/resilience'),
+    load: () => import('@raft/resilience').catch(rethrow),
     isNamed: ({ discovery }) => discovery.type !== 'static',
     by: 'discovery.type: other than static',
   },
   '@raft/observability': {
-    load: () => import('@raft/observability'),
+    load: () => import('@raft/observability').catch(rethrow),
     isNamed: ({ observability: { metrics, tracing } }) => metrics.enabled || tracing.enabled,
     by: 'observability.metrics.enabled or observability.tracing.enabled: true',
   },
   '@opentelemetry/api': {
-    load: () => import('@opentelemetry/api'),
+    load: () => import('@opentelemetry/api').catch(rethrow),
     isNamed: ({ observability: { metrics, tracing } }) => metrics.enabled || tracing.enabled,
     by: 'observability.metrics.enabled or observability.tracing.enabled: true',
   },
   '@raft/admin-http': {
-    load: () => import('@raft/admin-http'),
+    load: () => import('@raft/admin-http').catch(rethrow),
     isNamed: ({ admin_api }) => admin_api.enabled,
     by: 'admin_api.enabled: true',
   },
   '@raft/security': {
-    load: () => import('@raft/security'),
+    load: () => import('@raft/security').catch(rethrow),
     isNamed: ({ security, admin_api: { enabled, enable_auth, tls } }) =>
       security.enable_tls ||
       security.enable_mtls ||

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type Logger, memoryStorage, RaftError, type Storage } from '@raft/core';
+import { type LoggerLike, memoryStorage, RaftError, type Storage } from '@raft/core';
 import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './configured-node.js';
@@ -46,7 +46,7 @@ export function rejectChangedType({ storage }: ResolvedConfig): void {
 }
 
 /** The store that a configuration names. */
-export async function storageOf(config: ResolvedConfig, logger: Logger): Promise<Storage> {
+export async function storageOf(config: ResolvedConfig, logger: LoggerLike): Promise<Storage> {
   const options = storageOptions(config);
   // The store always can sync: with `sync_writes: false` the node still asks it to for its identity and its votes.
   const common = { logger };
@@ -76,7 +76,7 @@ export async function storageOf(config: ResolvedConfig, logger: Logger): Promise
 }
 
 /** The store behind encryption, where the configuration asks for it. */
-export async function encrypted(storage: Storage, { security }: ResolvedConfig, logger: Logger): Promise<Storage> {
+export async function encrypted(storage: Storage, { security }: ResolvedConfig, logger: LoggerLike): Promise<Storage> {
   const { enable_encryption, encryption_key, previous_encryption_keys } = security;
   if (!enable_encryption || encryption_key === undefined) return storage;
   const { encryptedStorage } = await load('@raft/security');

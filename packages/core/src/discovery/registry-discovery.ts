@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '../contracts/discovery.js';
-import type { Logger } from '../contracts/logger.js';
+import type { LoggerLike } from '../contracts/logger.js';
 import { RaftError } from '../errors.js';
 import { isOwn } from './own-registration.js';
 import { unlessAborted } from './unless-aborted.js';
@@ -36,7 +36,7 @@ export interface RegistryOptions {
   /** How long a registration lives without its node, which renews it by then also after an outage. Default: not known. */
   readonly ttlMs?: number;
   /** Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** Pauses after failures of a watch: from the first to the last, twice as long each time, shortened by chance. */

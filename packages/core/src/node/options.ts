@@ -1,6 +1,6 @@
 import type { Clock, Random } from '../contracts/clock.js';
 import type { Discovery } from '../contracts/discovery.js';
-import { type Logger, silentLogger } from '../contracts/logger.js';
+import { type Logger, type LoggerLike, silentLogger, toLogger } from '../contracts/logger.js';
 import type { Observer } from '../contracts/observer.js';
 import type { Codec, StateMachine } from '../contracts/state-machine.js';
 import type { Storage } from '../contracts/storage.js';
@@ -193,8 +193,8 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly codec?: Codec<C>;
   /** How the results of session commands become bytes, to be told again to a client that repeats one. Default: JSON. */
   readonly resultCodec?: Codec<R>;
-  /** Default: silent. */
-  readonly logger?: Logger;
+  /** A pino logger, or `console`, which gets the lines from `info` up. Default: silent. */
+  readonly logger?: LoggerLike;
   /** Hears what the node does, for metrics and traces. More can be added by `RaftNode.observe`. */
   readonly observer?: Observer;
   /** Default: the system's clocks. */
@@ -296,7 +296,10 @@ export function resolveOptions<C, R, Q, A>(
   const leaderStickinessMs = options.electionTimeoutMinMs ?? defaultTuning.electionTimeoutMinMs;
   const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
   const { nodeId, clusterId = 'default' } = given;
-  const logger = boundedLogger((given.logger ?? silentLogger).child({ nodeId, clusterId }), given.clock ?? systemClock);
+  const logger = boundedLogger(
+    toLogger(given.logger ?? silentLogger).child({ nodeId, clusterId }),
+    given.clock ?? systemClock,
+  );
   const resolved: ResolvedOptions<C, R, Q, A> = {
     ...defaultTuning,
     leaderStickinessMs,

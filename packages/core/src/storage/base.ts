@@ -1,4 +1,4 @@
-import type { Logger } from '../contracts/logger.js';
+import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
 import type { DiskSpace, Storage } from '../contracts/storage.js';
 import { diskSpaceAt } from '../disk/disk-space.js';
 import type { StorageEngine } from './engine.js';
@@ -25,7 +25,7 @@ export interface BaseOptions {
   readonly errors: StoreErrors;
   /** `false`: no write waits for the disk, whatever its own `sync` says. */
   readonly sync: boolean;
-  readonly logger: Logger;
+  readonly logger: LoggerLike;
 }
 
 /**
@@ -43,7 +43,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   protected constructor({ errors, sync, logger, path }: BaseOptions) {
     super(errors);
     if (path !== undefined) this.diskSpace = () => diskSpaceAt(path);
-    this.logger = logger;
+    this.logger = toLogger(logger);
     this.sync = sync;
   }
 

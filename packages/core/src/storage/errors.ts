@@ -1,4 +1,4 @@
-import type { Logger } from '../contracts/logger.js';
+import type { LoggerLike } from '../contracts/logger.js';
 import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../errors.js';
 
 /** What stores of every kind run into, and what it means for the caller. */
@@ -109,7 +109,7 @@ export class StoreErrors {
   }
 
   /** Says something that needs no error, in the same form. */
-  warn(logger: Logger, message: string, error?: unknown): void {
+  warn(logger: LoggerLike, message: string, error?: unknown): void {
     const { store, place } = this.#options;
     logger.warn({ store: place, ...(error !== undefined && { error }) }, `${store}: ${message}`);
   }

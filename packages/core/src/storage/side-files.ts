@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
-import type { Logger } from '../contracts/logger.js';
+import type { LoggerLike } from '../contracts/logger.js';
 import { syncDirectory, syncFile } from './claim.js';
 import type { StoreErrors } from './errors.js';
 
@@ -32,7 +32,7 @@ export interface SideFilesOptions {
   /** The file whose existence says that writes were lost. */
   readonly lost: string;
   readonly errors: StoreErrors;
-  readonly logger: Logger;
+  readonly logger: LoggerLike;
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { PeerCertificate } from 'node:tls';
-import { type Clock, type Logger, RaftError, silentLogger, systemClock } from '@raft/core';
+import { type Clock, type LoggerLike, RaftError, silentLogger, systemClock } from '@raft/core';
 import { Audit, type AuditRecord } from './audit.js';
 import { roleOfCertificate } from './certificate-role.js';
 import { FailureLimiter } from './failure-limiter.js';
@@ -20,7 +20,7 @@ export interface AccessControlOptions {
   /** Called with every refusal, and with the outcome of everything that `perform` does. */
   readonly onAudit?: (record: AuditRecord) => void;
   /** Gets the audit records, too, at level info. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
   /** Default: the system's. */
   readonly clock?: Pick<Clock, 'now' | 'wallNow'>;
 }

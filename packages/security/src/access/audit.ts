@@ -1,4 +1,4 @@
-import { type Clock, type Logger, RaftError, type RaftErrorCode } from '@raft/core';
+import { type Clock, type LoggerLike, RaftError, type RaftErrorCode } from '@raft/core';
 
 /** One line of the audit log, as plain data. */
 export interface AuditRecord {
@@ -16,7 +16,7 @@ export interface AuditRecord {
 
 export interface AuditOptions {
   readonly listener: ((record: AuditRecord) => void) | undefined;
-  readonly logger: Logger;
+  readonly logger: LoggerLike;
   readonly clock: Pick<Clock, 'wallNow'>;
 }
 

@@ -1,6 +1,7 @@
 import { invalid } from '../errors.js';
+import type { CertificateAndKey } from './certificate-and-key.js';
 import { nameFields } from './name-fields.js';
-import { type CertificateAndKey, makeCertificate } from './sign.js';
+import { makeCertificate } from './sign.js';
 import { type ValidityOptions, validityOf, validityProblems } from './validity.js';
 
 /** What `createAuthority` takes. `days` is 3,650 by default. */

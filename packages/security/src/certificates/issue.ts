@@ -3,9 +3,10 @@ import type { TlsCredentials } from '@raft/core';
 import { isRole, type Role, roles } from '../access/roles.js';
 import { invalid } from '../errors.js';
 import { keyProblems, type RsaKeyBits } from './authority.js';
+import type { CertificateAndKey } from './certificate-and-key.js';
 import { issuerFrom } from './issuer.js';
 import { nameFields } from './name-fields.js';
-import { type CertificateAndKey, makeCertificate } from './sign.js';
+import { makeCertificate } from './sign.js';
 import { type CertificateSubject, clientPrefix, nameProblems } from './subject.js';
 import { type ValidityOptions, validityOf, validityProblems } from './validity.js';
 

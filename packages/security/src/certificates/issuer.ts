@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import forge from 'node-forge';
 import { invalid, reasonOf } from '../errors.js';
-import type { CertificateAndKey } from './sign.js';
+import type { CertificateAndKey } from './certificate-and-key.js';
 
 /** An authority that was checked, as node-forge takes it. */
 export interface Issuer {

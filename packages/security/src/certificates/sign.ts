@@ -1,12 +1,9 @@
 import { generateKeyPair, sign } from 'node:crypto';
 import { promisify } from 'node:util';
-import type { TlsCredentials } from '@raft/core';
 import forge from 'node-forge';
+import type { CertificateAndKey } from './certificate-and-key.js';
 import type { Issuer } from './issuer.js';
 import type { Validity } from './validity.js';
-
-/** A certificate with its private key, both PEM. */
-export type CertificateAndKey = Pick<TlsCredentials, 'cert' | 'key'>;
 
 /** All that is in a certificate besides keys and signature. */
 export interface CertificateContent extends Validity {

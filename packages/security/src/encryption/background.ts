@@ -1,4 +1,4 @@
-import type { Logger } from '@raft/core';
+import type { LoggerLike } from '@raft/core';
 
 /** The encryption of older records that nobody waits for. */
 export class BackgroundRekey {
@@ -6,7 +6,7 @@ export class BackgroundRekey {
   readonly #ended: Promise<void>;
 
   /** `rekey` resolves to the number of records that it encrypted. */
-  constructor(rekey: (signal: AbortSignal) => Promise<number>, logger: Logger) {
+  constructor(rekey: (signal: AbortSignal) => Promise<number>, logger: LoggerLike) {
     this.#ended = this.#run(rekey, logger);
   }
 
@@ -16,7 +16,7 @@ export class BackgroundRekey {
     await this.#ended;
   }
 
-  async #run(rekey: (signal: AbortSignal) => Promise<number>, logger: Logger): Promise<void> {
+  async #run(rekey: (signal: AbortSignal) => Promise<number>, logger: LoggerLike): Promise<void> {
     const { signal } = this.#controller;
     try {
       const records = await rekey(signal);

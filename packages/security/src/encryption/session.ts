@@ -1,4 +1,4 @@
-import type { BatchOp, KeyValue, Logger, RangeOptions, Storage } from '@raft/core';
+import type { BatchOp, KeyValue, LoggerLike, RangeOptions, Storage } from '@raft/core';
 import {
   checkBatch,
   checkKey,
@@ -87,7 +87,7 @@ export class EncryptedSession implements StorageSession {
   }
 
   /** Encrypts what is under previous keys, until it is done, or `rekey` or `close` is called. */
-  rekeyInBackground(logger: Logger): void {
+  rekeyInBackground(logger: LoggerLike): void {
     const { current } = this.#options.keyring;
     this.#background = new BackgroundRekey((signal) => this.#rekey(current, signal), logger);
   }

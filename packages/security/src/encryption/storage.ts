@@ -1,4 +1,4 @@
-import { type DiskSpace, type Logger, type Storage, silentLogger } from '@raft/core';
+import { type DiskSpace, type LoggerLike, type Storage, silentLogger } from '@raft/core';
 import { SessionStorage, StoreErrors } from '@raft/core/storage';
 import { type EncryptionKey, MasterKey } from './key.js';
 import { Keyring } from './keyring.js';
@@ -18,7 +18,7 @@ export interface EncryptedStorageOptions {
    */
   readonly rekeyOnOpen?: boolean;
   /** Told when previous keys are no longer needed. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 export interface RekeyOptions {
@@ -55,7 +55,7 @@ class EncryptedStore extends SessionStorage<EncryptedSession> implements Encrypt
   readonly #storage: Storage;
   readonly #keyring: Keyring;
   readonly #rekeyOnOpen: boolean;
-  readonly #logger: Logger;
+  readonly #logger: LoggerLike;
 
   constructor(storage: Storage, options: EncryptedStorageOptions) {
     const { key, previousKeys = [], rekeyOnOpen = true, logger = silentLogger } = options;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { type Logger, type RaftError, silentLogger, type TlsCredentials, type TlsSource } from '@raft/core';
+import { type LoggerLike, type RaftError, silentLogger, type TlsCredentials, type TlsSource } from '@raft/core';
 import { type CertificateDetails, inspectCertificates } from '../certificates/inspect.js';
 import type { CertificateFiles } from '../certificates/write-files.js';
 import { invalid, reasonOf } from '../errors.js';
@@ -14,7 +14,7 @@ export interface TlsFilesOptions extends CertificateFiles {
    */
   readonly checkIntervalMs?: number;
   /** Told about every replacement, and about files that are refused. Default: silent. */
-  readonly logger?: Logger;
+  readonly logger?: LoggerLike;
 }
 
 /** Until when a certificate is good, for health and metrics. */
@@ -39,7 +39,7 @@ const refusal = (error: unknown): RaftError => invalid('TLS credentials', [reaso
 
 class WatchedTlsFiles implements TlsFiles {
   readonly #files: CertificateFiles;
-  readonly #logger: Logger;
+  readonly #logger: LoggerLike;
   readonly #listeners = new Set<() => void>();
   readonly #watch: FileWatch | undefined;
   #current: TlsCredentials;

@@ -1,5 +1,6 @@
 import type { Database, Statement } from 'sqlite3';
 import type { SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
+import { importNative } from './import-native.js';
 
 type Callback<T> = (error: Error | null, result: T) => void;
 
@@ -38,7 +39,7 @@ function connect(database: Database): SqliteConnection {
 
 /** The asynchronous driver over the npm package `sqlite3`. Rejects when it is not installed or not built. */
 export async function loadSqlite3(): Promise<SqliteDriver> {
-  const { default: sqlite3 } = await import('sqlite3');
+  const { default: sqlite3 } = await importNative<{ default: { Database: typeof Database } }>('sqlite3');
   return {
     name: 'sqlite3',
     async open(path) {

@@ -7,9 +7,8 @@ export async function loadEngine(url = process.env.RAFT_SIM_CORE): Promise<Engin
 
 /** The wire codec, when it is installed. */
 export async function loadWire(): Promise<WireCodec | null> {
-  const name = '@raft/wire';
   try {
-    return (await import(name)) as WireCodec;
+    return (await import('@raft/wire')) as WireCodec;
   } catch {
     return null;
   }
