@@ -7,6 +7,73 @@ settings:
 importers:
 
   .:
+    dependencies:
+      '@grpc/grpc-js':
+        specifier: 1.14.7
+        version: 1.14.7
+      '@kubernetes/client-node':
+        specifier: ^1.3.0
+        version: 1.4.0(bare-buffer@3.7.4)(supports-color@7.2.0)
+      '@opentelemetry/api':
+        specifier: ^1.9.0
+        version: 1.10.0
+      classic-level:
+        specifier: ^3.0.0
+        version: 3.0.0
+      cockatiel:
+        specifier: ^3.2.1
+        version: 3.2.1
+      commander:
+        specifier: ^14.0.3
+        version: 14.0.3
+      consul:
+        specifier: ^2.0.1
+        version: 2.0.1
+      dns-packet:
+        specifier: ^5.6.1
+        version: 5.6.1
+      etcd3:
+        specifier: ^1.1.2
+        version: 1.1.2
+      fs-native-extensions:
+        specifier: 1.5.1
+        version: 1.5.1(bare-url@2.7.0)
+      hono:
+        specifier: ^4.13.27
+        version: 4.13.27
+      leven:
+        specifier: ^4.1.0
+        version: 4.1.0
+      lmdb:
+        specifier: ^3.5.9
+        version: 3.5.9
+      node-forge:
+        specifier: ^1.4.0
+        version: 1.4.5
+      pg:
+        specifier: ^8.23.0
+        version: 8.23.1
+      pino:
+        specifier: ^10.0.0
+        version: 10.4.0
+      pino-pretty:
+        specifier: ^13.0.0
+        version: 13.2.0
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
+      protobufjs:
+        specifier: ^8.8.1
+        version: 8.8.1
+      snappyjs:
+        specifier: ^0.7.0
+        version: 0.7.0
+      yaml:
+        specifier: ^2.9.0
+        version: 2.9.1
+      zod:
+        specifier: ^4.6.0
+        version: 4.6.7
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: ^0.18.5
@@ -53,6 +120,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../../packages/admin-http
+      '@raft/cli':
+        specifier: workspace:*
+        version: link:../../packages/cli
       '@raft/config':
         specifier: workspace:*
         version: link:../../packages/config
@@ -83,6 +153,9 @@ importers:
       '@raft/security':
         specifier: workspace:*
         version: link:../../packages/security
+      '@raft/storage-level':
+        specifier: workspace:*
+        version: link:../../packages/storage-level
       '@raft/storage-sqlite':
         specifier: workspace:*
         version: link:../../packages/storage-sqlite
@@ -148,6 +221,12 @@ importers:
       '@raft/security':
         specifier: workspace:^
         version: link:../security
+      '@raft/storage-level':
+        specifier: workspace:^
+        version: link:../storage-level
+      '@raft/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
       commander:
         specifier: ^14.0.3
         version: 14.0.3
@@ -161,9 +240,6 @@ importers:
       '@raft/storage-sqlite':
         specifier: workspace:*
         version: link:../storage-sqlite
-      '@raft/transport-tcp':
-        specifier: workspace:*
-        version: link:../transport-tcp
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1
@@ -504,7 +580,7 @@ importers:
   packages/transport-grpc:
     dependencies:
       '@grpc/grpc-js':
-        specifier: ^1.14.0
+        specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
         specifier: workspace:^
@@ -4597,7 +4673,7 @@ snapshots:
 
   '@types/node-fetch@2.6.13':
     dependencies:
-      '@types/node': 24.19.5
+      '@types/node': 20.19.43
       form-data: 4.0.7
 
   '@types/node-forge@1.3.14':
@@ -4639,7 +4715,7 @@ snapshots:
 
   '@types/stream-buffers@3.0.8':
     dependencies:
-      '@types/node': 24.19.5
+      '@types/node': 20.19.43
 
   '@typescript/typescript-aix-ppc64@7.0.2':
     optional: true

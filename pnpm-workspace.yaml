@@ -5,15 +5,16 @@ packages:
   - tooling/*
   - examples/*
 
-# Packages that may run their install scripts; everything else is refused.
+# Packages that may run their install scripts; everything else is refused. Those set to false may compile for
+# minutes, and only tests and benchmarks need them: tooling/scripts/lib/setup.mjs builds them before those run.
 allowBuilds:
   "@nxtedition/rocksdb": true
   classic-level: true
   lmdb: true
   msgpackr-extract: true
   protobufjs: true
-  better-sqlite3: true
-  sqlite3: true
+  better-sqlite3: false
+  sqlite3: false
 
 # A script never installs by itself; tooling/scripts/run.mjs decides when an install is due.
 verifyDepsBeforeRun: false

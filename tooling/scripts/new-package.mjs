@@ -49,7 +49,7 @@ process.stdout.write(`made ${folder}; link it with: node tooling/scripts/run.mjs
 function manifest() {
   const common = {
     name: `@raft/${name}`,
-    version: '0.0.0',
+    version: '0.1.0',
     ...(isApp && { private: true }),
     description,
     license: 'Apache-2.0',

@@ -37,7 +37,9 @@ async function runTarget(name, targetArgs) {
   if (target === undefined) {
     throw new Error(`usage: node tooling/scripts/run.mjs <pnpm|${targetNames.join('|')}> [arguments]`);
   }
-  await setUp({ force: name === 'setup', afterInstall: target.needsBuild ? build : undefined });
+  const { needsBuild, needsDrivers = false } = target;
+  const drivers = typeof needsDrivers === 'function' ? needsDrivers(targetArgs) : needsDrivers;
+  await setUp({ force: name === 'setup', drivers, afterInstall: needsBuild ? build : undefined });
   const command = target.command?.(targetArgs);
   return command === undefined ? 0 : runInherited(command);
 }

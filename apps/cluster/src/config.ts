@@ -1,17 +1,7 @@
 import { readFile } from 'node:fs/promises';
+import { isObject, messageOf } from '@raft/cli/launcher';
 import type { Config } from '@raft/config';
 import { parse } from 'yaml';
-
-/** One member of a cluster on this machine, and where it listens. */
-export interface MemberConfig {
-  readonly id: string;
-  readonly host: string;
-  /** Port of the node-to-node protocol. */
-  readonly raftPort: number;
-  readonly httpPort: number;
-  /** Port of the operators' interface. */
-  readonly adminPort: number;
-}
 
 /** Where the map is served. */
 export interface HttpConfig {
@@ -66,19 +56,4 @@ function problemOf(http: unknown): string | undefined {
 
 export function urlOf({ host, port }: Pick<HttpConfig, 'host' | 'port'>): string {
   return `http://${host.includes(':') ? `[${host}]` : host}:${port}`;
-}
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
-export function isMember(value: unknown): value is MemberConfig {
-  if (!isObject(value)) return false;
-  const isPort = (port: unknown): boolean => Number.isInteger(port) && Number(port) > 0 && Number(port) < 65_536;
-  const { id, host, raftPort, httpPort, adminPort } = value;
-  return typeof id === 'string' && typeof host === 'string' && [raftPort, httpPort, adminPort].every(isPort);
-}
-
-export function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

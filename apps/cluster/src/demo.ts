@@ -8,12 +8,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { messageOf } from './config.js';
+import { lastWords, messageOf } from '@raft/cli/launcher';
 import { loadCities } from './demo/cities.js';
 import { consoleProgress, noProgress } from './demo/progress.js';
 import { type DemoReport, runStory } from './demo/story.js';
 import { LocalCluster } from './launcher/local-cluster.js';
-import { lastWords } from './launcher/log-tail.js';
 import { freeBase, localMembers } from './launcher/ports.js';
 import { table } from './launcher/table.js';
 

@@ -6,11 +6,11 @@
  * It logs to its standard output, a JSON object a line. SIGTERM and SIGINT stop it in order, and so does the end of the
  * process that started it: the channel between the two closes then.
  */
-import { messageOf, readHttpConfig, urlOf } from './config.js';
+import { messageOf, reportToLauncher } from '@raft/cli/launcher';
+import { readHttpConfig, urlOf } from './config.js';
 import { kvRoutes } from './http/kv-routes.js';
 import { HttpServer } from './http/server.js';
 import { statusRoutes } from './http/status-routes.js';
-import type { NodeReport } from './launcher/report.js';
 import { jsonLogger } from './log.js';
 import { makeService } from './service.js';
 import { exportTraces } from './tracing.js';
@@ -70,7 +70,7 @@ async function run(path: string): Promise<void> {
     throw new Error(`cannot serve ${urlOf(config)}: ${describeListenError(error)}`, { cause: error });
   }
   log.info({ url: urlOf(config), pid: process.pid }, 'serving');
-  await report({ type: 'serving' });
+  await reportToLauncher({ type: 'serving' });
 }
 
 function describeListenError(error: unknown): string {
@@ -82,14 +82,6 @@ function describeListenError(error: unknown): string {
 
 async function fail(error: unknown): Promise<never> {
   logger.error({ err: error }, `the node has failed: ${messageOf(error)}`);
-  await report({ type: 'failed', message: messageOf(error) });
+  await reportToLauncher({ type: 'failed', message: messageOf(error) });
   process.exit(1);
-}
-
-/** Tells the process that started this one, if there is such a process and it still listens. */
-function report(what: NodeReport): Promise<void> {
-  return new Promise((resolve) => {
-    if (process.send === undefined || !process.connected) resolve();
-    else process.send(what, () => resolve());
-  });
 }

@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
+import type { MemberProcess } from '@raft/cli/launcher';
+import { until } from '@raft/cli/launcher';
 import { createAuthority, issueCertificate, writeCertificateFiles } from '@raft/security';
 import { expect, test } from 'vitest';
 import { requestJson } from '../dist/launcher/http-client.js';
 import { LocalCluster } from '../dist/launcher/local-cluster.js';
-import type { MemberProcess } from '../dist/launcher/member-process.js';
 import { freeBase, localMembers } from '../dist/launcher/ports.js';
-import { until } from '../dist/launcher/wait.js';
 import { inFolder } from './programs.ts';
 import { filesOf, wire } from './wires.ts';
 

@@ -1,12 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { MemberConfig, MemberProcess } from '@raft/cli/launcher';
+import { until } from '@raft/cli/launcher';
 import { expect, it } from 'vitest';
 import { whyNoService } from '../../../tooling/services/index.mjs';
-import type { MemberConfig } from '../dist/config.js';
 import { LocalCluster } from '../dist/launcher/local-cluster.js';
-import type { MemberProcess } from '../dist/launcher/member-process.js';
 import { freeBase, localMembers } from '../dist/launcher/ports.js';
-import { until } from '../dist/launcher/wait.js';
 import { inFolder } from './programs.ts';
 import { type Registry, registries } from './registries.ts';
 

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '@raft/cli/launcher';
 import type { KvPage } from '@raft/kv';
 import { assertLinearizable, kv } from '@raft/testing/linearizability';
 import { describe, expect, test } from 'vitest';
@@ -7,7 +8,6 @@ import type { HashDocument } from '../dist/http/status-routes.js';
 import { getJson, HttpFailure, requestJson } from '../dist/launcher/http-client.js';
 import { LocalCluster } from '../dist/launcher/local-cluster.js';
 import { freeBase, localMembers } from '../dist/launcher/ports.js';
-import { until } from '../dist/launcher/wait.js';
 import { HistoryClients } from './history.ts';
 import { inFolder } from './programs.ts';
 import { wire } from './wires.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { until } from '../dist/launcher/wait.js';
+import { until } from '@raft/cli/launcher';
 
 /** The programs run as they are built: `npm test` builds before it tests. */
 function programPath(name: string): string {

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
+import type { MemberConfig } from '@raft/cli/launcher';
 import type { Config, DiscoveryConfig } from '@raft/config';
 import { ApiServer } from '../../../packages/discovery-k8s/test/support/api-server.ts';
 import { serveRecords, startService } from '../../../tooling/services/index.mjs';
-import type { MemberConfig } from '../dist/config.js';
 
 /** How the members of a test find each other. */
 export interface Registry {

@@ -1,10 +1,10 @@
 import { appendFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
+import { until } from '@raft/cli/launcher';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { requestJson } from '../dist/launcher/http-client.js';
 import { freeBase } from '../dist/launcher/ports.js';
-import { until } from '../dist/launcher/wait.js';
 import { inFolder, nodesOn, noProcessOn, type Program, run, runInShell } from './programs.ts';
 
 const serving = /Ctrl-C stops all nodes/;

@@ -8,6 +8,7 @@ import { addClusterCommands } from './commands/cluster.js';
 import { addCompletionCommand } from './commands/completion.js';
 import { addConfigCommands } from './commands/config.js';
 import { addContextCommands } from './commands/context.js';
+import { addDevCommand } from './commands/dev.js';
 import { addLogCommands } from './commands/log.js';
 import { addMemberCommands } from './commands/members.js';
 import { addRecoveryCommands } from './commands/recovery.js';
@@ -40,6 +41,7 @@ function makeProgram(shell: Shell): Command {
   addMemberCommands(program, shell);
   addStateCommands(program, shell);
   addStartCommand(program, shell);
+  addDevCommand(program, shell);
   addConfigCommands(program, shell);
   addCertificateCommands(program, shell);
   addCheckCommands(program, shell);

@@ -14,6 +14,7 @@ export const processTests = {
   'apps/cluster/test/kill.test.ts': all,
   'apps/cluster/test/observability/observability.test.ts': all,
   'apps/cluster/test/start.test.ts': all,
+  'packages/cli/test/dev.test.ts': all,
   'packages/cli/test/program.test.ts': all,
   'packages/config/test/discovery.test.ts': /^discovery\.type: (consul|etcd) > /,
   'packages/config/test/postgres.test.ts': /^storage\.type: postgres > /,

@@ -11,32 +11,50 @@ const lockFile = join(root, '.cache', 'setup.lock');
 
 /**
  * Brings the workspace up to date, one process at a time: installs when the manifests or the lockfile have changed
- * since the last successful install, then runs `afterInstall`.
- * @param {{ force?: boolean, afterInstall?: (() => Promise<void>) | undefined }} options
+ * since the last successful install, then runs `afterInstall`. Only with `drivers` does it build the SQLite drivers that
+ * may have to be compiled.
+ * @param {{ force?: boolean, drivers?: boolean, afterInstall?: (() => Promise<void>) | undefined }} options
  */
-export async function setUp({ force = false, afterInstall }) {
+export async function setUp({ force = false, drivers = false, afterInstall }) {
   const waiting = (/** @type {string} */ holder) =>
     process.stderr.write(`waiting for ${holder} to finish its set-up\n`);
   await withLock(
     lockFile,
     async () => {
-      if (force || !isInstalled()) await install();
+      if (force || !isInstalled(drivers)) await install(drivers);
       await afterInstall?.();
     },
     { onWait: waiting },
   );
 }
 
-function isInstalled() {
-  return existsSync(stampFile) && readFileSync(stampFile, 'utf8') === fingerprint();
+/** @param {boolean} drivers */
+function isInstalled(drivers) {
+  const stamp = existsSync(stampFile) ? readFileSync(stampFile, 'utf8') : '';
+  return stamp === stampOf(true) || stamp === stampOf(drivers);
 }
 
-async function install() {
-  process.stderr.write('installing dependencies; native modules may compile, which takes a minute or two\n');
-  const { code, output } = await pnpm(['install', '--frozen-lockfile']);
+/** @param {boolean} drivers */
+function stampOf(drivers) {
+  return `${fingerprint()} ${drivers ? 'with' : 'without'} drivers`;
+}
+
+/** @param {boolean} drivers */
+async function install(drivers) {
+  const note = drivers ? '; two SQLite drivers may compile, which takes a few minutes' : '';
+  process.stderr.write(`installing dependencies${note}\n`);
+  const env = drivers ? { pnpm_config_allow_builds: JSON.stringify(everyListedBuild()) } : {};
+  const { code, output } = await pnpm(['install', '--frozen-lockfile'], env);
   if (code !== 0) throw new Error(`${output}\nThe installation failed (exit code ${code}).`);
   mkdirSync(join(root, 'node_modules'), { recursive: true });
-  writeFileSync(stampFile, fingerprint());
+  writeFileSync(stampFile, stampOf(drivers));
+}
+
+/** `allowBuilds` of pnpm-workspace.yaml with every entry set to true. No YAML parser is installed yet. */
+function everyListedBuild() {
+  const settings = readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8');
+  const entries = /^allowBuilds:\r?\n((?: .*\r?\n)+)/m.exec(settings)?.[1] ?? '';
+  return Object.fromEntries([...entries.matchAll(/^ +"?([^\s":#]+)"?:/gm)].map(([, name]) => [name, true]));
 }
 
 /** A hash over everything that an installation depends on, the Node ABI included: native modules are built for it. */

@@ -1,5 +1,5 @@
+import type { MemberProcess } from '@raft/cli/launcher';
 import type { LocalCluster } from '../launcher/local-cluster.js';
-import type { MemberProcess } from '../launcher/member-process.js';
 import type { Row } from './cities.js';
 import { Import } from './import.js';
 import type { Progress } from './progress.js';

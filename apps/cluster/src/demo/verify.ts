@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { MemberProcess } from '@raft/cli/launcher';
+import { until } from '@raft/cli/launcher';
 import type { KvPage } from '@raft/kv';
 import type { HashDocument } from '../http/status-routes.js';
 import { getJson } from '../launcher/http-client.js';
 import type { LocalCluster } from '../launcher/local-cluster.js';
-import type { MemberProcess } from '../launcher/member-process.js';
-import { until } from '../launcher/wait.js';
 import { cityPrefix, type Row } from './cities.js';
 
 /** What one node holds, compared with what was acknowledged. */

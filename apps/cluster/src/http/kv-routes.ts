@@ -1,6 +1,6 @@
+import { isObject } from '@raft/cli/launcher';
 import type { ApplyOptions, CallOptions, ReadOptions } from '@raft/core';
 import type { JsonValue, KvClient, KvExpectation, KvRange, KvWritten } from '@raft/kv';
-import { isObject } from '../config.js';
 import { HttpProblem, type ProblemDocument, problemDocument } from './problem.js';
 import type { Reply, RouteRequest } from './request.js';
 import type { Routes } from './router.js';

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { until } from '@raft/cli/launcher';
 import { metrics } from '@raft/observability';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { attributeOf, type Span } from '../../../../examples/observability/collector.mjs';
 import { whyNoService } from '../../../../tooling/services/index.mjs';
 import { requestJson } from '../../dist/launcher/http-client.js';
-import { until } from '../../dist/launcher/wait.js';
 import { inFolder } from '../programs.ts';
 import { admin, ObservedCluster, whyNoSlowDisk, withSlowDisk } from './observed-cluster.ts';
 import { nothingDone } from './truth.ts';

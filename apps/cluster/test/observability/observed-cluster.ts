@@ -1,12 +1,12 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import type { MemberProcess } from '@raft/cli/launcher';
+import { until } from '@raft/cli/launcher';
 import { type MetricName, metrics } from '@raft/observability';
 import { startCollector } from '../../../../examples/observability/collector.mjs';
 import { getJson, type HttpFailure, type HttpRequest, requestJson } from '../../dist/launcher/http-client.js';
 import { LocalCluster } from '../../dist/launcher/local-cluster.js';
-import type { MemberProcess } from '../../dist/launcher/member-process.js';
 import { freeBase, localMembers } from '../../dist/launcher/ports.js';
-import { until } from '../../dist/launcher/wait.js';
 import { wire } from '../wires.ts';
 import { Prometheus, type Sample } from './prometheus.ts';
 import { type Done, type Expected, type NodeTruth, nothingDone, truthOf } from './truth.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { until } from '@raft/cli/launcher';
 import { startService } from '../../../../tooling/services/index.mjs';
 import { getJson } from '../../dist/launcher/http-client.js';
-import { until } from '../../dist/launcher/wait.js';
 
 /** One value of an answer, or its values over time. */
 export interface Sample {

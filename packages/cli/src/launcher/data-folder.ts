@@ -1,12 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { sqliteStorage } from '@raft/storage-sqlite';
-import { isMember, isObject, type MemberConfig, messageOf } from '../config.js';
+import { levelStorage } from '@raft/storage-level';
+import { isMember, isObject, type MemberConfig } from './members.js';
+import { messageOf } from './report.js';
 
 /** What the folder was made for: it is there in every folder of ours, and in no other. */
 interface Marker {
-  readonly format: 'raft-cluster';
+  readonly format: string;
   readonly version: 1;
   readonly clusterId: string;
   readonly members: readonly MemberConfig[];
@@ -27,25 +28,29 @@ export interface DataFolder {
 
 export interface DataFolderOptions {
   readonly path: string;
+  /** Names the command that the folder belongs to. */
+  readonly format: string;
   /** Delete what is there. */
   readonly fresh: boolean;
-  /** The members of a new cluster. An existing one keeps its own: addresses are part of its replicated state. */
-  newMembers(): MemberConfig[];
-  /** Throws when the existing members are not what was asked for. */
-  checkMembers(members: readonly MemberConfig[]): void;
+  /**
+   * Gives the members of a new cluster, or accepts those of an existing one, which keeps them: addresses are part of its
+   * replicated state. Rejects when they cannot be started.
+   */
+  chooseMembers(existing: readonly MemberConfig[] | undefined): Promise<readonly MemberConfig[]>;
 }
 
 /** Opens or makes the folder. Throws a sentence for the user when it cannot be had; nothing is changed then. */
 export async function openDataFolder(options: DataFolderOptions): Promise<DataFolder> {
   const path = resolve(options.path);
   await makeFolder(path);
-  await requireOurs(path);
+  await requireOurs(path, options.format);
   const release = await lock(path);
   try {
-    if (options.fresh || (await readMarker(path))?.members.length === 0) await empty(path);
-    const existing = await readMarker(path);
-    if (existing !== undefined) options.checkMembers(existing.members);
-    const { clusterId, members } = existing ?? (await writeMarker(path, options.newMembers()));
+    const marker = options.fresh ? undefined : await readMarker(path);
+    const existing = marker?.members.length === 0 ? undefined : marker;
+    const members = await options.chooseMembers(existing?.members);
+    if (existing === undefined) await empty(path, options.format);
+    const { clusterId } = existing ?? (await writeMarker(path, options.format, members));
     return { path, clusterId, members, existed: existing !== undefined, release };
   } catch (error) {
     await release();
@@ -82,9 +87,19 @@ function reasonOf(error: unknown): string {
 }
 
 /** Deleting is for what this program has made: an empty folder, or one with its marker. */
-async function requireOurs(path: string): Promise<void> {
+async function requireOurs(path: string, format: string): Promise<void> {
   const names = (await readdir(path)).filter((name) => !name.startsWith(lockName));
-  if (names.length === 0 || names.includes(markerName)) return;
+  if (names.length === 0) return;
+  if (names.includes(markerName)) {
+    // Its beginning is enough, so that a damaged marker still tells whose it is.
+    const text = await readFile(join(path, markerName), 'utf8');
+    const found = /^\s*\{\s*"format":\s*"(raft-[^"]*)("?)/.exec(text);
+    if (text === '' || (found !== null && (found[2] === '' || found[1] === format))) return;
+    throw new Error(
+      `${join(path, markerName)} was written by another program, and nothing in ${path} was touched. ` +
+        'Name another folder with --data DIR',
+    );
+  }
   throw new Error(
     `${path} holds other things and no ${markerName}: it is not a cluster's data folder, and nothing in it was touched. ` +
       'Name another with --data DIR',
@@ -93,7 +108,7 @@ async function requireOurs(path: string): Promise<void> {
 
 /** Held until this process ends, however it ends: a storage's own lock, which the system releases. */
 async function lock(path: string): Promise<() => Promise<void>> {
-  const storage = sqliteStorage({ path: join(path, lockName) });
+  const storage = levelStorage({ path: join(path, `${lockName}.d`) });
   try {
     await storage.open();
   } catch (error) {
@@ -106,8 +121,8 @@ async function lock(path: string): Promise<() => Promise<void>> {
 }
 
 /** Deletes everything; when that is cut short, the marker without members says so, and the next run goes on with it. */
-async function empty(path: string): Promise<void> {
-  await writeMarker(path, []);
+async function empty(path: string, format: string): Promise<void> {
+  await writeMarker(path, format, []);
   for (const name of await readdir(path)) {
     if (name.startsWith(lockName) || name === markerName) continue;
     await rm(join(path, name), { recursive: true, force: true });
@@ -132,19 +147,19 @@ async function readMarker(path: string): Promise<Marker | undefined> {
 function parsed(text: string): Marker | undefined {
   try {
     const value: unknown = JSON.parse(text);
-    if (!isObject(value) || value.format !== 'raft-cluster' || value.version !== 1) return undefined;
-    const { clusterId, members } = value;
+    if (!isObject(value) || typeof value.format !== 'string' || value.version !== 1) return undefined;
+    const { format, clusterId, members } = value;
     if (typeof clusterId !== 'string' || !Array.isArray(members) || !members.every(isMember)) return undefined;
-    return { format: 'raft-cluster', version: 1, clusterId, members };
+    return { format, version: 1, clusterId, members };
   } catch {
     return undefined;
   }
 }
 
 /** All of it or nothing: a marker in part would be a damaged one. */
-async function writeMarker(path: string, members: readonly MemberConfig[]): Promise<Marker> {
+async function writeMarker(path: string, format: string, members: readonly MemberConfig[]): Promise<Marker> {
   const clusterId = `kv-${randomBytes(4).toString('hex')}`;
-  const marker: Marker = { format: 'raft-cluster', version: 1, clusterId, members };
+  const marker: Marker = { format, version: 1, clusterId, members };
   const file = join(path, markerName);
   const draft = join(path, `${lockName}.${markerName}`);
   await writeFile(draft, `${JSON.stringify(marker, null, 2)}\n`);

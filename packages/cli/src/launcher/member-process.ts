@@ -1,12 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { type MemberConfig, urlOf } from '../config.js';
 import { lastWords } from './log-tail.js';
+import type { MemberConfig } from './members.js';
 import type { NodeReport } from './report.js';
 import { settlesWithin } from './wait.js';
 
-const nodeProgram = fileURLToPath(new URL('../node.js', import.meta.url));
 const startTimeoutMs = 30_000;
 /** Longer than a node gives itself to stop in order. */
 const stopTimeoutMs = 12_000;
@@ -23,6 +21,7 @@ export class MemberProcess {
   readonly member: MemberConfig;
   readonly url: string;
   readonly files: MemberFiles;
+  readonly #program: string;
   readonly #onUnexpectedExit: (member: MemberProcess, reason: string) => void;
   #child: ChildProcess | undefined;
   #exited: Promise<unknown> = Promise.resolve();
@@ -32,12 +31,14 @@ export class MemberProcess {
   #failure: string | undefined;
 
   constructor(
+    program: string,
     member: MemberConfig,
     files: MemberFiles,
     onUnexpectedExit: (member: MemberProcess, reason: string) => void,
   ) {
+    this.#program = program;
     this.member = member;
-    this.url = urlOf({ host: member.host, port: member.httpPort });
+    this.url = `http://${member.host.includes(':') ? `[${member.host}]` : member.host}:${member.httpPort}`;
     this.files = files;
     this.#onUnexpectedExit = onUnexpectedExit;
   }
@@ -60,7 +61,7 @@ export class MemberProcess {
     const { config, log } = this.files;
     const output = openSync(log, 'a');
     // A process group of its own: Ctrl-C in a terminal reaches this process, which then stops its members in order.
-    const child = spawn(process.execPath, [nodeProgram, config], {
+    const child = spawn(process.execPath, [this.#program, config], {
       stdio: ['ignore', output, output, 'ipc'],
       detached: true,
       windowsHide: true,

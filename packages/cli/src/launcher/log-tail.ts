@@ -1,5 +1,5 @@
 import { open } from 'node:fs/promises';
-import { isObject } from '../config.js';
+import { isObject } from './members.js';
 
 const tailBytes = 16 * 1024;
 

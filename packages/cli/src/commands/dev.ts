@@ -1,0 +1,49 @@
+import { type Command, InvalidArgumentError } from 'commander';
+import { devCluster } from '../dev/cluster.js';
+import { ExitCode } from '../exit-codes.js';
+import { launch, limits } from '../launcher/launch.js';
+import { isDry } from '../session.js';
+import type { Shell } from '../shell.js';
+
+interface DevFlags {
+  readonly nodes?: number;
+  readonly port?: number;
+  readonly data?: string;
+  readonly fresh: boolean;
+  readonly check: boolean;
+}
+
+function upTo(max: number): (text: string) => number {
+  return (text) => {
+    if (/^[1-9]\d*$/.test(text) && Number(text) <= max) return Number(text);
+    throw new InvalidArgumentError(`It must be a whole number from 1 to ${max}.`);
+  };
+}
+
+function folder(text: string): string {
+  // An unset shell variable, or a forgotten value that would swallow the next flag.
+  if (text === '' || text.startsWith('-')) throw new InvalidArgumentError('It must be the path of a folder.');
+  return text;
+}
+
+/** A cluster on this machine, to try things out. */
+export function addDevCommand(program: Command, { io, act }: Shell): void {
+  const ports = `the admin API on BASE, BASE + 1, …, Raft on BASE + 100, … (default: ${devCluster.defaultBase})`;
+  program
+    .command('dev')
+    .description('run a local cluster with a replicated map, on loopback, until Ctrl-C')
+    .option('--nodes <count>', `1 to ${limits.nodes} (default: 3)`, upTo(limits.nodes))
+    .option('--port <base>', ports, upTo(limits.base))
+    .option('--data <dir>', 'keep the data here between runs (default: a temporary folder)', folder)
+    .option('--fresh', 'delete the data in --data first', false)
+    .option('--check', 'start, write through one node, read through another, and stop', false)
+    .action(
+      act(async ({ nodes, port, data, fresh, check }: DevFlags, command: Command) => {
+        if (isDry(command, io, `start a local cluster on ${data ?? 'temporary data'}`)) return ExitCode.healthy;
+        const outcome = await launch(devCluster, { nodes, base: port, data, fresh, check }, io);
+        // An interrupted check has not passed.
+        const isFine = outcome === 'done' || (outcome === 'interrupted' && !check);
+        return isFine ? ExitCode.healthy : ExitCode.error;
+      }),
+    );
+}

@@ -1,0 +1,82 @@
+import { fileURLToPath } from 'node:url';
+import { type AdminClient, adminClient } from '@raft/admin-http';
+import type { Config } from '@raft/config';
+import type { ClusterKind, Running } from '../launcher/launch.js';
+import type { MemberProcess } from '../launcher/member-process.js';
+import { isObject } from '../launcher/members.js';
+import { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from '../launcher/process-cluster.js';
+import { defaultEndpoint } from '../session.js';
+
+const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
+const clientOf = (member: MemberProcess): AdminClient => adminClient({ url: endpointOf(member), timeoutMs: 15_000 });
+
+class DevCluster extends ProcessCluster {
+  readonly #options: ProcessClusterOptions;
+
+  constructor(options: ProcessClusterOptions) {
+    super(fileURLToPath(new URL('./node.js', import.meta.url)), options);
+    this.#options = options;
+  }
+
+  protected async leaderKnownTo(member: MemberProcess): Promise<string | null> {
+    return (await clientOf(member).status()).cluster.leader;
+  }
+
+  protected configOf({ member, files }: MemberProcess): { readonly consensus: Config } {
+    return {
+      consensus: {
+        ...baseConfigOf(member, this.#options),
+        transport: { type: 'tcp' },
+        // LevelDB comes prebuilt for every Node version; SQLite on Node 20 needs a driver that may have to be compiled.
+        storage: { type: 'level', path: files.folder },
+      },
+    };
+  }
+}
+
+/** The cluster of `raft dev`. By default its first node is where the other commands look for one. */
+export const devCluster: ClusterKind<DevCluster> = {
+  format: 'raft-dev',
+  defaultBase: Number(new URL(defaultEndpoint).port),
+  layout: (count, base) =>
+    Array.from({ length: count }, (_, i) => ({
+      id: `node-${i + 1}`,
+      host: '127.0.0.1',
+      httpPort: base + i,
+      adminPort: base + i,
+      raftPort: base + 100 + i,
+    })),
+  create: (options) => new DevCluster(options),
+  async writeAndRead(writer, reader, value) {
+    const key = 'start-check';
+    await clientOf(writer).apply({ type: 'set', payload: { key, value } });
+    const { value: entry } = await clientOf(reader).read({ type: 'get', key }, { consistency: 'linearizable' });
+    return isObject(entry) ? entry.value : entry;
+  },
+  describe,
+};
+
+function describe({ cluster: { members }, leader, existed, checked }: Running<DevCluster>): string {
+  const rows = members.map((member) => {
+    const role = (member === leader ? 'leader' : 'follower').padEnd('follower'.length);
+    return `  ${member.id}  ${role}  ${endpointOf(member)}  pid ${member.pid}  log ${member.files.log}`;
+  });
+  const raft = (i: number): string => {
+    const endpoint = endpointOf(members[i % members.length]!);
+    return endpoint === defaultEndpoint ? 'raft' : `raft -e ${endpoint}`;
+  };
+  return `
+${rows.join('\n')}
+
+  checked: ${checked}
+  data: ${existed ? 'of an earlier run' : 'new'}
+
+Any node takes any request. In another terminal (with npx in front, unless raft is on your PATH):
+  ${raft(0)} apply set '{"key":"greeting","value":"hello"}'
+  ${raft(1)} read '{"type":"get","key":"greeting"}'
+  ${raft(0)} status
+  curl ${endpointOf(members[0]!)}/why
+
+Ctrl-C stops all nodes.
+`;
+}

@@ -1,0 +1,12 @@
+/**
+ * The launcher behind `raft dev` and this repository's `npm start`. Internal: the compatibility promises do not cover it.
+ * @module
+ */
+
+export { type ClusterKind, type LaunchOptions, launch, limits, type Running } from './launch.js';
+export { lastWords } from './log-tail.js';
+export type { MemberProcess } from './member-process.js';
+export { busyPorts, freeBaseFor, isObject, type MemberConfig } from './members.js';
+export { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from './process-cluster.js';
+export { messageOf, reportToLauncher } from './report.js';
+export { until } from './wait.js';

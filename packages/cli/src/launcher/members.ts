@@ -1,0 +1,56 @@
+import { createServer } from 'node:net';
+
+/** One member of a cluster on this machine, and where it listens. */
+export interface MemberConfig {
+  readonly id: string;
+  readonly host: string;
+  /** Port of the node-to-node protocol. */
+  readonly raftPort: number;
+  /** Port for clients. It may be the same as `adminPort`. */
+  readonly httpPort: number;
+  /** Port of the admin API. */
+  readonly adminPort: number;
+}
+
+/** The members of a cluster of `count` nodes whose ports are counted from `base`. */
+export type Layout = (count: number, base: number) => MemberConfig[];
+
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export function isMember(value: unknown): value is MemberConfig {
+  if (!isObject(value)) return false;
+  const isPort = (port: unknown): boolean => Number.isInteger(port) && Number(port) > 0 && Number(port) < 65_536;
+  const { id, host, raftPort, httpPort, adminPort } = value;
+  return typeof id === 'string' && typeof host === 'string' && [raftPort, httpPort, adminPort].every(isPort);
+}
+
+/** The ports of these members that are in use already. Throws when this user may not listen on one. */
+export async function busyPorts(members: readonly MemberConfig[]): Promise<number[]> {
+  const ports = members.flatMap(({ host, httpPort, raftPort, adminPort }) => {
+    return [...new Set([httpPort, raftPort, adminPort])].map((port) => ({ host, port }));
+  });
+  const states = await Promise.all(ports.map(async ({ host, port }) => ((await isFree(host, port)) ? [] : [port])));
+  return states.flat();
+}
+
+/** A base whose ports are all free now: below those that the system hands out by itself, so that they stay free. */
+export async function freeBaseFor(layout: Layout, count: number): Promise<number> {
+  for (let attempt = 0; attempt < 100; attempt++) {
+    const base = 10_000 + 300 * Math.floor(Math.random() * 66);
+    if ((await busyPorts(layout(count, base))).length === 0) return base;
+  }
+  throw new Error('no free ports were found between 10000 and 30000');
+}
+
+function isFree(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const server = createServer();
+    server.once('error', ({ code }: NodeJS.ErrnoException) => {
+      if (code === 'EACCES') reject(new Error(`this user may not listen on port ${port}. Choose a higher --port`));
+      else resolve(false);
+    });
+    server.listen(port, host, () => server.close(() => resolve(true)));
+  });
+}

@@ -1,0 +1,104 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { run } from '@raft/cli';
+import { busyPorts, freeBaseFor, until } from '@raft/cli/launcher';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { devCluster } from '../src/dev/cluster.js';
+
+/** As it is built, because it starts its nodes from files; `npm test` builds first. */
+const program = fileURLToPath(new URL('../dist/cli.js', import.meta.url));
+let data: string;
+
+beforeEach(() => {
+  data = mkdtempSync(join(tmpdir(), 'raft-dev-test-'));
+});
+afterEach(() => rmSync(data, { recursive: true, force: true }));
+
+function startDev(args: string[], env: NodeJS.ProcessEnv = {}) {
+  const child = spawn(process.execPath, [program, 'dev', ...args], { env: { ...process.env, ...env } });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  onTestFinished(() => void child.kill('SIGKILL'));
+  return {
+    child,
+    ended: once(child, 'close').then(([code]) => ({ code, output })),
+    serving: () => until('the start', () => (output.includes('Ctrl-C stops') ? output : undefined)),
+  };
+}
+
+/** A command that starts no node, in this process. */
+async function raft(...args: string[]) {
+  let output = '';
+  const print = (text: string) => {
+    output += text;
+  };
+  const io = { out: print, note: print, progress() {}, isTerminal: false, env: {}, ask: async () => '' };
+  return { code: await run(args, { ...io, signal: new AbortController().signal }), output };
+}
+
+test('--check writes through one node, reads through another and leaves nothing, whatever RAFT_ variables say', async () => {
+  const { code, output } = await startDev(['--check'], { TMPDIR: data, RAFT_NODE_ID: 'other' }).ended;
+  expect(output).toContain('ok: a key written through node-1 was read through node-3');
+  expect(code).toBe(0);
+  expect(readdirSync(data)).toEqual([]);
+}, 60_000);
+
+test('serves until Ctrl-C, and keeps data and ports between runs with --data', async () => {
+  const base = await freeBaseFor(devCluster.layout, 1);
+  const endpoint = ['-e', `http://127.0.0.1:${base}/consensus`];
+  const first = startDev(['--nodes', '1', '--port', String(base), '--data', data]);
+  await first.serving();
+  expect(await raft(...endpoint, 'apply', 'set', '{"key":"k","value":"kept"}')).toMatchObject({ code: 0 });
+  expect((await raft('dev', '--data', data, '--fresh')).output).toContain('another cluster runs on');
+  first.child.kill('SIGINT');
+  expect(await first.ended).toMatchObject({ code: 0, output: expect.stringContaining('the data is kept') });
+  expect(await busyPorts(devCluster.layout(1, base))).toEqual([]);
+
+  expect(await raft('dev', '--data', data, '--nodes', '3')).toEqual({
+    code: 1,
+    output: expect.stringContaining(`belongs to 1 node at --port ${base}`),
+  });
+  const second = startDev(['--data', data]);
+  await second.serving();
+  expect((await raft(...endpoint, 'read', '{"type":"get","key":"k"}')).output).toContain('"kept"');
+  // Its nodes stop even when it cannot tell them to.
+  second.child.kill('SIGKILL');
+  await expect.poll(() => busyPorts(devCluster.layout(1, base)), { timeout: 15_000 }).toEqual([]);
+}, 60_000);
+
+test('names a port that is in use, and does not tie new data to it', async () => {
+  const server = createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const { code, output } = await raft('dev', '--port', String(port), '--data', data);
+  expect(output).toMatch(new RegExp(`\\b${port}\\b.* in use by another program`));
+  expect(code).toBe(1);
+  expect(existsSync(join(data, 'cluster.json'))).toBe(false);
+});
+
+test.each([
+  ['thesis.txt', 'years of work', 'holds other things'],
+  ['cluster.json', '{ "name": "production" }', 'was written by another program'],
+  ['cluster.json', '{ "format": "raft-cluster", "version": 1 }', 'was written by another program'],
+])('--fresh touches nothing in a folder with %s: %s', async (file, content, message) => {
+  writeFileSync(join(data, file), content);
+  expect(await raft('dev', '--data', data, '--fresh')).toEqual({ code: 1, output: expect.stringContaining(message) });
+  expect(readdirSync(data)).toEqual([file]);
+});
+
+test.each([
+  ['--nodes', '0', 'from 1 to 9'],
+  ['--nodes', '10', 'from 1 to 9'],
+  ['--port', '80a', 'from 1 to 65000'],
+  ['--port', '65500', 'from 1 to 65000'],
+  ['--data', '', 'the path of a folder'],
+  ['--data', '--check', 'the path of a folder'],
+])('rejects %s "%s"', async (flag, value, message) => {
+  expect(await raft('dev', flag, value)).toEqual({ code: 1, output: expect.stringContaining(message) });
+});

@@ -1,0 +1,63 @@
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './workspace.mjs';
+
+/** @typedef {Record<string, string>} Ranges */
+/**
+ * @typedef {object} Manifest
+ * @property {string} name
+ * @property {string} version
+ * @property {string[]} files
+ * @property {{ exports: Record<string, string | { default: string }> }} publishConfig
+ * @property {Ranges} [bin]
+ * @property {Ranges} [dependencies]
+ * @property {Ranges} [peerDependencies]
+ * @property {Record<string, { optional: boolean }>} [peerDependenciesMeta]
+ */
+/** @typedef {{ folder: string, path: string, manifest: Manifest }} Package */
+
+/** The packages that users install, by name. @type {ReadonlyMap<string, Package>} */
+export const packages = new Map(
+  readdirSync(join(root, 'packages'))
+    .map((folder) => ({ folder, path: join(root, 'packages', folder) }))
+    .filter(({ path }) => existsSync(join(path, 'package.json')))
+    .map(({ folder, path }) => {
+      /** @type {Manifest} */
+      const manifest = JSON.parse(readFileSync(join(path, 'package.json'), 'utf8'));
+      return [manifest.name, { folder, path, manifest }];
+    }),
+);
+
+/** The fields of a manifest that mean the same wherever the package is installed. */
+const kept = ['name', 'version', 'description', 'license', 'type', 'engines', 'sideEffects', 'types'];
+
+/**
+ * Copies the files that a built package ships. The copy's manifest has no dependencies except those in `fields`.
+ * @param {Package} source
+ * @param {string} destination
+ * @param {object} [fields]
+ */
+export function copyPackage({ path, manifest }, destination, fields = {}) {
+  mkdirSync(destination, { recursive: true });
+  const filter = (/** @type {string} */ file) => !/(?:tsbuildinfo|\.test\.[^/\\]*)$/.test(file);
+  for (const entry of [...manifest.files, 'README.md'].filter((name) => existsSync(join(path, name)))) {
+    cpSync(join(path, entry), join(destination, entry), { recursive: true, filter });
+  }
+  cpSync(join(root, 'LICENSE'), join(destination, 'LICENSE'));
+  const common = Object.fromEntries(Object.entries(manifest).filter(([field]) => kept.includes(field)));
+  const copy = { ...common, exports: manifest.publishConfig.exports, ...fields };
+  writeFileSync(join(destination, 'package.json'), `${JSON.stringify(copy, null, 2)}\n`);
+}
+
+/**
+ * The file that an import such as `@raft/core/storage` names, as a path below `packages/`.
+ * @param {string} specifier
+ * @returns {string | undefined} Undefined when no package exports it.
+ */
+export function exportedFile(specifier) {
+  const [scope, name, ...subpath] = specifier.split('/');
+  const found = packages.get(`${scope}/${name}`);
+  const target = found?.manifest.publishConfig.exports[['.', ...subpath].join('/')];
+  if (found === undefined || target === undefined) return undefined;
+  return `${found.folder}/${(typeof target === 'string' ? target : target.default).slice('./'.length)}`;
+}

@@ -1,0 +1,88 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { copyPackage, packages } from './packages.mjs';
+import { runCaptured } from './process.mjs';
+
+/** @typedef {import('./packages.mjs').Package} Package */
+
+const core = '@raft/core';
+
+/**
+ * Writes a tarball of each built package.
+ * @param {string} destination An absolute path.
+ * @returns {Promise<string[]>} The names of the files.
+ */
+export async function writeTarballs(destination) {
+  mkdirSync(destination, { recursive: true });
+  const staging = mkdtempSync(join(tmpdir(), 'raft-pack-'));
+  try {
+    for (const source of packages.values()) {
+      const folder = join(staging, source.folder);
+      copyPackage(source, folder, tarballFields(source));
+      for (const inner of bundledIn(source)) copyPackage(inner, join(folder, 'node_modules', inner.manifest.name));
+    }
+    const folders = [...packages.values()].map(({ folder }) => `./${folder}`);
+    const env = { npm_config_pack_destination: destination };
+    const args = ['pack', '--loglevel=error', ...folders];
+    const { code, output } = await runCaptured({ file: 'npm', args, env, cwd: staging });
+    if (code !== 0) throw new Error(`${output}\nnpm pack failed (exit code ${code}).`);
+    return [...packages.values()].map(tarballName);
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+/** @param {Package} source */
+export function tarballName({ folder, manifest }) {
+  return `raft-${folder}-${manifest.version}.tgz`;
+}
+
+/**
+ * The dependency fields of a tarball. No registry has our packages, so nothing here may make a package manager look for one:
+ *
+ * - Those that it depends on are inside the tarball, and their own dependencies become its dependencies.
+ * - Its peers among them are optional, or npm and pnpm would fetch a missing one.
+ * - npm looks up even an optional peer, so only the core, which every project has, is listed with a range. The others are
+ *   named in `peerDependenciesMeta` alone, which is enough for pnpm to link them.
+ * @param {Package} source
+ */
+export function tarballFields(source) {
+  const bundled = bundledIn(source).map(({ manifest }) => manifest);
+  const manifests = [source.manifest, ...bundled];
+  const dependencies = Object.fromEntries(
+    manifests
+      .flatMap((manifest) => Object.entries(manifest.dependencies ?? {}))
+      .map(([name, range]) => [name, packages.get(name)?.manifest.version ?? range]),
+  );
+  const peers = manifests
+    .flatMap(({ peerDependencies = {}, peerDependenciesMeta = {} }) =>
+      Object.entries(peerDependencies).map(([name, range]) => {
+        const own = packages.get(name)?.manifest;
+        const optional = own !== undefined || peerDependenciesMeta[name]?.optional === true;
+        return { name, range: own === undefined ? range : `^${own.version}`, optional };
+      }),
+    )
+    .filter(({ name }) => !(name in dependencies));
+  return {
+    bin: source.manifest.bin,
+    dependencies,
+    bundleDependencies: bundled.map(({ name }) => name),
+    peerDependencies: Object.fromEntries(
+      peers.filter(({ name }) => name === core || !packages.has(name)).map(({ name, range }) => [name, range]),
+    ),
+    peerDependenciesMeta: Object.fromEntries(
+      peers.filter(({ optional }) => optional).map(({ name }) => [name, { optional: true }]),
+    ),
+  };
+}
+
+/**
+ * The packages of ours that a package depends on, directly or not.
+ * @param {Package} source
+ * @returns {Package[]}
+ */
+function bundledIn({ manifest }) {
+  const direct = Object.keys(manifest.dependencies ?? {}).flatMap((name) => packages.get(name) ?? []);
+  return [...new Set(direct.flatMap((inner) => [inner, ...bundledIn(inner)]))];
+}

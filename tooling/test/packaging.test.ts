@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { exportedFile, packages } from '../scripts/lib/packages.mjs';
+import { tarballFields } from '../scripts/lib/tarballs.mjs';
+import { root } from '../scripts/lib/workspace.mjs';
+
+const all = [...packages.values()];
+const isOurs = (name: string) => name.startsWith('@raft/');
+const rootManifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+test.each([...packages])(
+  'the tarball of %s sends no package manager to a registry for a package of ours',
+  (_, source) => {
+    const { dependencies, bundleDependencies, peerDependencies, peerDependenciesMeta } = tarballFields(source);
+    expect(Object.keys(dependencies).filter(isOurs).sort()).toEqual(bundleDependencies.toSorted());
+    for (const name of Object.keys(peerDependencies).filter(isOurs)) {
+      expect(name).toBe('@raft/core');
+      expect(peerDependenciesMeta[name]).toEqual({ optional: true });
+    }
+  },
+);
+
+describe('the root package, which a git URL installs,', () => {
+  test('depends on what the packages need, in the same ranges', () => {
+    const needed = all
+      .flatMap(({ manifest: { dependencies, peerDependencies = {}, peerDependenciesMeta = {} } }) => [
+        ...Object.entries(dependencies ?? {}),
+        ...Object.entries(peerDependencies).filter(([name]) => !(name in peerDependenciesMeta)),
+      ])
+      .filter(([name]) => !isOurs(name));
+    expect(new Set(Object.entries(rootManifest.dependencies).map(String))).toEqual(new Set(needed.map(String)));
+  });
+
+  test('exports every entry point of every package', () => {
+    for (const { folder, manifest } of all) {
+      for (const entry of Object.keys(manifest.publishConfig.exports).filter((name) => name !== './package.json')) {
+        const subpath = `${folder}${entry.slice(1)}`;
+        const target = rootManifest.exports[`./${subpath}`] ?? rootManifest.exports['./*'].replace('*', subpath);
+        expect(target).toBe(`./dist/${exportedFile(`@raft/${subpath}`)}`);
+      }
+    }
+  });
+
+  test('has the version of the packages', () => {
+    expect(new Set(all.map(({ manifest }) => manifest.version))).toEqual(new Set([rootManifest.version]));
+  });
+});
