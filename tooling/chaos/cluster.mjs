@@ -34,6 +34,8 @@ export class Cluster {
   starved = new Set();
   /** Also nodes that are members for one round only. @type {NodeProcess[]} */
   processes = [];
+  /** What was wrong, but does not keep the run from going on. @type {string[]} */
+  violations = [];
   replacements = 0;
   encryptionKey = randomBytes(32).toString('base64');
   #onElected;
@@ -198,10 +200,13 @@ export class Cluster {
     this.note(`${node.id} has failed: ${code}: ${message}`);
     await node.kill();
     if (this.starved.delete(node)) return this.start(node);
-    if (!this.harmed.delete(node) && !(code === 'RAFT_STORAGE_CORRUPT' && this.damaged.has(node)))
-      throw new Error(`${node.id} failed although its data are intact: ${code}: ${message}`);
-    if (!/replaceNode|aside|replace/i.test(message))
-      throw new Error(`${node.id} failed without advice that can be followed: ${code}: ${message}`);
+    const failure = `${code}: ${message}`;
+    if (!this.harmed.has(node) && !(code === 'RAFT_STORAGE_CORRUPT' && this.damaged.has(node)))
+      throw new Error(`${node.id} failed although its data are intact: ${failure}`);
+    if (/Start the node again/.test(message)) return this.start(node);
+    this.harmed.delete(node);
+    if (!/replaceNode|member replace|aside/.test(message))
+      this.violations.push(`${node.id} failed without advice that can be followed: ${failure}`);
     this.wipe(node);
     await this.change(
       `replaceNode('${node.id}') takes its vote`,

@@ -160,9 +160,9 @@ const aborted = await run().then(
 void load.stop();
 const statuses = await Promise.all(
   cluster.nodes.map(async (node) => ({
+    ...(await node.call('status', [], 1_000)),
     id: node.id,
     refusal: node.refusal,
-    ...(await node.call('status', [], 1_000)),
   })),
 );
 await Promise.all(cluster.processes.map((node) => node.kill()));
@@ -171,7 +171,7 @@ const history = load.recorder.history();
 // Before the checker runs, so that the history survives it.
 records.save('history.json', history);
 const limits = { healLimitMs: HEAL_LIMIT_MS, allowCpuWait: options['allow-cpu-wait'] };
-const violations = [...aborted, ...judge({ history, epochs: load.epochs, rounds }, limits)];
+const violations = [...aborted, ...cluster.violations, ...judge({ history, epochs: load.epochs, rounds }, limits)];
 const ok = violations.length === 0;
 const report = {
   ok,

@@ -1,6 +1,10 @@
 import type { LoggerLike } from '../contracts/logger.js';
 import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../errors.js';
 
+/** Empty storage alone is no way out: the cluster rejects a member that returns with it, until it is replaced. */
+const corruptionAdvice =
+  'If other members are intact, stop the node, move its data aside, run replaceNode() for it on a running member, and start it; otherwise restore a backup';
+
 /** What stores of every kind run into, and what it means for the caller. */
 export type Trouble = 'full' | 'in-use' | 'not-writable' | 'damaged';
 
@@ -61,7 +65,7 @@ export class StoreErrors {
   }
 
   corrupt(what: string, cause?: unknown, record?: string): RaftError {
-    const message = `${what}. Stop the node, keep the data for examination, and let the node rejoin with an empty store`;
+    const message = `${what}. ${corruptionAdvice}`;
     return this.make('RAFT_STORAGE_CORRUPT', message, { cause, ...(record !== undefined && { details: { record } }) });
   }
 
