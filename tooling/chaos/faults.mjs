@@ -51,6 +51,8 @@ const damagedFile =
   async ({ cluster, dice, victim }) => {
     await victim.kill();
     const files = readdirSync(victim.data, { recursive: true, encoding: 'utf8' })
+      // The ballast file only holds space.
+      .filter((name) => !/ballast$/i.test(name))
       .map((name) => join(victim.data, name))
       .filter((path) => statSync(path).isFile() && statSync(path).size > 0);
     // Every byte is equally likely, so that the damage seldom hits a lock file or a text log.
