@@ -74,9 +74,9 @@ export const calls = [
     name: 'the last entry is applied twice',
     fast: true,
     file: 'node/applier.ts',
-    find: 'const entries = block.entries(Math.max(block.firstIndex, applied.current + 1), last);',
+    find: 'const entries = this.entriesOf(block, first, last);',
     replace:
-      'const due = block.entries(Math.max(block.firstIndex, applied.current + 1), last); const entries = [...due, due.at(-1)!];',
+      'const due = this.entriesOf(block, first, last); const entries = [...due, due.at(-1)!];',
     only: ['handovers'],
   },
   {

@@ -60,7 +60,10 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
   resultAt?(index: number): { readonly value: R } | undefined | Promise<{ readonly value: R } | undefined>;
 }
 
-/** Turns commands into bytes and back. Decoding must give on every node what was encoded on one. */
+/**
+ * Turns commands into bytes and back. Decoding must give on every node what was encoded on one. `encode` may reuse a buffer,
+ * and `decode` may keep or change its bytes.
+ */
 export interface Codec<T> {
   encode(value: T): Uint8Array;
   decode(bytes: Uint8Array): T;

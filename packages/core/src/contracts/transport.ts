@@ -110,6 +110,11 @@ export interface Transport {
    * undefined when there was no handshake with it since this transport started. Absent: peers state no limits.
    */
   peerLimits?(peerId: string): PeerLimits | undefined;
+  /**
+   * True when `send` has copied a message by the time it returns, and a received message shares no memory with its sender.
+   * The node then need not copy commands for the state machine. Absent in a transport that passes objects within a process.
+   */
+  readonly copiesMessages?: boolean;
   /** Figures for metrics. Absent in a transport that keeps none. */
   stats?(): TransportStats;
   /** The certificate that this node shows its peers now, as PEM text; null without TLS. Its expiry is part of the health. */

@@ -62,10 +62,10 @@ export class BlockCache {
     return at === undefined ? undefined : this.blocks[at];
   }
 
-  /** Blocks from `index` on within the limits, at least one entry; undefined when `index` is not held. */
+  /** Blocks from `index` on within the limits, at least one entry; undefined when `index` is not held intact. */
   from(index: number, maxEntries: number, maxBytes: number): EntryBlock[] | undefined {
     let at = this.positionOf(index);
-    if (at === undefined) return undefined;
+    if (at === undefined || !this.blocks[at]!.isIntact) return undefined;
     const first = this.blocks[at]!.within(index, maxEntries, maxBytes);
     const result = [first];
     if (first.lastIndex < this.blocks[at]!.lastIndex) return result;
@@ -75,7 +75,7 @@ export class BlockCache {
       const block = this.blocks[at]!;
       entries += block.count;
       bytes += block.byteLength;
-      if (entries > maxEntries || bytes > maxBytes) break;
+      if (entries > maxEntries || bytes > maxBytes || !block.isIntact) break;
       result.push(block);
     }
     return result;

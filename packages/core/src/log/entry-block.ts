@@ -89,6 +89,7 @@ export class EntryBlock {
   /** Where the last search for an entry ended. A block is applied in parts, and each begins where the one before ends. */
   #passed = 0;
   #offset = blockHeaderBytes;
+  #isLent = false;
 
   private constructor(bytes: Buffer) {
     this.bytes = bytes;
@@ -106,6 +107,11 @@ export class EntryBlock {
 
   get byteLength(): number {
     return this.bytes.length;
+  }
+
+  /** False when the block was lent, and its bytes were changed. */
+  get isIntact(): boolean {
+    return !this.#isLent || hasValidChecksum(this.bytes);
   }
 
   /** Makes a block of at least one proposal, to stand at `firstIndex`. */
@@ -140,7 +146,7 @@ export class EntryBlock {
   static decode(bytes: Uint8Array): EntryBlock {
     const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     if (buffer.length < blockHeaderBytes) throw corrupt(`it has ${buffer.length} bytes, fewer than its header`);
-    if (crc32(buffer.subarray(4)) !== buffer.readUInt32LE(0)) throw corrupt('its checksum does not match');
+    if (!hasValidChecksum(buffer)) throw corrupt('its checksum does not match');
     if (buffer[4]! > version) throw newerFormat(`a log block has version ${buffer[4]}`);
     if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is not known; version ${version} is`);
     const block = new EntryBlock(buffer);
@@ -159,28 +165,33 @@ export class EntryBlock {
     if (offset !== this.bytes.length) throw corrupt('its entries do not fill it');
   }
 
-  /** The entries from `from` to `to`, both within the block. */
-  entries(from = this.firstIndex, to = this.lastIndex): LogEntry[] {
+  /** The entries from `from` to `to`, both within the block. With `copy`, their data can be changed without changing it. */
+  entries(from = this.firstIndex, to = this.lastIndex, copy = false): LogEntry[] {
     const result: LogEntry[] = [];
-    let offset = this.offsetOf(from);
+    const bytes = copy ? Buffer.from(this.payload(from, to)) : this.bytes;
+    let offset = copy ? 0 : this.offsetOf(from);
     for (let index = from; index <= to; index++) {
-      const end = this.entryEnd(offset);
-      const traceEnd = offset + entryHeaderBytes + this.bytes[offset + 1]!;
+      const traceStart = offset + entryHeaderBytes;
+      const traceEnd = traceStart + bytes[offset + 1]!;
+      const end = traceEnd + bytes.readUInt32LE(offset + 2);
       result.push({
         index,
         term: this.term,
-        type: this.bytes[offset] as EntryType,
-        data: this.bytes.subarray(traceEnd, end),
+        type: bytes[offset] as EntryType,
+        data: bytes.subarray(traceEnd, end),
         clusterTime: this.clusterTime,
         wallTime: this.wallTime,
-        trace:
-          traceEnd === offset + entryHeaderBytes
-            ? ''
-            : this.bytes.toString('latin1', offset + entryHeaderBytes, traceEnd),
+        trace: traceEnd === traceStart ? '' : bytes.toString('latin1', traceStart, traceEnd),
       });
       offset = end;
     }
     return result;
+  }
+
+  /** The entries without a copy, for code that may change their data. From now on, check `isIntact` before using the bytes. */
+  lend(from: number, to: number): LogEntry[] {
+    this.#isLent = true;
+    return this.entries(from, to);
   }
 
   /** The bytes of the entries from `from` to `to`, however they were cut into blocks. */
@@ -243,6 +254,10 @@ export class EntryBlock {
   private entryEnd(offset: number): number {
     return offset + entryHeaderBytes + this.bytes[offset + 1]! + this.bytes.readUInt32LE(offset + 2);
   }
+}
+
+function hasValidChecksum(bytes: Buffer): boolean {
+  return crc32(bytes.subarray(4)) === bytes.readUInt32LE(0);
 }
 
 function writeHeader(bytes: Buffer, firstIndex: number, term: number, times: BlockTimes, count: number): void {

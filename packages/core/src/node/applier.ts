@@ -12,6 +12,7 @@ import { begun, joinState, splitState } from '../sessions/state-stream.js';
 import type { AppliedIndex } from './applied-index.js';
 import { Rejection } from './apply-call.js';
 import type { Checkpoints } from './checkpoints.js';
+import { sharesMemory } from './codecs.js';
 import type { Observing } from './observing/observing.js';
 import type { Proposals } from './proposals.js';
 import { commandRejected } from './refusals.js';
@@ -49,6 +50,8 @@ export interface ApplierParts<C, R, Q, A> {
   readonly clock: Clock;
   readonly checkpoints: Checkpoints;
   readonly observing: Observing;
+  /** Whether the log cache alone refers to the blocks up to `index`. Absent: never. */
+  mayLend?(index: number): boolean;
   onApplied(index: number): void;
   onRestored(snapshot: SnapshotMetadata): void;
   onFailure(error: RaftError): void;
@@ -238,7 +241,9 @@ export class Applier<C, R, Q, A> {
   private applyBlock(block: EntryBlock, limit: number): Promise<void> | undefined {
     const { applied, checkpoints } = this.parts;
     const last = Math.min(block.lastIndex, limit, Math.max(checkpoints.next, applied.current + 1));
-    const entries = block.entries(Math.max(block.firstIndex, applied.current + 1), last);
+    const first = Math.max(block.firstIndex, applied.current + 1);
+    const entries = this.entriesOf(block, first, last);
+    checkpoints.applying(block, first, last);
     const results: (R | Rejection)[] = [];
     this.parts.observing.applying(block);
     for (const entry of entries) {
@@ -248,6 +253,16 @@ export class Applier<C, R, Q, A> {
     }
     this.done(block, entries, results);
     return undefined;
+  }
+
+  /**
+   * A state machine may change the bytes of a command. It gets the block's own only when the block is committed and on
+   * the disk and no message refers to it, and a copy otherwise.
+   */
+  private entriesOf(block: EntryBlock, first: number, last: number): readonly LogEntry[] {
+    if (!sharesMemory(this.parts.codec)) return block.entries(first, last);
+    const mayLend = block.lastIndex <= this.target && this.parts.mayLend?.(block.lastIndex) === true;
+    return mayLend ? block.lend(first, last) : block.entries(first, last, true);
   }
 
   /**
@@ -287,7 +302,7 @@ export class Applier<C, R, Q, A> {
     const last = entries.at(-1)!.index;
     this.clusterTime = block.clusterTime;
     observing.applied(block, first, last);
-    if (first > this.machineAt) checkpoints.applied(block, first, entries.at(-1)!, results.at(-1));
+    if (first > this.machineAt) checkpoints.applied(entries.at(-1)!, results.at(-1));
     else checkpoints.startAt(last, true);
     if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results);
     if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;

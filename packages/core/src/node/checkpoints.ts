@@ -47,9 +47,13 @@ export class Checkpoints {
     return this.recent.get(index);
   }
 
-  /** These entries of the block were applied, and `result` is what the last of them gave. */
-  applied(block: EntryBlock, first: number, last: LogEntry, result: unknown): void {
-    this.checksum = crc32(block.payload(first, last.index), this.checksum);
+  /** These entries are about to be applied. They are hashed now, because the state machine may change their bytes. */
+  applying(block: EntryBlock, first: number, last: number): void {
+    this.checksum = crc32(block.payload(first, last), this.checksum);
+  }
+
+  /** The entries up to `last` were applied, and `result` is what that one gave. */
+  applied(last: LogEntry, result: unknown): void {
     if (last.index < this.due) return;
     if (this.isComplete) this.remember(last, result);
     this.startAt(last.index);

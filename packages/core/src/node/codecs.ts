@@ -33,28 +33,11 @@ export const rawCodec: Codec<Uint8Array> = Object.freeze({
   decode: (bytes: Uint8Array) => bytes,
 });
 
-/**
- * The same codec, sharing no memory with the log: a caller may reuse its buffer as soon as `apply` returns, and a state
- * machine may change the bytes of a command. The JSON codec shares none and is not wrapped.
- */
-export function copyingCodec<T>(codec: Codec<T>): Codec<T> {
-  if (codec.encode === encodeJson && codec.decode === decodeJson) return codec;
-  return {
-    encode(value) {
-      const bytes = codec.encode(value);
-      if (isBytes(bytes)) return copyOf(bytes);
-      throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
-    },
-    decode: (bytes) => codec.decode(copyOf(bytes)),
-  };
+/** False for the JSON codec, whose bytes and values share no memory. Another codec may return views of either. */
+export function sharesMemory<T>(codec: Codec<T>): boolean {
+  return codec.encode !== encodeJson || codec.decode !== decodeJson;
 }
 
-function copyOf(bytes: Uint8Array): Buffer {
-  const copy = Buffer.allocUnsafe(bytes.length);
-  copy.set(bytes);
-  return copy;
-}
-
-function isBytes(value: unknown): value is Uint8Array {
+export function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || isUint8Array(value);
 }

@@ -1,6 +1,8 @@
 import type { Codec } from '../contracts/state-machine.js';
+import { RaftError } from '../errors.js';
 import { EntryType, type Proposal } from '../log/entry-block.js';
 import { commandBytesOf } from '../sessions/request.js';
+import { isBytes } from './codecs.js';
 import { tooLarge } from './refusals.js';
 
 export interface CommandOptions<C> {
@@ -8,9 +10,12 @@ export interface CommandOptions<C> {
   readonly maxCommandBytes: number;
 }
 
-/** The bytes of a command. One that is too large is refused here, before any log. */
+/** The bytes of a command, which may still be the caller's (see `sharesMemory`). One that is too large is refused here, before any log. */
 export function encodeCommand<C>(command: C, { codec, maxCommandBytes }: CommandOptions<C>): Uint8Array {
   const data = codec.encode(command);
+  if (!isBytes(data)) {
+    throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
+  }
   if (data.length > maxCommandBytes) throw tooLarge(data.length, maxCommandBytes);
   return data;
 }

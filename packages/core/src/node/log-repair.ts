@@ -122,7 +122,7 @@ export class LogRepair {
 
   private fromMemory(first: number, last: number): readonly EntryBlock[] | null {
     const held = this.parts.replica.log.cache.from(first, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
-    return held === undefined ? null : cutAt(held, last);
+    return held === undefined || held.at(-1)!.lastIndex < last ? null : cutAt(held, last);
   }
 
   private async fromOthers(first: number, last: number): Promise<readonly EntryBlock[] | NoEntries> {

@@ -9,7 +9,7 @@ import { RaftError } from '../errors.js';
 import type { RaftEventType } from '../events.js';
 import { boundedLogger } from './bounded-logger.js';
 import { messageOverheadBytes } from './capabilities.js';
-import { copyingCodec, jsonCodec } from './codecs.js';
+import { jsonCodec } from './codecs.js';
 import { isAddress } from './member-checks.js';
 import { Observers } from './observing/observers.js';
 import { systemClock, systemRandom } from './system-clock.js';
@@ -315,7 +315,7 @@ export function resolveOptions<C, R, Q, A>(
     clock: systemClock,
     random: systemRandom,
     ...given,
-    codec: copyingCodec(given.codec ?? jsonCodec<C>()),
+    codec: given.codec ?? jsonCodec<C>(),
     logger,
     observers: new Observers(logger, given.observer),
   };

@@ -16,6 +16,7 @@ import type { CallFigures } from './observing/call-figures.js';
 import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
 import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from './refusals.js';
 import type { RequestIds } from './request-ids.js';
+import { StagingBuffer } from './staging-buffer.js';
 import type { Memory } from './vitals/memory.js';
 
 interface Forwarded<R> {
@@ -59,6 +60,8 @@ export interface ProposalLimits extends QueueLimits {
  * at their index *and* term.
  */
 export class Proposals<R> {
+  /** Invariant: a staged command is read only while its call is in the queue, or after it was forwarded and so pinned. */
+  readonly staging = new StagingBuffer();
   private readonly queue: ProposalQueue<R>;
   private readonly logged: LoggedCalls<R>;
   private readonly forwarded = new Map<number, Forwarded<R>>();
@@ -144,6 +147,7 @@ export class Proposals<R> {
     if (replica.leadership !== null) {
       if (replica.writes.writing || this.queue.gathers(time.now)) return;
       this.propose(replica, this.take(replica.term, true), time);
+      if (this.queue.all.length === 0) this.staging.rewind();
       return;
     }
     const { id: nodeId, leader } = replica;
@@ -195,6 +199,7 @@ export class Proposals<R> {
   }
 
   private forward(leader: string, term: number, calls: readonly ApplyCall<R>[]): void {
+    this.staging.pin();
     const maxBytes = Math.min(this.limits.maxAppendBytes, this.capabilities.limit.payloadBytes);
     let from = 0;
     while (from < calls.length) {

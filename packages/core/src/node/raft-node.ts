@@ -26,6 +26,7 @@ import type {
 import { ApplyCall } from './apply-call.js';
 import { timeoutOf } from './calls.js';
 import { ClientSession, type SessionOptions } from './client-session.js';
+import { sharesMemory } from './codecs.js';
 import { encodeCommand } from './commands.js';
 import { type Answering, Consistencies, indexIsLate, lateRead, ReadCall } from './consistency.js';
 import type { LeaderArguments, LeaderMethod, MembershipMethod } from './leader-methods.js';
@@ -158,7 +159,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return new Promise((resolve, reject) => {
       const runtime = this.lifecycle.running();
       const timeoutMs = timeoutOf(options, this.options.applyTimeoutMs);
-      const data = encodeCommand(command, this.options);
+      const encoded = encodeCommand(command, this.options);
+      const data = sharesMemory(this.options.codec) ? runtime.proposals.staging.copy(encoded) : encoded;
       const { term, forward = true } = options ?? {};
       const call = new ApplyCall<R>(data, traceField(options), term, forward, this.knowsLeader, resolve, reject);
       runtime.proposals.add(call, options, timeoutMs);

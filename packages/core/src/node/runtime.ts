@@ -173,6 +173,7 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
       clock,
       checkpoints,
       observing: this.observing,
+      mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
       onApplied: (index) => this.snapshots.consider(index),
       onRestored: (snapshot) => this.snapshots.restored(snapshot),
       onFailure,

@@ -7,6 +7,7 @@ import type { ApplyOptions, ApplyResult, NumberingSession, SessionCommand } from
 import { ApplyCall } from './apply-call.js';
 import { Call, type Calls, timeoutOf } from './calls.js';
 import { FeatureLevel } from './capabilities.js';
+import { sharesMemory } from './codecs.js';
 import { encodeCommand } from './commands.js';
 import { traceField } from './observing/trace-field.js';
 import type { ResolvedOptions } from './options.js';
@@ -94,7 +95,8 @@ export class SessionCalls<C, R> {
   }
 
   async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
-    const data = encodeCommand(command, this.parts.options);
+    const encoded = encodeCommand(command, this.parts.options);
+    const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
     const { verdict, uncertain } = await this.propose(numbered, data, options);
     // Only its caller knows whether a command that was numbered elsewhere was tried before.
     const mayBeDone = uncertain || numbered.holder === 0;

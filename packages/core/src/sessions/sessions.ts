@@ -60,8 +60,10 @@ export class Sessions<R> {
     const request = decodeRequest(entry.data);
     const verdict = this.table.decide(request, entry.clusterTime);
     if (verdict !== null) return verdict;
+    // Before the state machine runs: it may change the bytes of the command.
+    const position = positionOf(entry, request);
     const done = (result: R | Rejection): Verdict => {
-      const outcome = this.outcomeOf(entry, request, result);
+      const outcome = this.outcomeOf(position, result);
       this.table.record(request, outcome);
       this.journal?.add(outcome);
       return { type: 'done', outcome };
@@ -77,26 +79,22 @@ export class Sessions<R> {
     const kept = await this.journal?.read(entry.index);
     // After a recovery, another entry may have had this place before.
     const known = kept?.term === entry.term ? kept : undefined;
-    const outcome = known ?? (await this.recalled(entry, request, resultAt));
+    const outcome = known ?? (await this.recalled(positionOf(entry, request), resultAt));
     this.table.record(request, outcome);
     // The state machine may not be able to tell it a second time.
     if (known === undefined) this.journal?.add(outcome);
   }
 
   /** It was not on the disk yet when the process ended. */
-  private async recalled(
-    entry: LogEntry,
-    request: SessionRequest,
-    resultAt: StateMachine<never, R>['resultAt'],
-  ): Promise<Outcome> {
+  private async recalled(position: Position, resultAt: StateMachine<never, R>['resultAt']): Promise<Outcome> {
     try {
-      const known = await resultAt?.(entry.index);
-      if (known !== undefined) return this.outcomeOf(entry, request, known.value);
+      const known = await resultAt?.(position.index);
+      if (known !== undefined) return this.outcomeOf(position, known.value);
     } catch (error) {
       if (!(error instanceof CommandRejected)) throw error;
-      return this.outcomeOf(entry, request, new Rejection(commandRejected(entry.index, error)));
+      return this.outcomeOf(position, new Rejection(commandRejected(position.index, error)));
     }
-    return { ...positionOf(entry, request), kind: 'lost', data: '' };
+    return { ...position, kind: 'lost', data: '' };
   }
 
   /** The log up to `index` is gone, and a snapshot has what came of it. */
@@ -117,8 +115,7 @@ export class Sessions<R> {
     this.table = new SessionTable(this.onExpired, text);
   }
 
-  private outcomeOf(entry: LogEntry, request: SessionRequest, result: R | Rejection): Outcome {
-    const done = positionOf(entry, request);
+  private outcomeOf(done: Position, result: R | Rejection): Outcome {
     if (result === undefined) return { ...done, kind: 'nothing', data: '' };
     try {
       if (result instanceof Rejection) return { ...done, kind: 'rejected', data: JSON.stringify(result.error) };
@@ -129,6 +126,8 @@ export class Sessions<R> {
   }
 }
 
-function positionOf({ index, term }: LogEntry, { holder, command }: SessionRequest): Omit<Outcome, 'kind' | 'data'> {
+type Position = Omit<Outcome, 'kind' | 'data'>;
+
+function positionOf({ index, term }: LogEntry, { holder, command }: SessionRequest): Position {
   return { index, term, holder, fingerprint: crc32(command) };
 }

@@ -23,6 +23,7 @@ import type { StoreErrors } from './errors.js';
  * 124    4  CRC-32 of all that
  */
 const magic = Buffer.from('RSM1');
+const fieldsAt = 4;
 const fieldCount = 15;
 const sumAt = 124;
 
@@ -45,6 +46,8 @@ export interface SideFilesOptions {
 export class SideFiles {
   readonly #options: SideFilesOptions;
   readonly #bytes = Buffer.alloc(sumAt + 4);
+  readonly #view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset);
+  readonly #summed = this.#bytes.subarray(0, sumAt);
   #descriptor: number | undefined;
   #hasWarned = false;
 
@@ -68,18 +71,18 @@ export class SideFiles {
     }
     if (bytes.length < this.#bytes.length || !magic.equals(bytes.subarray(0, magic.length))) return undefined;
     if (crc32(bytes.subarray(0, sumAt)) !== bytes.readUInt32LE(sumAt)) return undefined;
-    return Array.from({ length: fieldCount }, (_, field) => bytes.readDoubleLE(magic.length + 8 * field));
+    return Array.from({ length: fieldCount }, (_, field) => bytes.readDoubleLE(fieldsAt + 8 * field));
   }
 
   /** Overwrites the mark with what `describe` returns. Never throws: the write that it describes has succeeded. */
-  writeMark(describe: () => readonly number[], { sync = false }: { readonly sync?: boolean } = {}): void {
+  writeMark(describe: () => readonly number[], options?: { readonly sync?: boolean }): void {
     try {
       const fields = describe();
       for (let field = 0; field < fieldCount; field++) {
-        this.#bytes.writeDoubleLE(fields[field] ?? 0, magic.length + 8 * field);
+        this.#view.setFloat64(fieldsAt + 8 * field, fields[field] ?? 0, true);
       }
-      this.#bytes.writeUInt32LE(crc32(this.#bytes.subarray(0, sumAt)), sumAt);
-      this.#store(sync);
+      this.#view.setUint32(sumAt, crc32(this.#summed), true);
+      this.#store(options?.sync === true);
     } catch (error) {
       const { errors, logger, mark } = this.#options;
       if (!this.#hasWarned) errors.warn(logger, `cannot update ${mark}; lost writes may go unnoticed`, error);

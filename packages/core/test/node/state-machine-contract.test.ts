@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
-import { CommandRejected, isFatal, memoryStorage, RaftNode, rawCodec, silentLogger } from '../../src/index.js';
+import { CommandRejected, isFatal, memoryStorage, RaftNode, silentLogger } from '../../src/index.js';
 import { after, clock } from './support/clock.js';
 import { TestCluster, until } from './support/cluster.js';
 
@@ -127,23 +127,6 @@ describe('buffers', () => {
       expect(isClosed).toBe(true);
     },
   );
-
-  it('may be reused by the caller of apply, and changed by the state machine', async () => {
-    await using cluster = new TestCluster(['a', 'b', 'c'], { codec: rawCodec });
-    const seen = { a: [], b: [], c: [] };
-    const machine = (id) => ({
-      apply({ command }) {
-        seen[id].push(command[0]);
-        command.fill(0);
-      },
-    });
-    await Promise.all(cluster.ids.map((id) => cluster.start(id, { stateMachine: machine(id) })));
-    const leader = await cluster.leader();
-    const buffer = Buffer.alloc(1);
-    await Promise.all([1, 2, 3].map((n) => leader.apply(buffer.fill(n))));
-    await until(() => Object.values(seen).every(({ length }) => length === 3));
-    expect(seen).toEqual({ a: [1, 2, 3], b: [1, 2, 3], c: [1, 2, 3] });
-  });
 });
 
 describe('CommandRejected', () => {

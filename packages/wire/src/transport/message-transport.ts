@@ -39,6 +39,7 @@ export interface AdjustableTransport extends Transport {
  * the node that has something to say.
  */
 export class MessageTransport implements AdjustableTransport {
+  readonly copiesMessages: boolean = true;
   /** Peers with a configured address. */
   private readonly configured = new Map<string, PeerAddress>();
   /** Peers that something was sent to. */
