@@ -209,6 +209,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@opentelemetry/api':
+        specifier: ^1.9.0
+        version: 1.10.0
       '@raft/admin-http':
         specifier: workspace:^
         version: link:../admin-http
@@ -218,6 +221,9 @@ importers:
       '@raft/kv':
         specifier: workspace:^
         version: link:../kv
+      '@raft/observability':
+        specifier: workspace:^
+        version: link:../observability
       '@raft/security':
         specifier: workspace:^
         version: link:../security
