@@ -114,7 +114,17 @@ export class LevelEngine implements StorageEngine {
   }
 
   async compact(): Promise<void> {
-    await this.#database.compactRange?.(Buffer.alloc(0), formatKey, raw);
+    const database = this.#database;
+    if (database.compactRange === undefined) return;
+    // LevelDB rewrites its deepest tables only where a newer table overlaps them. So the memtable is flushed first, and
+    // then a batch spans all keys: no record has the empty key.
+    const lowest = Buffer.alloc(0);
+    await database.compactRange(formatKey, formatKey, raw);
+    await this.#write([
+      { type: 'del', key: lowest },
+      { type: 'put', key: formatKey, value: currentFormat },
+    ]);
+    await database.compactRange(lowest, formatKey, raw);
   }
 
   async close(): Promise<void> {

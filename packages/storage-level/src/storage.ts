@@ -19,7 +19,9 @@ class LevelStore extends RecoverableStorage<LevelEngine> implements LevelStorage
         ? [place.engine === 'rocksdb' ? 'RocksDB storage' : 'LevelDB storage', place.path]
         : ['abstract-level storage', 'handed in'];
     const path = 'path' in place ? place.path : undefined;
-    super({ errors: new StoreErrors({ store, place: where, diagnose }), sync, logger, path });
+    // Opening turns the logs into tables, which may start a compaction of all tables of level 0.
+    const ballast = { kind: 'directory', recoveryBytes: 8 * settings.writeBufferBytes } as const;
+    super({ errors: new StoreErrors({ store, place: where, diagnose }), sync, logger, path, ballast });
     this.#settings = settings;
   }
 

@@ -1,3 +1,5 @@
+import { randomBytes } from 'node:crypto';
+import { readdirSync, statSync } from 'node:fs';
 import { RaftError } from '@raft/core';
 import { type LevelStorageOptions, levelStorage } from '@raft/storage-level';
 import { ClassicLevel } from 'classic-level';
@@ -72,6 +74,17 @@ it('check names a record whose value was changed', async () => {
   expect(await store.check()).toEqual(['the record with key 62 is damaged: its checksum does not match']);
   await expect(store.get(Buffer.from('b'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
   await store.close();
+});
+
+it('compact gives back the space of records that were removed before they reached a table', async () => {
+  const path = await newPath();
+  const store = levelStorage({ path });
+  await store.open();
+  await store.set(Buffer.from('a'), randomBytes(1_000_000));
+  await store.delete(Buffer.from('a'));
+  await store.compact();
+  await store.close();
+  expect(Math.max(...readdirSync(path).map((name) => statSync(join(path, name)).size))).toBeLessThan(100_000);
 });
 
 it('compact leaves the records as they are', async () => {

@@ -14,7 +14,9 @@ class LmdbStore extends RecoverableStorage<LmdbEngine> implements LmdbStorage {
 
   constructor(settings: LmdbSettings) {
     const { path, sync, logger } = settings;
-    super({ errors: new StoreErrors({ store: 'LMDB storage', place: path, diagnose }), sync, logger, path });
+    // Opening writes nothing, and a transaction needs a few new pages.
+    const ballast = { kind: 'file', recoveryBytes: 0 } as const;
+    super({ errors: new StoreErrors({ store: 'LMDB storage', place: path, diagnose }), sync, logger, path, ballast });
     this.#settings = settings;
   }
 

@@ -189,11 +189,17 @@ export class SqliteEngine implements StorageEngine {
 
   *#vacuum(): Steps {
     yield this.#records.merge();
+    yield this.#checkpoint(sql.truncateLog);
     // The copy of the whole database is too large for the memory.
     yield this.#connection.exec('PRAGMA temp_store = FILE');
     try {
       yield this.#connection.exec('VACUUM');
     } catch (error) {
+      if (this.#errors.diagnose(error) === 'full') {
+        // The part of the copy that fitted is in the log, and has taken the last free space.
+        this.#tracker.transactionFailed();
+        yield this.#checkpoint(sql.truncateLog);
+      }
       if (!lacksTemporaryFile(error)) throw error;
       throw this.#errors.unavailable('no temporary file can be written, nothing was changed. Set SQLITE_TMPDIR', error);
     } finally {

@@ -20,7 +20,9 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
 
   constructor(settings: SqliteSettings) {
     const { path, sync, logger } = settings;
-    super({ errors: new StoreErrors({ store: 'SQLite storage', place: path, diagnose }), sync, logger, path });
+    // Opening moves the write-ahead log into the database file.
+    const ballast = { kind: 'file', recoveryBytes: 3 * settings.walCheckpointBytes } as const;
+    super({ errors: new StoreErrors({ store: 'SQLite storage', place: path, diagnose }), sync, logger, path, ballast });
     this.#settings = settings;
   }
 

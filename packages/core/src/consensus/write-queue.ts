@@ -95,6 +95,11 @@ export class WriteQueue {
     this.claimed = ++this.accepted;
   }
 
+  /** A compaction waits for the next write. */
+  get hasCompaction(): boolean {
+    return this.compactTo !== null;
+  }
+
   compact(position: LogPosition): void {
     this.compactTo = position;
     this.accepted++;

@@ -27,6 +27,7 @@ const amplification = 2;
 /** Reclaiming blocks the storage, so it is not repeated sooner than this. */
 const reclaimEveryMs = 10_000;
 const MiB = 1024 * 1024;
+const firstMeasureBytes = MiB / 4;
 
 /** A small disk keeps three quarters of its space usable. */
 export function reserveOf({ totalBytes }: DiskSpace, diskReserveBytes: number): number {
@@ -46,6 +47,9 @@ export class DiskReserve {
   private headroom = Number.POSITIVE_INFINITY;
   private written = 0;
   private admitted = 0;
+  /** Bytes written before the last poll, and how many more bring the next poll forward. */
+  private writtenEarlier = 0;
+  private measureAfter = firstMeasureBytes;
   private polledAt = Number.NEGATIVE_INFINITY;
   private polling: Promise<void> | null = null;
   /** On the leader: the voters below their reserve without which there is no quorum. */
@@ -87,7 +91,7 @@ export class DiskReserve {
   /** Bytes of the log have reached the disk. */
   wrote(bytes: number): void {
     this.written += bytes;
-    if (amplification * this.written > this.headroom / 2) this.measure();
+    if (this.written > this.measureAfter) this.measure();
   }
 
   /** Called about once a heartbeat. */
@@ -150,6 +154,10 @@ export class DiskReserve {
     const { reserve } = this;
     this.headroom = reserve === 0 ? Number.POSITIVE_INFINITY : space.freeBytes - reserve;
     this.written -= writtenBefore;
+    this.writtenEarlier += writtenBefore;
+    // A store fits its ballast to its size when it is polled, so a young store is polled whenever it has grown by half.
+    const growth = Math.max(firstMeasureBytes, this.writtenEarlier / 2);
+    this.measureAfter = Math.min(growth, this.headroom / 2 / amplification);
     // What was admitted and is still on its way to the disk. A follower forwards commands that may never come back.
     const onItsWay = replica.leadership === null ? 0 : Math.max(0, this.admitted - writtenBefore);
     this.admitted = replica.writes.writing ? onItsWay : 0;
@@ -176,7 +184,9 @@ export class DiskReserve {
     this.reclaiming = compactLog()
       .then(() => (this.stopped ? undefined : options.storage.compact?.()))
       .catch((error: unknown) => {
-        if (!this.stopped) options.logger.warn({ err: error }, 'compaction could not free disk space');
+        // A node that has just started has no state for a snapshot yet.
+        if (error instanceof RaftError && error.code === 'RAFT_NO_LEADER') this.reclaimAt = now + pollEveryMs;
+        else if (!this.stopped) options.logger.warn({ err: error }, 'compaction could not free disk space');
       })
       .finally(() => {
         this.reclaiming = null;

@@ -432,11 +432,17 @@ export class Runtime<C, R, Q, A> implements DriverHooks {
   private async compactLog(): Promise<void> {
     const { replica, driver, watches, options } = this;
     if (options.compactionIntervalMs === 0) return;
+    const late = (): RaftError => new RaftError('RAFT_COMPACTION_FAILED', 'the log was not compacted in time');
+    // After a start the log is still being applied, and a snapshot would replace only a part of it.
+    const { lastIndex } = replica.log;
+    const isApplied = (): boolean => this.applied.current >= Math.min(lastIndex, replica.log.lastIndex);
+    await watches.until(isApplied, late, 2 * options.electionTimeoutMaxMs).catch((error: RaftError) => {
+      if (error.code !== 'RAFT_COMPACTION_FAILED') throw error;
+    });
     const { index } = await this.snapshots.snapshotter.take();
     driver.input(() => replica.compact(index));
-    const late = (): RaftError => new RaftError('RAFT_COMPACTION_FAILED', 'the log was not compacted in time');
     await watches.until(
-      () => replica.log.start.index >= index && !replica.writes.writing,
+      () => replica.log.start.index >= index && !replica.writes.hasCompaction && !replica.writes.writing,
       late,
       options.snapshotTimeoutMs,
     );

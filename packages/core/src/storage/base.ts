@@ -1,6 +1,7 @@
 import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
 import type { DiskSpace, Storage } from '../contracts/storage.js';
 import { diskSpaceAt } from '../disk/disk-space.js';
+import { Ballast, type BallastOptions } from './ballast.js';
 import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
 import { Session } from './session.js';
@@ -22,6 +23,8 @@ export interface MaintainedStorage extends Storage {
 export interface BaseOptions {
   /** The file or folder that the store lies in. Absent: it is not known how much room there is. */
   readonly path?: string | undefined;
+  /** Keeps a ballast file at `path` for a full disk, once `diskSpace` is polled. Default: none. */
+  readonly ballast?: BallastOptions;
   readonly errors: StoreErrors;
   /** `false`: no write waits for the disk, whatever its own `sync` says. */
   readonly sync: boolean;
@@ -39,10 +42,12 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   readonly sync: boolean;
   readonly diskSpace?: () => Promise<DiskSpace>;
   protected readonly logger: Logger;
+  readonly #ballast: Ballast | undefined;
 
-  protected constructor({ errors, sync, logger, path }: BaseOptions) {
+  protected constructor({ errors, sync, logger, path, ballast }: BaseOptions) {
     super(errors);
-    if (path !== undefined) this.diskSpace = () => diskSpaceAt(path);
+    if (path !== undefined) this.diskSpace = () => this.#measure(path);
+    if (path !== undefined && ballast !== undefined) this.#ballast = new Ballast(path, ballast);
     this.logger = toLogger(logger);
     this.sync = sync;
   }
@@ -60,7 +65,15 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   compact(): Promise<void> {
-    return this.whileOpen((session) => session.write((engine) => engine.compact?.()));
+    return this.whileOpen((session) => session.write((engine) => this.#withRoom(async () => engine.compact?.())));
+  }
+
+  override async close(): Promise<void> {
+    await Promise.all([super.close(), this.#ballast?.idle]);
+  }
+
+  protected override openSessionWith(make: () => Promise<Session<Engine>>): Promise<void> {
+    return super.openSessionWith(() => this.#withRoom(make));
   }
 
   protected async openSession(): Promise<Session<Engine>> {
@@ -72,5 +85,15 @@ export abstract class BaseStorage<Engine extends StorageEngine>
     if (!this.sync)
       this.errors.warn(this.logger, 'writes do not wait for the disk: a power cut loses acknowledged ones');
     return session;
+  }
+
+  /** A node polls this every second, so only the stores of nodes have a ballast, and no write pays for it. */
+  async #measure(path: string): Promise<DiskSpace> {
+    if (this.session !== undefined) await this.#ballast?.adjust();
+    return diskSpaceAt(path);
+  }
+
+  #withRoom<T>(work: () => Promise<T>): Promise<T> {
+    return this.#ballast?.lendTo(work) ?? work();
   }
 }

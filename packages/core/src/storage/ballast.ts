@@ -1,0 +1,115 @@
+import { randomBytes } from 'node:crypto';
+import { appendFile, readdir, rm, stat, truncate } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { DiskSpace } from '../contracts/storage.js';
+import { diskSpaceAt } from '../disk/disk-space.js';
+
+const KiB = 1024;
+const MiB = 1024 * KiB;
+/** Enough to open an empty store. Also the step by which the file grows. */
+const minBytes = 512 * KiB;
+const usualMaxBytes = 32 * MiB;
+/** What an open store gives up at most. */
+const reliefBytes = 2 * MiB;
+/** With less free space than this, the next write may fail. */
+const criticalBytes = 64 * KiB;
+
+export interface BallastOptions {
+  /** What the path of the store is. */
+  readonly kind: 'file' | 'directory';
+  /** The most that the library writes when it opens a store after a crash. */
+  readonly recoveryBytes: number;
+}
+
+async function sizeOf(file: string): Promise<number> {
+  return (await stat(file).catch(() => undefined))?.size ?? 0;
+}
+
+/**
+ * A file without meaning beside a store, which is given up when the disk is full: every library needs free space to open
+ * its files and to compact them. It is twice the size of the store, up to 32 MiB or `recoveryBytes`, and never
+ * takes more than it leaves free.
+ *
+ * No method fails because of the file: a store works without it.
+ */
+export class Ballast {
+  readonly #store: string;
+  readonly #file: string;
+  readonly #isDirectory: boolean;
+  readonly #recoveryBytes: number;
+  /** Changes of the file, one at a time. Never rejects. */
+  #changes: Promise<void> = Promise.resolve();
+  /** An open store gives up a part, once, to keep running. The rest is for the next start. */
+  #hasRelieved = false;
+  #borrowers = 0;
+
+  constructor(store: string, { kind, recoveryBytes }: BallastOptions) {
+    this.#recoveryBytes = recoveryBytes;
+    this.#store = store;
+    this.#isDirectory = kind === 'directory';
+    this.#file = this.#isDirectory ? join(store, 'BALLAST') : `${store}-ballast`;
+  }
+
+  /** Resolves when no change of the file is under way. */
+  get idle(): Promise<void> {
+    return this.#changes;
+  }
+
+  /** Runs work that needs free space, without the file if the disk may be too full for it. */
+  async lendTo<T>(work: () => Promise<T>): Promise<T> {
+    this.#borrowers++;
+    try {
+      await this.#change(() => this.#releaseIfNeeded());
+      return await work();
+    } finally {
+      this.#borrowers--;
+    }
+  }
+
+  /** Fits the file to the store and to the free space. */
+  adjust(): Promise<void> {
+    return this.#change(async () => {
+      if (this.#borrowers === 0) await this.#fit(await diskSpaceAt(this.#store), await sizeOf(this.#file));
+    });
+  }
+
+  #change(change: () => Promise<void>): Promise<void> {
+    this.#changes = this.#changes.then(change).catch(() => {});
+    return this.#changes;
+  }
+
+  async #releaseIfNeeded(): Promise<void> {
+    const size = await sizeOf(this.#file);
+    if (size === 0) return;
+    const { freeBytes } = await diskSpaceAt(this.#store);
+    if (freeBytes < size + 2 * (await this.#storeBytes())) await rm(this.#file);
+  }
+
+  async #fit({ freeBytes, totalBytes }: DiskSpace, size: number): Promise<void> {
+    if (freeBytes < criticalBytes) {
+      if (!this.#hasRelieved) await truncate(this.#file, size - Math.min(reliefBytes, Math.floor(size / 2)));
+      this.#hasRelieved = true;
+      return;
+    }
+    if (freeBytes > size + 2 * reliefBytes) this.#hasRelieved = false;
+    const available = freeBytes + size;
+    // Beyond an eighth of the disk, it leaves a little more than a node's default reserve.
+    const spare = Math.max(totalBytes / 8, available - Math.min(160 * MiB, (5 * totalBytes) / 16));
+    const limit = Math.min(Math.max(this.#recoveryBytes, usualMaxBytes), spare, available / 2);
+    if (size > 0 && size + minBytes > limit) return;
+    const wanted = Math.floor(Math.min(limit, minBytes + 2 * (await this.#storeBytes())));
+    if (size > 0 && size + minBytes > wanted) return;
+    // Random, so that a file system that compresses keeps the space too.
+    const chunk = randomBytes(minBytes);
+    for (let missing = wanted - size; missing > 0; missing -= chunk.length) {
+      await appendFile(this.#file, chunk.subarray(0, missing), { mode: 0o600 });
+    }
+  }
+
+  async #storeBytes(): Promise<number> {
+    const store = this.#store;
+    const files = this.#isDirectory ? (await readdir(store)).map((name) => join(store, name)) : [store, `${store}-wal`];
+    const sizes = await Promise.all(files.filter((file) => file !== this.#file).map(sizeOf));
+    return sizes.reduce((sum, size) => sum + size, 0);
+  }
+}
