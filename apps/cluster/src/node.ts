@@ -6,7 +6,9 @@
  * It logs to its standard output, a JSON object a line. SIGTERM and SIGINT stop it in order, and so does the end of the
  * process that started it: the channel between the two closes then.
  */
+
 import { messageOf, reportToLauncher } from '@raft/cli/launcher';
+import { boundedLogger } from '@raft/core';
 import { readHttpConfig, urlOf } from './config.js';
 import { kvRoutes } from './http/kv-routes.js';
 import { HttpServer } from './http/server.js';
@@ -21,6 +23,8 @@ const stopDeadlineMs = 10_000;
 const [configPath] = process.argv.slice(2);
 // To a file or a pipe this writes at once, so that the last lines before a crash are there.
 const logger = jsonLogger((line) => process.stdout.write(line));
+// A log that cannot be written loses lines, and must not end the node.
+process.stdout.on('error', () => {});
 let stopping = false;
 
 try {
@@ -39,7 +43,7 @@ async function run(path: string): Promise<void> {
   const log = logger.child({ node: node.nodeId });
   const { requestTimeoutMs, maxBodyBytes, host, port } = config;
   const routes = { ...kvRoutes(kv, requestTimeoutMs), ...statusRoutes(service) };
-  const http = new HttpServer({ routes, maxBodyBytes, logger: log, nodeId: node.nodeId });
+  const http = new HttpServer({ routes, maxBodyBytes, logger: boundedLogger(log), nodeId: node.nodeId });
 
   const stop = async (why: string, graceful: boolean): Promise<void> => {
     if (stopping) return;

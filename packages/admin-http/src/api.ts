@@ -74,7 +74,7 @@ function byPath(all: readonly Route[]): Map<string, Route[]> {
   return new Map([...paths].sort(([a], [b]) => Number(a.includes('{')) - Number(b.includes('{'))));
 }
 
-function reworded(error: Error, { reword }: AdminApiOptions): Error {
+export function reworded(error: Error, { reword }: AdminApiOptions): Error {
   if (reword === undefined || !(error instanceof RaftError)) return error;
   const message = reword(error.message);
   return message === error.message ? error : RaftError.fromJSON({ ...error.toJSON(), message });

@@ -142,6 +142,16 @@ export class AdminClient {
     return this.post('/config/reload', {});
   }
 
+  /** Rejects with `RAFT_FORBIDDEN` unless the caller has this role. */
+  async checkRole(role: 'write' | 'admin'): Promise<void> {
+    await this.get(`/access/${role}`);
+  }
+
+  /** What `reload` would do. */
+  checkReload(): Promise<unknown> {
+    return this.post('/config/check', {});
+  }
+
   /** With `session` and `sequence`, repeating the call cannot do the work twice. */
   apply<R = unknown>(command: Command, session?: { session: string; sequence: number }): Promise<ApplyResult<R>> {
     return this.post('/apply', { ...command, ...session });

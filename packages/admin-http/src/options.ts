@@ -23,6 +23,8 @@ export interface AdminApiOptions {
   readonly config?: () => unknown;
   /** Reads the configuration again. Default: `POST /config/reload` answers 404. */
   readonly reload?: () => unknown;
+  /** Checks what `reload` would do, and changes nothing. Default: `POST /config/check` answers 404. */
+  readonly checkReload?: () => unknown;
   /** Bytes of a request's body. Default 2 MiB. */
   readonly maxBodyBytes?: number;
   /** Origins whose pages may use the API. Default: none. */

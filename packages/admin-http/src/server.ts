@@ -2,9 +2,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import { isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
-import { RaftError, silentLogger, type TlsOptions } from '@raft/core';
+import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
-import { adminApi } from './api.js';
+import { adminApi, reworded } from './api.js';
 import { refuseForeignNames } from './http/browsers.js';
 import type { Caller } from './http/caller.js';
 import type { AnyNode } from './node.js';
@@ -28,7 +28,10 @@ export function adminServer(node: AnyNode, options: AdminServerOptions = {}): Ad
   const { host = '127.0.0.1', access, allowUnauthenticated = false } = options;
   if (access === undefined && !isLoopback(host) && !allowUnauthenticated) {
     const what = `the admin API would listen on ${host} and let everybody do everything`;
-    throw new RaftError('RAFT_INVALID_CONFIG', `${what}: set access, listen on 127.0.0.1, or allowUnauthenticated`);
+    throw new RaftError(
+      'RAFT_INVALID_CONFIG',
+      `${what}: set the option access, listen on 127.0.0.1, or set allowUnauthenticated`,
+    );
   }
   return new Server(node, options);
 }
@@ -36,6 +39,7 @@ export function adminServer(node: AnyNode, options: AdminServerOptions = {}): Ad
 class Server implements AdminServer {
   private readonly api;
   private readonly server;
+  private readonly logger: Logger;
   private stopping: Promise<void> | undefined;
   private readonly endTls: () => void;
 
@@ -43,7 +47,8 @@ class Server implements AdminServer {
     node: AnyNode,
     private readonly options: AdminServerOptions,
   ) {
-    const { tls } = options;
+    const { tls, logger = silentLogger } = options;
+    this.logger = boundedLogger(toLogger(logger));
     this.api = adminApi(node, options);
     const onRequest = (request: IncomingMessage, response: ServerResponse): void => void this.answer(request, response);
     if (tls === undefined) {
@@ -105,18 +110,19 @@ class Server implements AdminServer {
       try {
         refuseForeignNames(request);
       } catch (error) {
-        return problemResponse(error, { leader: null, leaderUrl: null });
+        return problemResponse(reworded(RaftError.from(error), this.options), { leader: null, leaderUrl: null });
       }
     }
     return this.api.fetch(request, caller);
   }
 
   private async answer(message: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { logger = silentLogger } = this.options;
     try {
       await sendResponse(await this.answerTo(nodeRequest(message, response), callerOf(message)), response);
     } catch (error) {
-      logger.error({ err: error, path: message.url }, 'a request could not be answered');
+      // Mostly the fault of the client, which chooses both the URL and the error that quotes it.
+      const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));
+      this.logger.warn({ path, reason }, 'a request could not be answered');
       if (!response.headersSent) response.writeHead(400);
       response.end();
     }

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { RaftError } from '@raft/core';
+import { checkWritable } from './files.js';
 import type { Io } from './io.js';
 
 /** A cluster by name: where it is, and what opens it. */
@@ -40,10 +41,21 @@ export function readContexts(env: Io['env']): Contexts {
   }
 }
 
-/** Tokens are in it: only the user may read the file, which is replaced as a whole. */
-export function writeContexts(env: Io['env'], contexts: Contexts): void {
+function requiredFileOf(env: Io['env']): string {
   const file = fileOf(env);
   if (file === null) throw new RaftError('RAFT_VALIDATION', 'contexts need a home: set HOME or XDG_CONFIG_HOME');
+  return file;
+}
+
+/** The contexts, for a command that changes them. Rejects where they cannot be written. */
+export async function contextsToChange(env: Io['env']): Promise<Contexts> {
+  await checkWritable(dirname(requiredFileOf(env)), { mayCreate: true });
+  return readContexts(env);
+}
+
+/** Tokens are in it: only the user may read the file, which is replaced as a whole. */
+export function writeContexts(env: Io['env'], contexts: Contexts): void {
+  const file = requiredFileOf(env);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   const next = `${file}.${process.pid}`;
   writeFileSync(next, `${JSON.stringify(contexts, null, 2)}\n`, { mode: 0o600 });

@@ -113,6 +113,7 @@ export type {
   Stats,
   StopOptions,
 } from './node/api.js';
+export { boundedLogger } from './node/bounded-logger.js';
 export { ClientSession, type SessionOptions } from './node/client-session.js';
 export { ClusterManager } from './node/cluster-manager.js';
 export { jsonCodec, rawCodec } from './node/codecs.js';

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { RaftError } from '@raft/core';
 import { type LevelStorageOptions, levelStorage } from '@raft/storage-level';
 import { ClassicLevel } from 'classic-level';

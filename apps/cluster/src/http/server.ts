@@ -84,7 +84,12 @@ export class HttpServer {
       if (gone.signal.aborted) return;
       const problem = problemDocument(error);
       const { method, url, headers: asked } = message;
-      const fields = { method, url, code: problem.code, requestId: asked['x-request-id'] };
+      const fields = {
+        method,
+        url: url?.slice(0, 200),
+        code: problem.code,
+        requestId: asked['x-request-id']?.slice(0, 200),
+      };
       if (problem.status >= 500) this.#options.logger.warn(fields, problem.detail);
       const own = error instanceof HttpProblem ? error.headers : {};
       const headers = { ...own, 'content-type': 'application/problem+json' };

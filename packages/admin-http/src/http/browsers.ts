@@ -26,6 +26,6 @@ export function refuseForeignPages({ method, headers, url }: Request, allowedOri
 export function refuseForeignNames({ url }: Request): void {
   const { hostname } = new URL(url);
   if (hostname === 'localhost' || hostname.endsWith('.localhost') || isIP(hostname.replace(/[[\]]/g, '')) !== 0) return;
-  const next = 'ask 127.0.0.1, or set access, or allowUnauthenticated behind a proxy';
+  const next = 'ask 127.0.0.1, or set the option access, or set allowUnauthenticated behind a proxy';
   throw new RaftError('RAFT_FORBIDDEN', `this machine is not asked under the name ${hostname}: ${next}`);
 }

@@ -29,7 +29,7 @@ async function textOf(request: Request, maxBytes: number): Promise<string> {
   for await (const chunk of request.body ?? []) {
     bytes += chunk.length;
     if (bytes > maxBytes) {
-      const message = `the body has more than ${maxBytes} bytes; send less, or raise maxBodyBytes`;
+      const message = `the body has more than ${maxBytes} bytes; send less`;
       throw new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { maxBodyBytes: maxBytes } });
     }
     chunks.push(chunk);

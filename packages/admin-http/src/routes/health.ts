@@ -14,8 +14,10 @@ interface Check {
 const maxBehind = 1_000;
 
 function readiness(node: AnyNode): readonly Check[] {
-  const { lastApplied, commitIndex, hasQuorum } = node.stats();
+  const { lastApplied, commitIndex: ownCommitIndex, leaderCommitIndex, hasQuorum } = node.stats();
+  const commitIndex = leaderCommitIndex ?? ownCommitIndex;
   const isLed = node.leader !== null && (hasQuorum || !node.isLeader);
+  const isMember = node.clusterInfo().nodes.some(({ id }) => id === node.nodeId);
   const storage = node.health().checks.find(({ name }) => name === 'storage');
   return [
     { name: 'running', ok: node.state === 'running', message: `the node is ${node.state}` },
@@ -25,6 +27,7 @@ function readiness(node: AnyNode): readonly Check[] {
       ok: commitIndex - lastApplied <= maxBehind,
       message: `${lastApplied} of ${commitIndex} committed entries are applied`,
     },
+    { name: 'member', ok: isMember, message: isMember ? 'the node is a member' : node.why() },
     { name: 'storage', ok: storage?.healthy ?? true, message: storage?.message ?? 'not checked yet' },
   ];
 }
@@ -42,7 +45,7 @@ const probeQuery = z.strictObject({
   exclude: z.string().optional().describe('Checks to leave out, separated by commas.'),
 });
 
-function worded(text: string, { reword }: AdminApiOptions): string {
+export function worded(text: string, { reword }: AdminApiOptions): string {
   return reword?.(text) ?? text;
 }
 

@@ -3,6 +3,7 @@ import { leaderUrlOf } from '@raft/middleware';
 import { z } from 'zod';
 import { eventStream } from '../http/event-stream.js';
 import { type Route, route } from '../route.js';
+import { worded } from './health.js';
 
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
@@ -21,12 +22,18 @@ export const inspectionRoutes: readonly Route[] = [
     path: '/status',
     role: 'read',
     summary: 'The node, its statistics, and the cluster as it sees it.',
-    handle: ({ node }) => {
+    handle: ({ node, options }) => {
+      const cluster = node.clusterInfo();
+      const warnings = cluster.warnings?.map((warning) => ({
+        ...warning,
+        message: worded(warning.message, options),
+        nextStep: worded(warning.nextStep, options),
+      }));
       const { nodeId, clusterId, state, role, term, leader, isLeader } = node;
       return {
         node: { nodeId, clusterId, state, role, term, leader, isLeader },
         stats: node.stats(),
-        cluster: node.clusterInfo(),
+        cluster: { ...cluster, ...(warnings && { warnings }) },
       };
     },
   }),
@@ -124,6 +131,17 @@ export const inspectionRoutes: readonly Route[] = [
     handle: async ({ options }) => {
       if (options.reload === undefined) throw missing('configuration to reload', 'it was not made from a file');
       return (await options.reload()) ?? {};
+    },
+  }),
+  // A route of its own: a node of an earlier release would ignore a flag, and reload.
+  route({
+    method: 'POST',
+    path: '/config/check',
+    role: 'admin',
+    summary: 'Reads the configuration again and says what a reload would do. Changes nothing.',
+    handle: async ({ options }) => {
+      if (options.checkReload === undefined) throw missing('configuration to check', 'it was not made from a file');
+      return (await options.checkReload()) ?? {};
     },
   }),
   route({

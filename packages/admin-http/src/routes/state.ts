@@ -4,6 +4,15 @@ import { duration } from '../http/durations.js';
 import { type Route, route } from '../route.js';
 
 export const stateRoutes: readonly Route[] = [
+  ...(['write', 'admin'] as const).map((role) =>
+    route({
+      method: 'GET',
+      path: `/access/${role}`,
+      role,
+      summary: `Succeeds for a caller with the role ${role}, and does nothing: for dry runs.`,
+      handle: () => ({ role }),
+    }),
+  ),
   route({
     method: 'GET',
     path: '/backup',

@@ -2,9 +2,11 @@ import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { Command } from 'commander';
+import { checkAcceptsWrites } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
+import { checkWritable } from '../files.js';
 import { painted } from '../output/colours.js';
-import { Session } from '../session.js';
+import { isDry, Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
 interface Verdict {
@@ -51,7 +53,9 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     .argument('[folder]', 'on the disk that a node will use', '.')
     .description('how long a small synced write takes')
     .action(
-      act(async (folder: string) => {
+      act(async (folder: string, _, command: Command) => {
+        await checkWritable(folder);
+        if (isDry(command, io, `write and remove a small file in ${folder}`)) return ExitCode.healthy;
         const path = join(folder, `.raft-check-${process.pid}`);
         const file = await open(path, 'w');
         try {
@@ -115,8 +119,9 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
+        const { client, status } = await session.anyNode();
+        if (session.options.dryRun) await checkAcceptsWrites(client, status);
         if (session.isDry(`write ${clients * writesPerClient} empty entries`)) return ExitCode.healthy;
-        const { client } = await session.anyNode();
         const startedAt = performance.now();
         const each = Array.from({ length: clients }, () => timed(writesPerClient, () => client.barrier()));
         const times = (await Promise.all(each)).flat();

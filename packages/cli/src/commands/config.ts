@@ -47,8 +47,10 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
-        if (session.isDry('have the node read its configuration again')) return ExitCode.healthy;
-        session.print.one('reload', (await (await session.anyNode()).client.reload()) as object);
+        const { client } = await session.anyNode();
+        const result = await (session.options.dryRun ? client.checkReload() : client.reload());
+        session.isDry('have the node read its configuration again');
+        session.print.one('reload', result as object);
         return ExitCode.healthy;
       }),
     );

@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
-import { contextNamed, readContexts, writeContexts } from '../contexts.js';
+import { contextNamed, contextsToChange, readContexts, writeContexts } from '../contexts.js';
 import { ExitCode } from '../exit-codes.js';
 import { type Flags, isDry, Session } from '../session.js';
 import type { Shell } from '../shell.js';
@@ -13,12 +13,12 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
     .argument('<name>')
     .description('keep --endpoint, and the token in RAFT_TOKEN, under a name; the first one is used from then on')
     .action(
-      act((name: string, _, command: Command) => {
+      act(async (name: string, _, command: Command) => {
         const { endpoint } = command.optsWithGlobals<Flags>();
         const token = io.env.RAFT_TOKEN;
         if (endpoint === undefined) throw new RaftError('RAFT_VALIDATION', 'say --endpoint URL: where the cluster is');
+        const { current, contexts } = await contextsToChange(io.env);
         if (isDry(command, io, `keep ${endpoint.join(', ')} as ${name}`)) return ExitCode.healthy;
-        const { current, contexts } = readContexts(io.env);
         const added = { endpoint, ...(token !== undefined && { token }) };
         writeContexts(io.env, { current: current ?? name, contexts: { ...contexts, [name]: added } });
         io.out(`${name} is ${endpoint.join(', ')}${token === undefined ? '' : ', with a token'}\n`);
@@ -30,8 +30,8 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
     .argument('<name>')
     .description('have commands go to this one')
     .action(
-      act((name: string, _, command: Command) => {
-        const known = readContexts(io.env);
+      act(async (name: string, _, command: Command) => {
+        const known = await contextsToChange(io.env);
         contextNamed(known, name);
         if (isDry(command, io, `have commands go to ${name}`)) return ExitCode.healthy;
         writeContexts(io.env, { ...known, current: name });
@@ -64,8 +64,8 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
     .argument('<name>')
     .description('forget a name, and its token')
     .action(
-      act((name: string, _options: object, command: Command) => {
-        const known = readContexts(io.env);
+      act(async (name: string, _options: object, command: Command) => {
+        const known = await contextsToChange(io.env);
         contextNamed(known, name);
         if (isDry(command, io, `forget ${name}, and its token`)) return ExitCode.healthy;
         const { [name]: _, ...contexts } = known.contexts;

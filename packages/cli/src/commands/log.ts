@@ -1,4 +1,4 @@
-import { createStorage } from '@raft/config';
+import { createStorage, forOperators } from '@raft/config';
 import { EntryType, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
@@ -88,7 +88,7 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
       act(async ({ config }: WithConfig) => {
         const found = await RaftNode.inspect(await stored(config, io));
         const problems = problemsOf(found);
-        for (const problem of problems) io.out(`${painted('FAIL', io)}: ${problem}\n`);
+        for (const problem of problems) io.out(`${painted('FAIL', io)}: ${forOperators(problem)}\n`);
         if (problems.length > 0) return ExitCode.degraded;
         const { firstIndex, lastIndex, snapshot } = found;
         const pass = painted('PASS', io);

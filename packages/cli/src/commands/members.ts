@@ -1,6 +1,7 @@
 import type { NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
+import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
@@ -172,7 +173,10 @@ function addLeaderCommands(program: Command, { io, act }: Shell): void {
     );
   const handOver = async (session: Session, to: string | undefined): Promise<ExitCode> => {
     const { client, status } = await session.anyNode();
-    if (session.options.dryRun) checkTransfer(status, to);
+    if (session.options.dryRun) {
+      await checkRole(client, 'admin');
+      checkTransfer(status, to);
+    }
     if (!(await session.confirms(`hand leadership to ${to ?? 'the member that is furthest'}`))) return ExitCode.healthy;
     const result = await client.transferLeadership(to);
     session.print.one('leader', result, `${result.leader} leads`);

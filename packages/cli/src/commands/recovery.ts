@@ -3,9 +3,10 @@ import { rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { createStorage } from '@raft/config';
+import { createStorage, forOperators } from '@raft/config';
 import { memoryStorage, RaftError, RaftNode } from '@raft/core';
 import type { Command } from 'commander';
+import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace, checkWritable } from '../files.js';
 import { withProgress } from '../output/progress.js';
@@ -32,6 +33,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         await checkWritable(dirname(file));
         if (existsSync(file) && (await stat(file)).isDirectory())
           throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
+        if (session.options.dryRun) await checkRole(client, 'admin');
         if (session.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
         const partial = `${file}.part`;
         try {
@@ -108,7 +110,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         io.note(
           `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}\n`,
         );
-        for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.note(`- ${sentence}\n`);
+        for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.note(`- ${forOperators(sentence)}\n`);
         if (session.options.dryRun) return ExitCode.degraded;
         await confirmByName(session, config.node_id);
         const report = await RaftNode.recoverCluster(which);

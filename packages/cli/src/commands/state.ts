@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
+import { checkAcceptsWrites, checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
@@ -31,8 +32,10 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
       act(async (type: string, payload: string | undefined, _, command: Command) => {
         const session = Session.of(command, io);
         const value = payload === undefined ? undefined : parsed(payload);
+        const { client, status } = await session.anyNode();
+        if (session.options.dryRun) await checkAcceptsWrites(client, status);
         if (session.isDry(`apply ${type} ${payload ?? ''}`)) return ExitCode.healthy;
-        const result = await (await session.anyNode()).client.apply({ type, payload: value });
+        const result = await client.apply({ type, payload: value });
         session.print.one('result', result, JSON.stringify(result.value));
         return ExitCode.healthy;
       }),
@@ -63,6 +66,7 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
         const { client } = await session.anyNode();
+        if (session.options.dryRun) await checkRole(client, 'admin');
         if (session.isDry('take a snapshot')) return ExitCode.healthy;
         const { index, bytes, ...rest } = await client.snapshot();
         session.print.one('snapshot', { index, bytes, ...rest }, `snapshot of entry ${index}, ${bytes} bytes`);

@@ -37,6 +37,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         reword: forOperators,
         config: () => describeConfig(node.config),
         reload: () => node.reload(),
+        checkReload: () => node.checkReload(),
         metrics: (accept) => node.metrics(accept),
         logger,
         ...(tls !== null && { tls: { credentials: tls.credentials } }),

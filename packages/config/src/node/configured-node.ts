@@ -26,6 +26,8 @@ export interface Companion {
   stop?(): Promise<void>;
   /** Reads again what it follows, and gets ready for `next`. A rejection refuses the whole of it. */
   refresh?(next: ResolvedConfig): Promise<void>;
+  /** Rejects what `refresh` could not read or load, and changes nothing. */
+  check?(next: ResolvedConfig): Promise<void>;
   /** Takes over what is live in a new configuration. Cannot fail. */
   adopt?(config: ResolvedConfig): void;
 }
@@ -123,6 +125,13 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     return reload;
   }
 
+  /** What `reload` would do with the configuration as it is now, or why it would reject. Changes nothing. */
+  async checkReload(): Promise<ReloadResult> {
+    const { next, applied, restart } = await this.#readChanges();
+    for (const companion of this.#companions) await companion.check?.(next);
+    return { applied, restart };
+  }
+
   /** As `RaftNode.updateConfig`; `config` says it too, and the next `reload` goes back to what the files say. */
   override async updateConfig(partial: Partial<RaftTuning>): Promise<OptionChanges> {
     const changes = this.changeOptions(partial);
@@ -143,7 +152,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     });
   }
 
-  async #reload(): Promise<ReloadResult> {
+  /** Reads the configuration, and rejects one that cannot be taken over. */
+  async #readChanges() {
     const { config: wanted, missing, warnings } = await this.#load();
     const gone = missing.find((file) => !this.#missing.includes(file));
     if (gone !== undefined) throw invalidConfig([missingFile(gone, 'must')]);
@@ -153,6 +163,11 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     const next = withValuesOf(this.#config, wanted, applied);
     const problems = brokenIn(next, rules, { originOf: () => ({ source: 'until a restart', line: null }) });
     if (problems.length > 0) throw invalidConfig(problems);
+    return { next, applied, restart, missing, warnings };
+  }
+
+  async #reload(): Promise<ReloadResult> {
+    const { next, applied, restart, missing, warnings } = await this.#readChanges();
     for (const companion of this.#companions) await companion.refresh?.(next);
     const tuning = tuningOf(next);
     const back = Object.fromEntries([...this.#changed].map((name) => [name, tuning[name]]));

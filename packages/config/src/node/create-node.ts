@@ -36,7 +36,8 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   for (const { path, message } of warnings) logger.warn({ key: path }, message);
   await checkPackages(config, fromCode);
   const observation = new Observation();
-  const companions: Companion[] = [{ refresh: (next) => checkPackages(next, fromCode) }, threshold, observation];
+  const check: NonNullable<Companion['check']> = (next) => checkPackages(next, fromCode);
+  const companions: Companion[] = [{ check, refresh: check }, threshold, observation];
   if (lines !== undefined) companions.push(lines.companion);
   companions.push(...scheduledBackups(config, logger));
   try {

@@ -21,15 +21,32 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['bootstrapExpect', 'bootstrap_expect'],
   ['advertiseAddress', 'advertise_addr'],
   ['advertisePort', 'advertise_port'],
+  ['maxMessageBytes', 'transport.max_message_size'],
+  ['maxConnections', 'transport.max_connections'],
+  ['clusterSecret', 'security.cluster_secret'],
+  ['skipVerify', 'security.skip_verify'],
+  ['allowUnauthenticated', 'admin_api.allow_unauthenticated'],
+  ['corsOrigins', 'admin_api.cors_origins'],
   ['previousKeys', 'security.previous_encryption_keys'],
 ]);
+
+/** Advice that is a different sentence for operators. */
+const phrases: readonly (readonly [string, string])[] = [
+  ['; await start() first', '; wait until it has started'],
+  [': await start()', ': wait until it has started'],
+  ['make a new RaftNode over its storage to run it again', 'start its process again'],
+  ['make a new RaftNode', 'restart its process'],
+  ['encryptedStorage(storage, { key }), or ', ''],
+  ['the option access', 'admin_api.enable_auth'],
+];
 
 /** A method call, or a camelCase word that is not quoted and not part of a path. */
 const names = /(?:\b(?:RaftNode|node)\.)?\b(\w+)\((?:'([^']*)')?\)|(?<![\w'"./-])[a-z]+(?:[A-Z][a-z]*)+(?![\w'"/-])/g;
 
 /** Rewrites a message of the library for operators: methods become `raft` commands, and options configuration keys. */
 export function forOperators(message: string): string {
-  return message.replace(names, (text, method: string | undefined, id: string | undefined) => {
+  const rephrased = phrases.reduce((text, [library, operator]) => text.replaceAll(library, operator), message);
+  return rephrased.replace(names, (text, method: string | undefined, id: string | undefined) => {
     if (method === undefined) return keys.get(text) ?? text;
     return Object.hasOwn(commands, method) ? `\`${commands[method]!(id ?? 'ID')}\`` : text;
   });

@@ -16,9 +16,11 @@ export async function credentialsOf(
 ): Promise<(Companion & { readonly credentials: TlsSource }) | null> {
   if (certFile === undefined || keyFile === undefined) return null;
   const { tlsFiles } = await load('@raft/security');
-  const credentials = tlsFiles({ certFile, keyFile, ...(caFile !== undefined && { caFile }), logger });
+  const files = { certFile, keyFile, ...(caFile !== undefined && { caFile }) };
+  const credentials = tlsFiles({ ...files, logger });
   return {
     credentials,
+    check: async () => tlsFiles({ ...files, checkIntervalMs: 0 }).close(),
     refresh: async () => void (await credentials.reload()),
     stop: async () => credentials.close(),
   };

@@ -49,6 +49,8 @@ export class Replica {
   /** The leader of `term`, as far as it is known. */
   leader: string | null = null;
   commit: number;
+  /** The commit index in the last append from a leader; beyond `commit` while this node lacks entries. */
+  leaderCommit = 0;
   /** The votes being gathered: for a pre-vote while still a follower, or as a candidate. */
   campaign: Campaign | null = null;
   leadership: Leadership | null = null;

@@ -119,4 +119,6 @@ export interface Transport {
   stats?(): TransportStats;
   /** The certificate that this node shows its peers now, as PEM text; null without TLS. Its expiry is part of the health. */
   certificate?(): string | null;
+  /** The certificate authorities that this node trusts now, as PEM text; null without TLS, or with those of the system. */
+  authorities?(): string | null;
 }

@@ -192,6 +192,8 @@ export interface Stats {
   readonly term: number;
   readonly leaderId: string | null;
   readonly commitIndex: number;
+  /** What a leader has reported as committed, while this node still lacks a part of it. Absent otherwise. */
+  readonly leaderCommitIndex?: number;
   readonly lastApplied: number;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;

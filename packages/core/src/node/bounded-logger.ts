@@ -1,5 +1,6 @@
 import type { Clock } from '../contracts/clock.js';
 import { type Logger, type LogMethod, silentLogger } from '../contracts/logger.js';
+import { systemClock } from './system-clock.js';
 
 const windowMs = 10_000;
 /** Lines in one window: with one message, and on one level in all. */
@@ -39,9 +40,10 @@ type Budgets = Readonly<Record<'info' | 'warn' | 'error', Budget>>;
 
 /**
  * A logger that cannot harm the node: what `logger` throws is ignored, and from `info` up it gets a bounded number of lines,
- * whatever others send to the node. The next line after a flood has `droppedLines`.
+ * whatever others send to the node (in 10 s and on each level, 20 with one message and 200 in all). The
+ * next line after a flood has `droppedLines`.
  */
-export function boundedLogger(logger: Logger, clock: Pick<Clock, 'now'>): Logger {
+export function boundedLogger(logger: Logger, clock: Pick<Clock, 'now'> = systemClock): Logger {
   if (logger === silentLogger) return logger;
   return bounded(logger, { info: new Budget(clock), warn: new Budget(clock), error: new Budget(clock) });
 }

@@ -49,6 +49,7 @@ function consensusStats(runtime: AnyRuntime | null) {
   return {
     term: replica?.term ?? 0,
     commitIndex: replica?.commit ?? 0,
+    ...(replica && replica.leaderCommit > replica.commit && { leaderCommitIndex: replica.leaderCommit }),
     lastApplied: runtime?.applied.current ?? 0,
     lastLogIndex: log?.lastIndex ?? 0,
     lastLogTerm: log?.lastTerm ?? 0,

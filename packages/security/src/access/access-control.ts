@@ -19,7 +19,7 @@ export interface AccessControlOptions {
   readonly maxFailingAddresses?: number;
   /** Called with every refusal, and with the outcome of everything that `perform` does. */
   readonly onAudit?: (record: AuditRecord) => void;
-  /** Gets the audit records, too, at level info. Default: silent. */
+  /** Gets the audit records, too, at level info; of a flood of refusals, at most 200 in 10 s. Default: silent. */
   readonly logger?: LoggerLike;
   /** Default: the system's. */
   readonly clock?: Pick<Clock, 'now' | 'wallNow'>;
@@ -83,7 +83,7 @@ class Access implements AccessControl {
       if (includesRole(principal.role, role)) return principal;
       throw new RaftError('RAFT_FORBIDDEN', `'${who}' has the role ${principal.role}, and '${what}' takes ${role}`);
     } catch (error) {
-      this.#audit.record({ who, what, from }, error);
+      this.#audit.rejected({ who, what, from }, error);
       throw error;
     }
   }

@@ -1,4 +1,12 @@
-import { type Clock, type LoggerLike, RaftError, type RaftErrorCode } from '@raft/core';
+import {
+  boundedLogger,
+  type Clock,
+  type Logger,
+  type LoggerLike,
+  RaftError,
+  type RaftErrorCode,
+  toLogger,
+} from '@raft/core';
 
 /** One line of the audit log, as plain data. */
 export interface AuditRecord {
@@ -14,23 +22,37 @@ export interface AuditRecord {
   readonly result: 'ok' | RaftErrorCode;
 }
 
+type Entry = Omit<AuditRecord, 'time' | 'result'>;
+
 export interface AuditOptions {
   readonly listener: ((record: AuditRecord) => void) | undefined;
   readonly logger: LoggerLike;
-  readonly clock: Pick<Clock, 'wallNow'>;
+  readonly clock: Pick<Clock, 'now' | 'wallNow'>;
 }
 
 /** Hands out what was done, and what was refused. */
 export class Audit {
   readonly #options: AuditOptions;
+  /** For rejections: anybody can cause them. */
+  readonly #bounded: Logger;
 
   constructor(options: AuditOptions) {
     this.#options = options;
+    this.#bounded = boundedLogger(toLogger(options.logger), options.clock);
   }
 
-  /** `error`: why it failed or was refused; `undefined` when it was done. */
-  record(entry: Omit<AuditRecord, 'time' | 'result'>, error?: unknown): void {
-    const { listener, logger, clock } = this.#options;
+  /** An authorized operation, which is always logged. `error`: why it failed; `undefined` when it was done. */
+  record(entry: Entry, error?: unknown): void {
+    this.#write(entry, error, this.#options.logger);
+  }
+
+  /** A request that was not authorized. A flood of them is logged in part; the listener gets all. */
+  rejected(entry: Entry, error: unknown): void {
+    this.#write(entry, error, this.#bounded);
+  }
+
+  #write(entry: Entry, error: unknown, logger: LoggerLike): void {
+    const { listener, clock } = this.#options;
     const result = error === undefined ? 'ok' : RaftError.from(error).code;
     const record: AuditRecord = { time: clock.wallNow(), ...entry, result };
     logger.info({ audit: record }, `audit: ${entry.who ?? 'somebody'} at ${entry.from}: ${entry.what}: ${result}`);

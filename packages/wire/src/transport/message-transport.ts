@@ -143,6 +143,11 @@ export class MessageTransport implements AdjustableTransport {
     return tls === undefined ? null : currentCredentials(tls).cert;
   }
 
+  authorities(): string | null {
+    const { tls } = this.settings;
+    return tls === undefined ? null : (currentCredentials(tls).ca ?? null);
+  }
+
   stats(): TransportStats {
     const { sent, received } = this.traffic;
     return { sent, received, peers: [...this.peers.values()].map(({ stats }) => stats) };

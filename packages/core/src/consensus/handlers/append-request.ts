@@ -12,6 +12,7 @@ export function handleAppendRequest(replica: Replica, from: string, message: App
   hearLeader(replica, from);
   const { log } = replica;
   const { prevIndex, prevTerm, blocks, term, round } = message;
+  replica.leaderCommit = message.commit;
   checkCommitted(replica, prevIndex, prevTerm);
   // What is committed here is in every leader's log: there is nothing to check before the commit index.
   if (prevIndex > replica.commit && !log.matches(prevIndex, prevTerm)) {

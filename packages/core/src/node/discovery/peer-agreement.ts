@@ -70,8 +70,8 @@ export class PeerAgreement {
     }
     const [ours, theirs = ''] = [originOf(replica), report?.origin];
     if (ours === '' || theirs === '' || ours === theirs) return null;
-    const method = memberOf(replica.configuration, peer) === undefined ? 'addNode' : 'replaceNode';
-    const nextStep = `decide whose data to keep; to keep this cluster's, stop ${peer}, move its data directory aside, run ${method}('${peer}') here, and start it`;
+    const call = memberOf(replica.configuration, peer) === undefined ? `addNode('${peer}')` : `replaceNode('${peer}')`;
+    const nextStep = `decide whose data to keep; to keep this cluster's, stop ${peer}, move its data directory aside, run ${call} here, and start it`;
     return { ...warning, message: `peer ${peer} belongs to another cluster, with data of its own`, nextStep };
   }
 

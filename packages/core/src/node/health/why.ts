@@ -35,7 +35,7 @@ export function why({ nodeId, state, failure, runtime }: Explained): string {
   const ended = endOf(state, failure);
   if (ended !== null) return `${nodeId} ${ended}.`;
   if (state === 'starting' || runtime === null) {
-    return `${nodeId} is starting: it reads its storage and restores the state machine; wait for start() to resolve.`;
+    return `${nodeId} is starting: it reads its storage and restores the state machine. Wait until it has started.`;
   }
   const { now } = runtime.driver.time();
   const reason = explanations.reduce<string | null>((found, explain) => found ?? explain(runtime, now), null);

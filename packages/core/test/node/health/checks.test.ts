@@ -20,6 +20,26 @@ hkjOPQQDAgNJADBGAiEAnt9Nme1HFwLbBho9uWyjjE72364FXUyHdMBUBJjC2ocC
 IQC1kJp9kRR2BvkWFGbXbkqvcLqrdmDGchZItEsoBuetow==
 -----END CERTIFICATE-----`;
 
+/** An authority that expires on 5 April 2027, and a certificate of it that is valid until 2029. */
+const authority = `-----BEGIN CERTIFICATE-----
+MIIBcDCCARWgAwIBAgIUK13IlCb/NFGSDDP5A8uIeqexa1IwCgYIKoZIzj0EAwIw
+DTELMAkGA1UEAwwCY2EwHhcNMjYxMjI2MDI1MjE2WhcNMjcwNDA1MDI1MjE2WjAN
+MQswCQYDVQQDDAJjYTBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABM0eJfyQp1Rh
+zxBy+Dmz5YehVCIXZJYHQ8+9EZ5qQgXXOcFWy1kvlSZaSMd8Qg4TkvP/RSQ37N24
+C4EvFGJzi/SjUzBRMB0GA1UdDgQWBBT1akEAwiWCvC1oLCpIgxZZf8ZUoDAfBgNV
+HSMEGDAWgBT1akEAwiWCvC1oLCpIgxZZf8ZUoDAPBgNVHRMBAf8EBTADAQH/MAoG
+CCqGSM49BAMCA0kAMEYCIQCNrZFljSKZrCg4RtBsi0/Aug7myhcE/C3Py6FGTExJ
+wgIhANPFnntraOjy5Sz3N40RJ0luHBf6Qti2ZQzSCfwXHf/8
+-----END CERTIFICATE-----`;
+const issued = `-----BEGIN CERTIFICATE-----
+MIIBEzCBugIUTkQjdfh/lA+HsK33/X3pFzMcQ0UwCgYIKoZIzj0EAwIwDTELMAkG
+A1UEAwwCY2EwHhcNMjYxMjI2MDI1MjE2WhcNMjkwOTIxMDI1MjE2WjAMMQowCAYD
+VQQDDAFhMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAENkobd26uzcLruqQflJXA
+BJ65IptgXIk/BDVKUXFTtzcImWIDZM+5KzVy4Wbh8bynLUI4DFV1JGXXGj+TCEnM
+EzAKBggqhkjOPQQDAgNIADBFAiB7c8+p3MDw2xYp/9gCJMTwJN+hR0/yj+bMafhP
+MokiJwIhAP88O+58Gr/ud2Lur+3Sk7S340c0h6aRzvpR1U7zu4vj
+-----END CERTIFICATE-----`;
+
 async function levelOf(probe: HealthProbe): Promise<HealthLevel | undefined> {
   const finding = await probe({ signal: new AbortController().signal });
   if (finding !== null && finding.level !== 'healthy') expect(finding.nextStep?.length).toBeGreaterThan(10);
@@ -33,11 +53,26 @@ describe('the check of certificates', () => {
   };
 
   it.each([
+    ['2026-12-16', 'unhealthy'],
     ['2034-12-31', 'healthy'],
     ['2035-02-25', 'degraded'],
     ['2035-03-06', 'unhealthy'],
   ])('on %s is %s', async (date, level) => {
     expect(await levelOf(at(date))).toBe(level);
+  });
+
+  it.each([
+    ['2027-01-31', 'healthy'],
+    ['2027-03-31', 'degraded'],
+    ['2027-04-30', 'unhealthy'],
+  ])('on %s is %s because of the issuer, in the chain or among the authorities', async (date, level) => {
+    expect(await levelOf(at(date, `${issued}\n${authority}`))).toBe(level);
+    const transport = { certificate: () => issued, authorities: () => `${certificate}\n${authority}` } as Transport;
+    expect(await levelOf(certificatesCheck(transport, { wallNow: () => Date.parse(date) } as never))).toBe(level);
+  });
+
+  it('ignores an expired authority that has not issued the certificate', async () => {
+    expect(await levelOf(at('2030-01-01', `${certificate}\n${authority}`))).toBe('healthy');
   });
 
   it('has nothing to say without TLS', async () => {
@@ -53,7 +88,8 @@ describe('the check of the disk', () => {
     [50, 100, 'healthy'],
     [9, 100, 'degraded'],
     [1, 100, 'unhealthy'],
-    [0.05, 0.2, 'unhealthy'],
+    [0.045, 0.2, 'unhealthy'],
+    [0.05, 0.06, 'healthy'],
   ])('with %d of %d GiB free is %s', async (free, total, level) => {
     const diskSpace = async () => ({ freeBytes: free * GiB, totalBytes: total * GiB });
     expect(await levelOf(diskSpaceCheck({ diskSpace } as Storage, { diskReserveBytes: 0 }))).toBe(level);

@@ -12,7 +12,7 @@ const nextStep = 'find what computes for long with `node --cpu-prof`, and move i
 export function eventLoopCheck({ options, delayMs }: EventLoopCheckParts): HealthProbe {
   return () => {
     const delay = delayMs();
-    const message = `one timer in a hundred fires ${Math.ceil(delay)} ms late or later`;
+    const message = `event-loop delay p99: ${Math.ceil(delay)} ms`;
     if (delay >= options.electionTimeoutMinMs) return { level: 'unhealthy', message, nextStep };
     return delay >= options.heartbeatIntervalMs
       ? { level: 'degraded', message, nextStep }

@@ -1,0 +1,17 @@
+import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { RaftError } from '@raft/core';
+
+/** Rejects unless the caller has the role. A node of the first release cannot tell, and passes. */
+export async function checkRole(client: AdminClient, role: 'write' | 'admin'): Promise<void> {
+  await client.checkRole(role).catch((error: unknown) => {
+    if (RaftError.from(error).code !== 'RAFT_NODE_NOT_FOUND') throw error;
+  });
+}
+
+/** Rejects where a write through this node would be rejected before the state machine sees it. */
+export async function checkAcceptsWrites(client: AdminClient, { cluster }: NodeStatus): Promise<void> {
+  await checkRole(client, 'write');
+  const why = await client.why();
+  if (!cluster.hasQuorum) throw new RaftError('RAFT_NO_QUORUM', why);
+  if (why.includes('rejects writes')) throw new RaftError('RAFT_STORAGE_UNAVAILABLE', why);
+}
