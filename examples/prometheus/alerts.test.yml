@@ -41,7 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#troubleshooting"
+              runbook_url: "docs/operations.md#no-leader"
               summary: "Cluster c has no leader: nothing can be written"
               next: "Ask any node why: GET /why. Are a majority of the voters up, and do they reach each other?"
   - name: RaftFrequentElections fires
@@ -54,7 +54,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#troubleshooting"
+              runbook_url: "docs/operations.md#frequent-elections"
               summary: "Cluster c changes its leader again and again"
               next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
   - name: RaftQuorumAtRisk fires
@@ -68,7 +68,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#replace-a-node"
+              runbook_url: "docs/operations.md#a-member-is-down-or-lags"
               summary: "Cluster c stops when it loses one more node"
               next: "Bring the silent members back, or replace them: raft member replace"
   - name: RaftReplicationLag fires
@@ -81,7 +81,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, peer: b, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#troubleshooting"
+              runbook_url: "docs/operations.md#a-member-is-down-or-lags"
               summary: "b is 20000 entries behind its leader"
               next: "Is its disk or its network slower than the others'?"
   - name: RaftSlowSync fires
@@ -96,7 +96,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#troubleshooting"
+              runbook_url: "docs/operations.md#slow-disk"
               summary: "The disk of a takes 0.991 s to make a write durable"
               next: "Who else writes there? Each write waits for the disks of a majority"
   - name: RaftSnapshotFailing fires
@@ -109,7 +109,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#disk-full"
+              runbook_url: "docs/operations.md#snapshots-fail"
               summary: "a cannot take snapshots: its log grows"
               next: "The node's log says why"
   - name: RaftHighErrorRate fires
@@ -123,7 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#troubleshooting"
+              runbook_url: "docs/operations.md#writes-are-rejected"
               summary: "More than one write in twenty fails in cluster c"
               next: "The label reason of raft_proposals_rejected_total says why"
   - name: RaftDiskNearlyFull fires
@@ -162,6 +162,6 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#troubleshooting"
+              runbook_url: "docs/operations.md#writes-are-not-synced"
               summary: "a acknowledges writes that a power cut can lose"
               next: "Set storage.sync_writes to true"

@@ -7,14 +7,14 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          runbook_url: "docs/operations.md#troubleshooting"
+          runbook_url: "docs/operations.md#no-leader"
           summary: "Cluster {{ $labels.cluster }} has no leader: nothing can be written"
           next: "Ask any node why: GET /why. Are a majority of the voters up, and do they reach each other?"
       - alert: RaftFrequentElections
         expr: max by (cluster) (increase(raft_leader_changes_total[10m])) > 5
         labels: { severity: warning }
         annotations:
-          runbook_url: "docs/operations.md#troubleshooting"
+          runbook_url: "docs/operations.md#frequent-elections"
           summary: "Cluster {{ $labels.cluster }} changes its leader again and again"
           next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
       - alert: RaftQuorumAtRisk
@@ -25,7 +25,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          runbook_url: "docs/operations.md#replace-a-node"
+          runbook_url: "docs/operations.md#a-member-is-down-or-lags"
           summary: "Cluster {{ $labels.cluster }} stops when it loses one more node"
           next: "Bring the silent members back, or replace them: raft member replace"
       - alert: RaftReplicationLag
@@ -33,7 +33,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          runbook_url: "docs/operations.md#troubleshooting"
+          runbook_url: "docs/operations.md#a-member-is-down-or-lags"
           summary: "{{ $labels.peer }} is {{ $value }} entries behind its leader"
           next: "Is its disk or its network slower than the others'?"
       - alert: RaftSlowSync
@@ -41,14 +41,14 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          runbook_url: "docs/operations.md#troubleshooting"
+          runbook_url: "docs/operations.md#slow-disk"
           summary: "The disk of {{ $labels.node }} takes {{ $value }} s to make a write durable"
           next: "Who else writes there? Each write waits for the disks of a majority"
       - alert: RaftSnapshotFailing
         expr: increase(raft_snapshots_failed_total[1h]) > 0
         labels: { severity: warning }
         annotations:
-          runbook_url: "docs/operations.md#disk-full"
+          runbook_url: "docs/operations.md#snapshots-fail"
           summary: "{{ $labels.node }} cannot take snapshots: its log grows"
           next: "The node's log says why"
       - alert: RaftHighErrorRate
@@ -58,7 +58,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          runbook_url: "docs/operations.md#troubleshooting"
+          runbook_url: "docs/operations.md#writes-are-rejected"
           summary: "More than one write in twenty fails in cluster {{ $labels.cluster }}"
           next: "The label reason of raft_proposals_rejected_total says why"
       - alert: RaftDiskNearlyFull
@@ -80,6 +80,6 @@ groups:
         expr: raft_sync_writes == 0
         labels: { severity: critical }
         annotations:
-          runbook_url: "docs/operations.md#troubleshooting"
+          runbook_url: "docs/operations.md#writes-are-not-synced"
           summary: "{{ $labels.node }} acknowledges writes that a power cut can lose"
           next: "Set storage.sync_writes to true"

@@ -16,7 +16,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/disk/chunks.ts': ['snapshot()', 'from()'],
   'core/src/memory/storage.ts': ['open()'],
   'core/src/node/calls.ts': ['timeoutMs'],
-  'core/src/node/codecs.ts': ['encode()'],
+  'core/src/node/commands.ts': ['encode()'],
   'core/src/sessions/answers.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],
   'core/src/storage/session-storage.ts': ['open()'],

@@ -29,6 +29,14 @@ async function refused(program: Program, folder: string): Promise<string> {
   return program.stderr;
 }
 
+/** What the three nodes have logged since they last stopped, except about how busy or full this machine is. */
+async function warningsOfStart(folder: string): Promise<string[]> {
+  const logs = await Promise.all([1, 2, 3].map((n) => readFile(join(folder, 'data', `node-${n}`, 'node.log'), 'utf8')));
+  return logs
+    .flatMap((log) => log.split('"message":"stopped"').at(-1)!.split('\n'))
+    .filter((line) => /"level":"(warn|error)"/.test(line) && !/"failed":\[("(event-loop|disk-space)",?)+\]/.test(line));
+}
+
 describe('npm start', () => {
   test('serves through every node, keeps its data between runs, and starts over when told', async () => {
     await inFolder(async (folder) => {
@@ -39,6 +47,7 @@ describe('npm start', () => {
       expect(first.stdout.match(/^ {2}curl /gm)).toHaveLength(4);
       await requestJson(`${url(1)}/kv/a%2Fkey`, { method: 'PUT', body: { kept: true } });
       expect(await requestJson(`${url(2)}/kv/a%2Fkey`)).toMatchObject({ key: 'a/key', value: { kept: true } });
+      expect(await warningsOfStart(folder)).toEqual([]);
       first.kill('SIGINT');
       expect(await first.exited).toEqual({ code: 0, signal: null });
       expect(await nodesOn(folder)).toEqual([]);
@@ -50,6 +59,7 @@ describe('npm start', () => {
       await second.prints(serving);
       expect(second.stdout).toMatch(/of an earlier run, 2 keys/);
       expect(await requestJson(`${url(3)}/kv/a%2Fkey`)).toMatchObject({ value: { kept: true } });
+      expect(await warningsOfStart(folder)).toEqual([]);
       second.kill('SIGTERM');
       expect(await second.exited).toEqual({ code: 0, signal: null });
 

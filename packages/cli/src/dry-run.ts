@@ -1,11 +1,15 @@
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
 
-/** Rejects unless the caller has the role. A node of the first release cannot tell, and passes. */
+/** A node of the first release lacks the routes for dry runs, so their checks are left out. */
+export function unlessNoRoute(error: unknown): undefined {
+  const { code, message } = RaftError.from(error);
+  if (code !== 'RAFT_NODE_NOT_FOUND' || !message.includes('there is nothing at')) throw error;
+}
+
+/** Rejects unless the caller has the role. */
 export async function checkRole(client: AdminClient, role: 'write' | 'admin'): Promise<void> {
-  await client.checkRole(role).catch((error: unknown) => {
-    if (RaftError.from(error).code !== 'RAFT_NODE_NOT_FOUND') throw error;
-  });
+  await client.checkRole(role).catch(unlessNoRoute);
 }
 
 /** Rejects where a write through this node would be rejected before the state machine sees it. */

@@ -91,7 +91,6 @@ describe('changing', () => {
     const told = await Promise.all([
       raft(['apply', 'set', '{"key":"dry","value":1}', '--dry-run'], env),
       raft(['--dry-run', 'snapshot'], env),
-      raft(['config', 'reload', '--dry-run'], env),
       raft(['check', 'perf', '--dry-run'], env),
       raft(['certs', 'init', '--dir', 'no-such-folder', '--dry-run'], env),
     ]);

@@ -6,6 +6,13 @@ import { afterAll, expect, it } from 'vitest';
 import { raft } from './support/shell.js';
 
 const runbook = readFileSync(new URL('../../../docs/operations.md', import.meta.url), 'utf8');
+/** Every command that the runbook prints, in a sentence or in a block. */
+const commands = new Set(
+  [...runbook.matchAll(/`(raft\s[^`]+)`|^ *(raft .+)$/gm)].map(([, inline, line]) =>
+    (inline ?? line)!.replace(/\s+/g, ' '),
+  ),
+);
+const notRun = new Set(commands);
 const folder = mkdtempSync(join(tmpdir(), 'raft-runbook-'));
 const nodes = new Map();
 const patiently = { timeout: 30_000, interval: 100 };
@@ -25,7 +32,7 @@ function freePort() {
   });
 }
 
-function configure(ids) {
+function configure(ids, securityOf = () => ({})) {
   const peers = ids.map((id) => ({ id, address: '127.0.0.1', port: nodes.get(id).port }));
   for (const id of ids) {
     const { port, adminPort } = nodes.get(id);
@@ -39,6 +46,7 @@ function configure(ids) {
       raft: { heartbeat_interval: '50ms', election_timeout_min: '500ms', election_timeout_max: '1s' },
       autopilot: { stabilization_time: '100ms' },
       storage: { path: join(folder, id) },
+      security: securityOf(id),
     };
     if (!nodes.get(id).running) writeFileSync(join(folder, `${id}.yaml`), JSON.stringify({ consensus }));
   }
@@ -48,14 +56,23 @@ const envOf = (id) => ({ RAFT_ENDPOINT: `http://127.0.0.1:${nodes.get(id).adminP
 
 /** The arguments of a command of the runbook, for node `id`: its files lie in the folder, and its addresses on loopback. */
 function printed(command, id) {
-  expect(runbook).toContain(`\`${command}\``);
+  expect(commands).toContain(command);
+  notRun.delete(command);
   const words = command.split(' ').slice(1);
+  // These work in the current directory, which the test shares with others.
+  if (/^raft certs (?!inspect)/.test(command)) words.push('--dir', join(folder, 'certs'));
+  if (command === 'raft check disk') words.push(folder);
   return words.map((word, i) => {
     if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1]).port}`;
     if (word === 'n1.yaml') return join(folder, `${id}.yaml`);
-    return word === 'cluster.backup' ? join(folder, word) : word;
+    if (word === 'n1' && words[0] === 'certs') return id;
+    if (word === '10.0.0.1') return '127.0.0.1';
+    return word === 'cluster.backup' || word.startsWith('certs/') ? join(folder, word) : word;
   });
 }
+
+/** Exit codes of a command whose verdict depends on how busy this machine is. */
+const anyVerdict = expect.toBeOneOf([0, 2]);
 
 async function run(command, id = 'n1', code = 0) {
   const result = await raft([...printed(command, id), '--yes'], command.includes(' -c ') ? {} : envOf(id));
@@ -87,7 +104,12 @@ function moveAside(...ids) {
 async function expectCluster(...ids) {
   const voters = async () => {
     const { code, out } = await raft([...printed('raft status'), '-o', 'json'], envOf(ids[0]));
-    return code === 0 && JSON.parse(out).data.flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []));
+    return (
+      code === 0 &&
+      JSON.parse(out)
+        .data.flatMap(({ id, suffrage }) => (suffrage === 'voter' ? id : []))
+        .sort()
+    );
   };
   await expect.poll(voters, patiently).toEqual(ids);
   for (const id of ids) {
@@ -114,16 +136,51 @@ it('the procedures of the runbook work as they are printed', async () => {
   await stop('n4');
   await expectCluster(...three);
 
+  moveAside('n4');
+  start('n4');
+  await run('raft member replace n2 n4 10.0.0.4:7000');
+  await stop('n2');
+  await expectCluster('n1', 'n3', 'n4');
+  // Back to the three members that the other procedures name.
+  moveAside('n2');
+  start('n2');
+  const back = ['member', 'replace', 'n4', 'n2', `127.0.0.1:${nodes.get('n2').port}`, '--yes'];
+  expect(await raft(back, envOf('n1'))).toMatchObject({ code: 0 });
+  await stop('n4');
+  await expectCluster(...three);
+
   await stop('n2');
   moveAside('n2');
   await run('raft member replace n2 n2 10.0.0.2:7000');
   start('n2');
   await expectCluster(...three);
 
+  await run('raft member update n2 10.0.1.2:7000');
+  for (const command of ['raft health', 'raft check network', 'raft check disk']) await run(command, 'n1', anyVerdict);
+
   await stop(...three);
   for (const id of three) nodes.get(id).port = await freePort();
   configure(three);
   start(...three);
+  await expectCluster(...three);
+
+  await run('raft certs init');
+  for (const id of three) await run('raft certs issue n1 10.0.0.1', id);
+  await stop(...three);
+  const tls = (id) => {
+    const [cert_file, key_file, ca_file] = [`${id}.crt`, `${id}.key`, 'ca.crt'].map((name) =>
+      join(folder, 'certs', name),
+    );
+    return { enable_mtls: true, cert_file, key_file, ca_file };
+  };
+  const encrypted = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };
+  configure(three, (id) => ({ ...tls(id), ...encrypted, previous_encryption_keys: ['none'] }));
+  for (const id of three) await run('raft storage rekey -c n1.yaml', id);
+  configure(three, (id) => ({ ...tls(id), ...encrypted }));
+  start(...three);
+  await expectCluster(...three);
+  await run('raft certs inspect certs/n1.crt');
+  await run('raft certs renew n1');
   await expectCluster(...three);
 
   await run('raft snapshot');
@@ -143,4 +200,6 @@ it('the procedures of the runbook work as they are printed', async () => {
   await run('raft recover -c n1.yaml');
   start('n1');
   await expectCluster('n1');
+  // A bare `raft start` names the process, and is no step.
+  expect([...notRun]).toEqual(['raft start']);
 }, 180_000);

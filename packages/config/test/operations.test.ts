@@ -13,8 +13,10 @@ it('advice names commands and configuration keys', () => {
   );
 });
 
-it('every alert links to a section of the runbook', () => {
-  const titles = read('docs/operations.md').match(/(?<=^## ).*/gm)!;
+it('every alert links to its own section of the runbook', () => {
+  const titles = read('docs/operations.md')
+    .match(/(?<=^###? ).*/gm)!
+    .filter((title) => title !== 'Troubleshooting');
   const anchors = titles.map((title) => title.toLowerCase().replaceAll(' ', '-'));
   for (const alert of read('examples/prometheus/alerts.yml').split('- alert:').slice(1))
     expect(anchors).toContain(/operations\.md#([a-z-]+)/.exec(alert)?.[1]);

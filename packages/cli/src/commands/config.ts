@@ -1,6 +1,7 @@
 import { configJsonSchema, describeConfig, loadConfig } from '@raft/config';
 import type { Command } from 'commander';
 import { stringify } from 'yaml';
+import { unlessNoRoute } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
@@ -48,9 +49,9 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
         const { client } = await session.anyNode();
-        const result = await (session.options.dryRun ? client.checkReload() : client.reload());
+        const result = await (session.options.dryRun ? client.checkReload().catch(unlessNoRoute) : client.reload());
         session.isDry('have the node read its configuration again');
-        session.print.one('reload', result as object);
+        if (result !== undefined) session.print.one('reload', result as object);
         return ExitCode.healthy;
       }),
     );

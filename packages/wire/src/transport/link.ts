@@ -37,6 +37,12 @@ const firstDelayMs = 50;
 const leastHedgeMs = 500;
 /** After so many connections in a row that did not last, further ones are logged at debug level. */
 const loggedFlaps = 3;
+const startGraceMs = 10_000;
+
+/** Nodes never start at the same moment: at first, a peer that does not listen yet is no cause for a warning. */
+function isStillStarting(reason: string, waitedMs: number): boolean {
+  return waitedMs < startGraceMs && /ECONNREFUSED|ENOTFOUND/.test(reason);
+}
 
 /** The way to one peer for one purpose: a connection while there is something to say, and another when it is lost. */
 export class Link {
@@ -50,6 +56,7 @@ export class Link {
   /** A connection whose place another one takes, until everything on it was read. */
   private former: Dialled | undefined;
   private lastComplaint: string | undefined;
+  private firstFailedAt: number | undefined;
   private readonly outbox: Outbox;
   private readonly backoff: Backoff;
 
@@ -321,6 +328,11 @@ export class Link {
 
   /** A peer that is down is complained about once, not at every attempt. */
   private complain(reason: RaftError): void {
+    this.firstFailedAt ??= this.now();
+    if (this.connections === 0 && isStillStarting(reason.message, this.now() - this.firstFailedAt)) {
+      this.log(this.failures === 1 ? 'info' : 'debug', reason.message);
+      return;
+    }
     const isNews = reason.message !== this.lastComplaint && reason.details.retryAfterMs === undefined;
     if (isNews) this.lastComplaint = reason.message;
     this.log(isNews ? 'warn' : 'debug', reason.message);

@@ -1,0 +1,151 @@
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { freePort } from './support/cluster.js';
+import { raft } from './support/shell.js';
+import { StartedCluster, tokens } from './support/started.js';
+
+/** Commands that only read, so that `--dry-run` makes no difference. */
+const readOnly = [
+  ...['status', 'members', 'health', 'why', 'events', 'metrics', 'read', 'completion', 'leader show', 'context list'],
+  ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
+  ...['backup verify', 'storage check'],
+];
+
+const asReader = 'the same with the role read';
+/** The command, arguments that pass, and arguments that fail, with what the error says. `@` is the folder. */
+const table: readonly (readonly [string, string, string, RegExp])[] = [
+  ['member add', 'c 127.0.0.1:$c --learner', 'd 0.0.0.0:9', /0\.0\.0\.0/],
+  ['member update', 'b 127.0.0.1:9', 'z 127.0.0.1:9', /member/],
+  ['member remove', 'b', asReader, /role/],
+  ['member promote', 'b', 'z', /not a member/],
+  ['member demote', 'b', 'z', /not a member/],
+  ['member replace', 'b c 127.0.0.1:$c', 'z c 127.0.0.1:$c', /not a member/],
+  ['leader transfer', '--to b', '--to z', /not a member/],
+  ['leader stepdown', '', asReader, /role/],
+  ['apply', 'set {"key":"kept","value":2}', asReader, /role/],
+  ['snapshot', '', asReader, /role/],
+  ['check perf', '', asReader, /role/],
+  ['check disk', '@', '@/missing', /missing/],
+  ['config reload', '', asReader, /role/],
+  ['backup', '@/backup', asReader, /role/],
+  ['restore', '@/backup -c @/empty.json', '@/empty.json -c @/empty.json', /backup/],
+  ['recover', '-c @/stopped.json', '-c @/empty.json', /there is no/],
+  ['storage compact', '-c @/stopped.json', '-c @/a.json', /in use/],
+  ['storage rekey', '-c @/stopped.json', '-c @/empty.json', /there is no/],
+  ['start', '-c @/empty.json', '-c @/missing.json', /missing/],
+  ['dev', '--data @/dev', '--nodes 0', /whole number/],
+  ['certs init', '--dir @/new', '--dir @/certs', /there already/],
+  ['certs issue', 'b --dir @/certs', 'a --dir @/certs', /there already/],
+  ['certs renew', 'a --dir @/certs', 'b --dir @/certs', /b\.(crt|key)/],
+  ['context add', 'other --endpoint http://127.0.0.1:9', 'other', /--endpoint/],
+  ['context use', 'second', 'other', /no context/],
+  ['context remove', 'first', 'other', /no context/],
+];
+
+let cluster: StartedCluster;
+/** A node that waits to be added. */
+let spare: StartedCluster;
+const stopSpare = new AbortController();
+let spareRun: Promise<unknown>;
+
+function run(line: string, env: Record<string, string> = {}) {
+  const words = line.replaceAll('$c', String(spare.nodes[0]!.port)).split(' ').filter(Boolean);
+  const args = words.map((word) => word.replace('@', cluster.folder));
+  // These read a configuration, which RAFT_… variables would override.
+  return raft([...args, '--yes'], line.includes(' -c ') ? {} : { ...cluster.env, ...env });
+}
+
+beforeAll(async () => {
+  cluster = await StartedCluster.of(['a', 'b']);
+  spare = await StartedCluster.of(['c']);
+  spare.configure(spare.nodes[0]!, { peers: [] });
+  spareRun = raft(['start', '-c', spare.nodes[0]!.file], {}, [], stopSpare.signal);
+  await cluster.start();
+  for (const name of ['empty', 'stopped']) {
+    const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };
+    const consensus = {
+      node_id: 'x',
+      advertise_addr: '127.0.0.1',
+      storage: { path: join(cluster.folder, name) },
+      security,
+    };
+    writeFileSync(join(cluster.folder, `${name}.json`), JSON.stringify({ consensus }));
+  }
+  const contexts = ['first', 'second'].map((name) => `context add ${name} --endpoint http://127.0.0.1:9`);
+  const files = [
+    'backup @/backup',
+    'restore @/backup -c @/stopped.json',
+    'certs init --dir @/certs',
+    'certs issue a --dir @/certs',
+  ];
+  for (const line of [...files, ...contexts, 'apply set {"key":"kept","value":1}']) {
+    expect(await run(line), line).toMatchObject({ code: 0 });
+  }
+}, 120_000);
+
+afterAll(async () => {
+  stopSpare.abort();
+  await spareRun;
+  await Promise.all([cluster[Symbol.asyncDispose](), spare[Symbol.asyncDispose]()]);
+});
+
+async function get(path: string): Promise<unknown> {
+  const headers = { authorization: `Bearer ${tokens.admin}` };
+  return (await fetch(cluster.env.RAFT_ENDPOINT + path, { headers })).json();
+}
+
+/** All that a command could change. The files of stores are left out: they change when they are opened. */
+async function everything() {
+  const names = readdirSync(cluster.folder, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => !name.includes('raft.db'),
+  );
+  const files = names.map((name) => {
+    const path = join(cluster.folder, name);
+    return [name, statSync(path).isFile() && readFileSync(path, 'base64')];
+  });
+  const { stats } = (await get('/status')) as { stats: { term: number; lastLogIndex: number } };
+  const stored = (await run('log inspect -o json -c @/stopped.json')).out;
+  expect(stored).not.toBe('');
+  const node = [await get('/snapshots'), await get('/config'), stats.term, stats.lastLogIndex];
+  return { files, stored, node };
+}
+
+it.each(table)(
+  '%s --dry-run changes nothing, and fails as the command would',
+  async (command, good, bad, error) => {
+    const before = await everything();
+    const passed = await run(`${command} ${good} --dry-run`);
+    expect(passed, passed.notes).toMatchObject({ code: command === 'recover' ? 2 : 0 });
+    const wrong = (flag: string) =>
+      bad === asReader
+        ? run(`${command} ${good} ${flag}`, { RAFT_TOKEN: tokens.read })
+        : run(`${command} ${bad} ${flag}`);
+    const rejected = { code: 1, notes: expect.stringMatching(error) };
+    expect(await wrong('--dry-run')).toMatchObject(rejected);
+    expect(await everything()).toEqual(before);
+    expect(await wrong('')).toMatchObject(rejected);
+  },
+  60_000,
+);
+
+it('the table has every command that changes something', async () => {
+  const { out } = await raft(['completion', 'bash']);
+  const commands = [...out.matchAll(/"([a-z -]+)"\) COMPREPLY=\(\$\(compgen -W "(?=-|")/g)].map(([, path]) => path!);
+  expect(commands.length).toBeGreaterThan(table.length);
+  const known = [...table.map(([command]) => command), ...readOnly];
+  expect(commands.filter((command) => !known.includes(command) && !command.startsWith('log '))).toEqual([]);
+});
+
+it('config reload --dry-run reports what is wrong with the file', async () => {
+  cluster.configure(cluster.nodes[0]!, { storag: {} });
+  expect(await run('config reload --dry-run')).toMatchObject({ code: 1, notes: expect.stringContaining('storag') });
+  cluster.configure(cluster.nodes[0]!);
+});
+
+it('a dry run needs a node that answers, and contexts need a home', async () => {
+  for (const command of ['apply set', 'check perf', 'config reload']) {
+    expect((await run(`${command} --dry-run`, { RAFT_ENDPOINT: `http://127.0.0.1:${await freePort()}` })).code).toBe(4);
+  }
+  expect((await run('context add x --endpoint http://127.0.0.1:9 --dry-run', { XDG_CONFIG_HOME: '' })).code).toBe(1);
+});
