@@ -12,10 +12,10 @@ function copying(transport) {
 }
 
 /** Three nodes whose state machines record each command, and then overwrite it. */
-async function start(copiesMessages) {
+async function start(copiesMessages, tuning = {}) {
   const errors = [];
   const logger = { ...silentLogger, child: () => logger, error: (_, message) => errors.push(message) };
-  const cluster = new TestCluster(['a', 'b', 'c'], { codec: rawCodec, logger });
+  const cluster = new TestCluster(['a', 'b', 'c'], { ...tuning, codec: rawCodec, logger });
   const seen = { a: [], b: [], c: [] };
   const startOne = (id) => {
     const transport = memoryTransport({ network: cluster.network, port: addressOf(id).port });
@@ -65,7 +65,7 @@ describe.each([
       const { cluster, command, expectAll } = await start(copies);
       await using _cluster = cluster;
       const leader = await cluster.leader();
-      cluster.network.isolate((await cluster.follower()).id);
+      cluster.network.isolate((await cluster.follower()).nodeId);
       for (const from of [0, 100, 200]) await Promise.all(range(from, 100).map((n) => leader.apply(command(n))));
       cluster.network.heal();
       await expectAll(range(0, 300));
@@ -73,18 +73,15 @@ describe.each([
       await expectAll(range(0, 300));
     });
 
-    it('commands that wait for a transfer of leadership keep their bytes', async () => {
-      const { cluster, command, expectAll } = await start(copies);
+    it('commands that wait for a later batch keep their bytes', async () => {
+      const { cluster, command, expectAll } = await start(copies, { replicationBatchSize: 2 });
       await using _cluster = cluster;
       const leader = await cluster.leader();
-      const transfer = leader.transferLeadership();
-      const applied = [];
-      for (const n of range(0, 20)) {
-        applied.push(leader.apply(command(n)));
-        await after(1);
-      }
-      await Promise.all([transfer, ...applied]);
-      await expectAll(range(0, 20));
+      const applied = range(0, 20).map((n) => leader.apply(command(n)));
+      await applied[0];
+      applied.push(...range(20, 20).map((n) => leader.apply(command(n))));
+      await Promise.all(applied);
+      await expectAll(range(0, 40));
     });
 
     it('a repeated command of a session is recognised', async () => {
