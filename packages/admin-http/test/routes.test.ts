@@ -1,6 +1,6 @@
 import { Agent, request } from 'node:http';
 import type { RaftEvent } from '@raft/core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { EventLog } from '../src/http/event-log.js';
 import type { AnyNode } from '../src/node.js';
 import { Cluster } from './support/cluster.js';
@@ -51,6 +51,17 @@ describe('what a node says about itself', () => {
   it('the probes list their checks when asked, and leave some out', async () => {
     expect((await ask('GET', '/readyz?verbose')).body).toMatch(/\[\+\] leader: . leads[\s\S]*ok\n$/);
     expect((await ask('GET', '/readyz?verbose&exclude=leader,applied')).body).not.toContain('leader');
+  });
+
+  it('a node is not ready while it lacks many committed entries, or is no member', async () => {
+    const { node } = cluster.leader;
+    const readyz = async () => (await ask('GET', '/readyz', undefined, cluster.leader)).body;
+    const stats = node.stats();
+    const lagging = vi.spyOn(node, 'stats').mockReturnValue({ ...stats, leaderCommitIndex: stats.lastApplied + 1_001 });
+    expect(await readyz()).toContain('[-] applied');
+    lagging.mockRestore();
+    await using alone = await Cluster.startAlone('z');
+    expect(await (await fetch(`${alone.members[0]!.server.url}/readyz`)).text()).toContain('[-] member');
   });
 
   it('the leader is named with its URL', async () => {

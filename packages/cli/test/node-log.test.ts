@@ -1,6 +1,9 @@
+import { createWriteStream, existsSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { createNode } from '@raft/config';
+import { KvStateMachine } from '@raft/kv';
+import { expect, it, onTestFinished } from 'vitest';
 import { raft } from './support/shell.js';
 import { StartedCluster } from './support/started.js';
 
@@ -63,3 +66,19 @@ it('bad and unauthenticated requests cause a bounded log, in which changes are s
   expect(lines).toContainEqual(expect.stringContaining('GET /metrics: RAFT_UNAUTHENTICATED'));
   expect(lines).toContainEqual(expect.stringContaining('POST /snapshot: ok'));
 }, 90_000);
+
+it.runIf(existsSync('/dev/full'))(
+  'a log on a full disk loses lines, and the node serves',
+  async () => {
+    await using cluster = await StartedCluster.of(['a']);
+    const logTo = createWriteStream('/dev/full');
+    const node = await createNode(cluster.nodes[0]!.file, { stateMachine: new KvStateMachine(), env: {}, logTo });
+    onTestFinished(() => node.stop());
+    await node.start();
+    await expect.poll(() => logTo.errored).toMatchObject({ code: 'ENOSPC' });
+    await node.apply({ type: 'set', key: 'kept', value: 1 });
+    await node.stop();
+    expect(node.failure).toBeNull();
+  },
+  30_000,
+);

@@ -27,6 +27,8 @@ it('dry runs check and write nothing, and a stopped member is reset in one step'
   const { node } = cluster.members.find((one) => !one.node.isLeader)!;
   const id = node.nodeId;
   expect((await raft(['member', 'update', id, '0.0.0.0:9', '--dry-run'], env)).code).toBe(1);
+  const taken = `memory:${cluster.members.indexOf(cluster.leader) + 1}`;
+  expect((await raft(['member', 'update', id, taken, '-y'], env)).notes).toContain(`runs at ${taken}`);
   await node.stop({ graceful: false });
   expect((await raft(['member', 'update', id, 'memory:9', '-y'], env)).out).toBe(`${id} is at memory:9\n`);
   const reset = await raft(['member', 'replace', id, id, 'memory:9', '-y'], env);

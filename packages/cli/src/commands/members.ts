@@ -75,7 +75,14 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
       act(async (id: string, where: string, _, command: Command) => {
         const session = Session.of(command, io);
         const target = { id, ...addressOf(where) };
-        const { client } = await session.anyNode();
+        const { client, status } = await session.anyNode();
+        const holder = status.cluster.nodes.find(
+          (one) => one.id !== id && one.address === target.address && one.port === target.port,
+        );
+        if (holder !== undefined && (await session.statusOf(holder)) !== null) {
+          const next = `give the address of ${id}, or move ${holder.id} first`;
+          throw new RaftError('RAFT_INVALID_PEER', `${holder.id} runs at ${where}, and nothing was changed: ${next}`);
+        }
         const done = await change(session, `move ${id} to ${where}`, (guard) => client.updateNode(target, guard));
         if (done !== null) session.print.one('change', done, `${id} is at ${where}`);
         return ExitCode.healthy;

@@ -28,7 +28,7 @@ function writerTo(sink: LineSink): (line: string) => void {
 }
 
 /** The fields of a line that hold sentences. */
-const prose = new Set(['message', 'nextStep', 'reason', 'error', 'why']);
+const prose = new Set(['message', 'nextStep', 'reason', 'error', 'why', 'stack']);
 
 function reworded(line: string): string {
   const reword = (key: string, value: unknown): unknown =>

@@ -15,6 +15,21 @@ function slowStorage(delayMs: number): Storage {
 }
 
 describe('stats()', () => {
+  it("has the leader's commit index while a follower catches up, and not afterwards", async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxInflightBytes: 65_536 });
+    const { nodeId } = await cluster.follower();
+    await cluster.node(nodeId).stop();
+    const leader = await cluster.leader();
+    for (let count = 0; count < 50; count++) await leader.apply({ add: 1, padding: 'x'.repeat(60_000) } as never);
+    const storage = cluster.storages.get(nodeId)!;
+    const { batch } = storage;
+    storage.batch = (...args) => after(50).then(() => batch.apply(storage, args));
+    const follower = await cluster.start(nodeId);
+    await until(() => follower.stats().leaderCommitIndex === leader.stats().commitIndex);
+    await until(() => follower.stats().commitIndex === leader.stats().commitIndex);
+    expect(follower.stats()).not.toHaveProperty('leaderCommitIndex');
+  });
+
   it('statistics that are never set: every figure moves with what it is named after', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { trailingLogs: 0 });
     const node = cluster.make('a', { storage: slowStorage(2) });

@@ -89,7 +89,10 @@ const notFormed: Explanation = (running) => {
   if (missing === null)
     return `belongs to no cluster yet: ${add} on a member of one, or start the other initial members`;
   const { existing, uncleared } = formation;
-  if (existing !== null) return `belongs to no cluster yet, and ${existing} to one: ${add} on a member of that`;
+  if (existing !== null) {
+    const wiped = `if it is a member that has lost its data, run replaceNode('${replica.id}') instead; without a quorum there, see why() on ${existing}`;
+    return `belongs to no cluster yet, and ${existing} to one: ${add} on a member of that; ${wiped}`;
+  }
   if (missing.length === 0 && uncleared.length > 0) {
     const next = 'start them, or take them out of the registry';
     return `starts no cluster, because ${located(running, uncleared, ', ')} may have one already and must answer first: ${next}`;
