@@ -4,7 +4,7 @@
  *   npm run bench                                    lists the suites
  *   npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
  *     --json                                         prints one object instead
- *     --write                                        keeps figures, a page and charts in docs/benchmarks
+ *     --write                                        keeps figures, a page and charts in .cache/bench/reports
  *     --quick                                        a few short windows: shows that it works, proves nothing
  *     --clients 1,64  --bytes 16,256                 other loads
  *     --rounds 5  --seconds 2                        how many windows each, and how long
@@ -93,7 +93,7 @@ async function measure(suite) {
     const result = await run(await contextOf(suite, folder));
     const report = { suite, about, date: new Date().toISOString(), commit, command: commandFor(suite), machine };
     if (values.write) {
-      await writeReport(join(root, 'docs', 'benchmarks'), { ...report, data: result.data }, result);
+      await writeReport(join(root, '.cache', 'bench', 'reports'), { ...report, data: result.data }, result);
       await writeQuotes(root, result);
     }
     print({ ...report, ...result.data }, result);

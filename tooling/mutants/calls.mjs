@@ -75,8 +75,7 @@ export const calls = [
     fast: true,
     file: 'node/applier.ts',
     find: 'const entries = this.entriesOf(block, first, last);',
-    replace:
-      'const due = this.entriesOf(block, first, last); const entries = [...due, due.at(-1)!];',
+    replace: 'const due = this.entriesOf(block, first, last); const entries = [...due, due.at(-1)!];',
     only: ['handovers'],
   },
   {

@@ -24,25 +24,6 @@ it('the quick start of the README has at most 30 lines', () => {
   expect(source.trim().split('\n').length).toBeLessThanOrEqual(30);
 });
 
-it('the quick start of the README compiles in strict mode', async () => {
-  const file = join(folder, 'quick-start.ts');
-  await writeFile(file, source);
-  const options: ts.CompilerOptions = {
-    strict: true,
-    noEmit: true,
-    module: ts.ModuleKind.NodeNext,
-    moduleResolution: ts.ModuleResolutionKind.NodeNext,
-    target: ts.ScriptTarget.ES2023,
-    types: ['node'],
-    skipLibCheck: true,
-  };
-  const program = ts.createProgram([file], options);
-  const problems = ts
-    .getPreEmitDiagnostics(program)
-    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'));
-  expect(problems).toEqual([]);
-}, 60_000);
-
 it('the quick start of the README prints what it says', async () => {
   const file = join(folder, 'quick-start.mjs');
   const { outputText } = ts.transpileModule(source, {

@@ -4,7 +4,7 @@ import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { root } from '../scripts/lib/workspace.mjs';
 
-/** A row of `docs/seed-names.md`: what became of one name of the Go package. */
+/** A row of `tooling/test/fixtures/seed-names.md`: what became of one name of the Go package. */
 interface Row {
   readonly section: string;
   readonly seed: string;
@@ -20,7 +20,7 @@ const coming: readonly string[] = [];
 
 /** The names that the Go package's documentation exports or shows, by the section that they belong to. */
 const seedNames = JSON.parse(read('tooling/test/fixtures/seed-names.json')) as Record<string, string[]>;
-const rows = parse(read('docs/seed-names.md'));
+const rows = parse(read('tooling/test/fixtures/seed-names.md'));
 const { exported, checker } = program();
 
 const configNames = namesIn(JSON.parse(read('packages/config/schema.json')) as ConfigSchema);
@@ -34,7 +34,7 @@ const measured = [...read('packages/observability/src/catalogue.ts').matchAll(/^
 const alive = rows.filter(({ state }) => state === 'there');
 const planned = rows.filter(({ state }) => state === 'planned');
 
-describe('docs/seed-names.md', () => {
+describe('tooling/test/fixtures/seed-names.md', () => {
   test('has exactly one row for every name of the Go package, in its section, and no other', () => {
     const documented = rows.map(({ section, seed }) => `${section}: ${seed}`);
     const wanted = Object.entries(seedNames).flatMap(([section, names]) => names.map((name) => `${section}: ${name}`));

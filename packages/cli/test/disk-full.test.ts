@@ -51,23 +51,26 @@ async function usedNode(type: string) {
   return { disk, file, start, value };
 }
 
-describe.runIf(whyNoMount() === undefined).each(['sqlite', 'level', 'rocksdb', 'lmdb'])('%s with 0 bytes free', (type) => {
-  it('starts, serves reads, rejects writes, and accepts them when there is room', { timeout: 60_000 }, async () => {
-    const { disk, start, value } = await usedNode(type);
-    fill(disk);
-    const node = await start();
-    expect(await node.read({ type: 'get', key: 'kept' })).toMatchObject({ value: { value } });
-    await expect.poll(() => node.why(), patiently).toContain('rejects writes');
-    const write = () => node.apply({ type: 'set', key: 'other', value: 1 });
-    await expect(write()).rejects.toMatchObject({ code: 'RAFT_STORAGE_UNAVAILABLE', retryable: true });
-    rmSync(join(disk.path, 'filler'));
-    await expect.poll(write, patiently).toBeDefined();
-  });
+describe.runIf(whyNoMount() === undefined).each(['sqlite', 'level', 'rocksdb', 'lmdb'])(
+  '%s with 0 bytes free',
+  (type) => {
+    it('starts, serves reads, rejects writes, and accepts them when there is room', { timeout: 60_000 }, async () => {
+      const { disk, start, value } = await usedNode(type);
+      fill(disk);
+      const node = await start();
+      expect(await node.read({ type: 'get', key: 'kept' })).toMatchObject({ value: { value } });
+      await expect.poll(() => node.why(), patiently).toContain('rejects writes');
+      const write = () => node.apply({ type: 'set', key: 'other', value: 1 });
+      await expect(write()).rejects.toMatchObject({ code: 'RAFT_STORAGE_UNAVAILABLE', retryable: true });
+      rmSync(join(disk.path, 'filler'));
+      await expect.poll(write, patiently).toBeDefined();
+    });
 
-  it('is compacted, and loses nothing', { timeout: 60_000 }, async () => {
-    const { disk, file, start, value } = await usedNode(type);
-    fill(disk);
-    expect(await raft(['storage', 'compact', '-c', file])).toMatchObject({ code: 0, out: 'compacted\n' });
-    expect(await (await start()).read({ type: 'get', key: 'kept' })).toMatchObject({ value: { value } });
-  });
-});
+    it('is compacted, and loses nothing', { timeout: 60_000 }, async () => {
+      const { disk, file, start, value } = await usedNode(type);
+      fill(disk);
+      expect(await raft(['storage', 'compact', '-c', file])).toMatchObject({ code: 0, out: 'compacted\n' });
+      expect(await (await start()).read({ type: 'get', key: 'kept' })).toMatchObject({ value: { value } });
+    });
+  },
+);

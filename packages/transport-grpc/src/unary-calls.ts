@@ -43,7 +43,7 @@ interface Question {
 }
 
 /**
- * Nodes hear somebody new from the second message on (docs/identity.md). This is a first one: an answer out of term 0 means
+ * Nodes hear somebody new from the second message on (docs/internals/identity.md). This is a first one: an answer out of term 0 means
  * nothing to anybody.
  */
 const introduction: Message = { type: 'heartbeatResponse', term: 0, round: 0, stickinessMs: 0 };

@@ -11,7 +11,7 @@ export type TcpTransportOptions = TransportOptions;
 
 /**
  * Carries messages over TCP: a connection of its own for each peer and lane, dialled by the node that has something to
- * say. `docs/protocol.md` of `@raft/wire` describes the bytes.
+ * say. `docs/internals/protocol.md` of `@raft/wire` describes the bytes.
  *
  * Throws `RAFT_INVALID_CONFIG` when an option is out of range.
  */

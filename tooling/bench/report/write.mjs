@@ -59,7 +59,7 @@ export function formatIndex(reports) {
     `Written by \`npm run bench -- --suite NAME --write\`. Each page ends with the machine, the versions and the command. Compare
 within a page: its figures are medians of short windows that took turns, so that whatever else the machine did met all of them.
 Between pages, and more so between machines, only the ratios can be compared. What the figures mean is in
-[performance](../performance.md).`,
+docs/performance.md.`,
     `Before its first window with a number of clients, each subject has done ${whole(warmUp.operations)} operations with them, or as many as it can in ${warmUp.ms / 1_000} s.
 Windows are as long as the command says, or longer where few clients take longer for ${whole(leastWindow.operations)} operations: up to ${leastWindow.ms / 1_000} s.`,
     reports.length === 0

@@ -1,14 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { root } from './workspace.mjs';
 
-/** What runs write about themselves: figures of earlier ones do not make the tree dirty. */
-const written = [':(top,exclude)docs/evidence', ':(top,exclude)docs/benchmarks'];
-
-/** The commit that is measured or proved, and whether anything differs from it. */
+/** The commit that is measured, and whether anything differs from it. */
 export function describeCommit() {
   try {
     const head = git('rev-parse', 'HEAD').trim();
-    return { head, dirty: git('status', '--porcelain', '--', ':/', ...written) !== '' };
+    return { head, dirty: git('status', '--porcelain') !== '' };
   } catch {
     return { head: 'unknown', dirty: true };
   }

@@ -2,8 +2,6 @@
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 
-export const printsOnly = true;
-
 const lostWrite = /acknowledged writes are lost or changed|not linearizable/;
 const cases = [
   {

@@ -4,7 +4,7 @@
  *
  *   node tooling/verify/run.mjs speed [--only cluster,core] [--rounds 5] [--seconds 2] [--soak 600] [--write]
  *
- * With `--write` the same measurements become the pages of docs/benchmarks.
+ * With `--write` the same measurements are kept in .cache/bench/reports.
  *
  * Takes about half an hour, ten minutes of them for the soak. On a machine that is busy with other things, whoever is woken
  * often looks worse than it is.

@@ -14,8 +14,6 @@ import { pinnedReleases } from '../../compat/releases.mjs';
 import { freePorts } from '../../services/ports.mjs';
 import { Cluster } from '../upgrade/cluster.mjs';
 
-export const printsOnly = true;
-
 const ids = ['n1', 'n2', 'n3'];
 const variants = /** @type {const} */ ([
   { transport: 'tcp', engine: 'sqlite' },

@@ -13,7 +13,7 @@ interface Held extends OutgoingMessage {
 /**
  * The one place that orders disk and network: every change to what must be remembered gets a number when it is
  * accepted, is submitted in one write with all others that wait, and is durable when that write is. A message that
- * promises a change is held here until the change is durable. See docs/durability.md.
+ * promises a change is held here until the change is durable. See docs/internals/durability.md.
  */
 export class WriteQueue {
   private hardState: HardState | null = null;

@@ -44,7 +44,7 @@ export interface StoredStateParts {
 
 /**
  * Reads everything back. Nothing damaged is believed and nothing is removed: from the first damaged record on, the log
- * stays on the disk as it is until a leader has sent it again. See docs/identity.md.
+ * stays on the disk as it is until a leader has sent it again. See docs/internals/identity.md.
  */
 export class StoredStateReader {
   private readonly damaged: string[] = [];

@@ -41,7 +41,7 @@ export interface AdmissionParts {
 
 /**
  * Has the others accept this life of the node before it takes part: data that are an old copy, or not the member's, are
- * refused. See docs/identity.md.
+ * refused. See docs/internals/identity.md.
  */
 export class Admission {
   private readonly rulings = new Map<string, Ruling>();

@@ -37,7 +37,7 @@ function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
   return leadersWords.has(type) || !isSameEpoch(term, replica.term);
 }
 
-/** Who this node is to the others, and who they are to it: docs/identity.md. */
+/** Who this node is to the others, and who they are to it: docs/internals/identity.md. */
 export class Identification {
   readonly registry: Registry;
   readonly admission: Admission;

@@ -93,7 +93,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   /**
    * After a majority is lost for good: makes the storage of a surviving member that of a cluster of one, and says what may
    * be lost. Everybody else is refused from then on, with `RAFT_CLUSTER_MISMATCH`, until its storage is emptied and it is
-   * added. Never while a majority can still be brought back: see docs/identity.md.
+   * added. Never while a majority can still be brought back: see docs/internals/identity.md.
    */
   static recoverCluster(options: RecoverOptions): Promise<RecoveryReport> {
     return recoverCluster(options);

@@ -34,7 +34,7 @@ export interface RegistryParts {
 
 /**
  * Which life each of the other nodes is in. Only the latest is heard: what an earlier one promised may have been lost
- * with its data, and what it still says is old. See docs/identity.md.
+ * with its data, and what it still says is old. See docs/internals/identity.md.
  */
 export class Registry {
   private readonly known = new Map<string, Known>();

@@ -127,7 +127,7 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
 function excludedFrom(wanted: readonly string[], { only, beyondBudget }: PlanOverrides, rng: Rng): readonly string[] {
   if (!wanted.includes('membership') || !wanted.some((name) => harms.includes(name))) return [];
   if (beyondBudget === true) return ['membership'];
-  // While the voters change, an old copy is not certain to be noticed (docs/identity.md).
+  // While the voters change, an old copy is not certain to be noticed (docs/internals/identity.md).
   const forBoth = ['old-copies'];
   return only === undefined ? rng.pick([harms, ['membership'], forBoth]) : forBoth;
 }

@@ -2,7 +2,7 @@ import { type AppliedEntry, CommandRejected, type StateMachine } from '@raft/cor
 
 export type Vote = { readonly for: string; readonly count: number };
 
-/** Counts votes by name: the example of docs/testing.md. */
+/** Counts votes by name: the example of docs/internals/testing.md. */
 export class Tally implements StateMachine<Vote, number, string, number> {
   protected votes = new Map<string, number>();
 

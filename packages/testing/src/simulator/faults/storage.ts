@@ -116,7 +116,7 @@ export const wipes: FaultKind = {
 };
 
 /**
- * A copy of a machine's data is made at some time, and put back much later: only where docs/identity.md says that this is
+ * A copy of a machine's data is made at some time, and put back much later: only where docs/internals/identity.md says that this is
  * certain to be noticed.
  */
 export const oldCopies: FaultKind = {

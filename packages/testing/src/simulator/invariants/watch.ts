@@ -56,7 +56,7 @@ export class HostWatch implements LogWatcher {
     checkPromise(this.host, to, message);
   }
 
-  /** Data that were replaced behind the node's back never take part (docs/identity.md). */
+  /** Data that were replaced behind the node's back never take part (docs/internals/identity.md). */
   private checkAdmission(): void {
     const { id, harm, world } = this.host;
     if (harm !== 'wiped' && harm !== 'copied') return;

@@ -1,0 +1,37 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root } from '../../scripts/lib/workspace.mjs';
+import { pages } from './pages.ts';
+
+/** As GitHub derives them from headings. */
+const anchorsOf = ({ prose }) =>
+  [...prose.matchAll(/^#+ (.*)$/gm)].map(([, title]) =>
+    title
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+function resolves(from, link) {
+  const [file, anchor] = link.split('#');
+  const target = file === '' ? from : join(dirname(from), file);
+  const page = pages.find(({ path }) => path === target);
+  return existsSync(join(root, target)) && (!anchor || page === undefined || anchorsOf(page).includes(anchor));
+}
+
+it('every link to a file or a section of the project leads there', () => {
+  const broken = pages.flatMap(({ path, prose }) =>
+    [...prose.matchAll(/\]\((?![a-z]+:)([^)\s]+)/g)]
+      .filter(([, link]) => !resolves(path, link))
+      .map(([, link]) => `${path}: ${link}`),
+  );
+  expect(pages.length).toBeGreaterThan(30);
+  expect(broken).toEqual([]);
+});
+
+it('the README links to every page of the manual', () => {
+  const { prose } = pages.find(({ path }) => path === 'README.md');
+  const manual = pages.map(({ path }) => path).filter((path) => /^docs\/[^/]+$/.test(path));
+  expect(manual.filter((path) => !prose.includes(`](${path}`))).toEqual([]);
+});
