@@ -32,6 +32,7 @@ export const targets = {
   build: { needsBuild: false, command: (args) => compiler(args) },
   services: { ...script('tooling/services/run.mjs'), needsBuild: false },
   gates: script('tooling/scripts/release-gates.mjs'),
+  docs: script('tooling/scripts/api-docs.mjs'),
   pack: script('tooling/scripts/pack.mjs'),
   setup: { needsBuild: false, needsDrivers: true },
 };

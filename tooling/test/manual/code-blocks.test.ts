@@ -14,6 +14,7 @@ const options = {
   types: ['node'],
   typeRoots: [join(root, 'node_modules/@types')],
   skipLibCheck: true,
+  allowJs: true,
 };
 
 /** Each block is a module. It imports what the package of its page has, and then what the tooling has. */
@@ -25,8 +26,7 @@ function compile(blocks) {
   const { readFile } = host;
   host.readFile = (name) => {
     const block = files.get(name);
-    if (block === undefined) return readFile(name);
-    return /^import /m.test(block.code) ? block.code : `${block.code}\n${block.context}`;
+    return block === undefined ? readFile(name) : `${block.code}\n${block.context}\nexport {};`;
   };
   const cache = ts.createModuleResolutionCache(root, (name) => name, options);
   host.resolveModuleNameLiterals = (literals, from, _redirect, _options, source) =>

@@ -17,8 +17,10 @@ export const pages = execFileSync('git', ['ls-files', '--cached', '--others', '-
     const text = readFileSync(join(root, path), 'utf8');
     const blocks = [...text.matchAll(fenced)].map(({ 1: language, 3: code, index }) => {
       const before = text.slice(0, index);
-      // A fragment takes the names that it does not declare from the latest such comment of its page.
-      const context = [...before.matchAll(/<!-- context:([\s\S]*?)-->/g)].at(-1)?.[1] ?? '';
+      // A `context:` comment declares names for the block right after it, and for later blocks without imports.
+      const comment = [...before.matchAll(/<!-- context:([\s\S]*?)-->\s*/g)].at(-1);
+      const applies = comment !== undefined && (comment.index + comment[0].length === index || !/^import /m.test(code));
+      const context = applies ? comment[1] : '';
       return { language, code, context, place: `${path}:${before.split('\n').length}` };
     });
     return { path, blocks, prose: text.replaceAll(fenced, '') };

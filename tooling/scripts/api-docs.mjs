@@ -1,0 +1,41 @@
+/** `npm run docs`: builds the API reference of every entry point of every package into docs/api. */
+import { join } from 'node:path';
+import { Application, Converter, TSConfigReader } from 'typedoc';
+import { packages } from './lib/packages.mjs';
+import { root } from './lib/workspace.mjs';
+
+/** Import names by source file. @type {Map<string, string>} */
+const entryPoints = new Map();
+for (const { path, manifest } of packages.values()) {
+  for (const [subpath, target] of Object.entries(manifest.publishConfig.exports)) {
+    if (typeof target === 'string') continue;
+    const source = target.default.replace('/dist/', '/src/').replace(/\.js$/, '.ts');
+    entryPoints.set(join(path, source).replaceAll('\\', '/'), manifest.name + subpath.slice(1));
+  }
+}
+
+const typedoc = await Application.bootstrap(
+  {
+    name: '@raft',
+    entryPoints: [...entryPoints.keys()],
+    tsconfig: join(root, 'tooling', 'tsconfig', 'api-docs.json'),
+    readme: 'none',
+    excludeInternal: true,
+    excludeExternals: true,
+    disableSources: true,
+    skipErrorChecking: true,
+    validation: { notExported: false },
+  },
+  [new TSConfigReader()],
+);
+typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
+  if (reflection.parent !== context.project) return;
+  const file = context.getSymbolFromReflection(reflection)?.declarations?.[0]?.getSourceFile().fileName;
+  reflection.name = entryPoints.get(file ?? '') ?? reflection.name;
+});
+
+const project = await typedoc.convert();
+if (project !== undefined) await typedoc.generateDocs(project, join(root, 'docs', 'api'));
+const missing = [...entryPoints.values()].filter((name) => !project?.children?.some((child) => child.name === name));
+if (missing.length > 0) typedoc.logger.error(`the reference lacks ${missing.join(', ')}`);
+process.exitCode = typedoc.logger.hasErrors() ? 1 : 0;
