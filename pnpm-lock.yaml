@@ -200,6 +200,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       ajv:
         specifier: ^8.20.0
         version: 8.20.0
@@ -350,9 +353,15 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/testing':
         specifier: workspace:*
         version: link:../testing
+      '@raft/transport-tcp':
+        specifier: workspace:*
+        version: link:../transport-tcp
 
   packages/discovery-dns:
     dependencies:
@@ -363,6 +372,12 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
+      '@raft/transport-tcp':
+        specifier: workspace:*
+        version: link:../transport-tcp
       '@types/dns-packet':
         specifier: ^5.6.5
         version: 5.6.5
@@ -376,9 +391,15 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/testing':
         specifier: workspace:*
         version: link:../testing
+      '@raft/transport-tcp':
+        specifier: workspace:*
+        version: link:../transport-tcp
 
   packages/discovery-k8s:
     dependencies:
@@ -389,9 +410,15 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/security':
         specifier: workspace:*
         version: link:../security
+      '@raft/transport-tcp':
+        specifier: workspace:*
+        version: link:../transport-tcp
 
   packages/kv:
     devDependencies:
@@ -462,6 +489,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       pino:
         specifier: ^10.0.0
         version: 10.4.0
@@ -475,6 +505,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
 
   packages/security:
     dependencies:
@@ -485,6 +518,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/storage-sqlite':
         specifier: workspace:*
         version: link:../storage-sqlite
@@ -513,6 +549,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/testing':
         specifier: workspace:*
         version: link:../testing
@@ -532,6 +571,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/testing':
         specifier: workspace:*
         version: link:../testing
@@ -545,6 +587,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/security':
         specifier: workspace:*
         version: link:../security
@@ -560,6 +605,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/testing':
         specifier: workspace:*
         version: link:../testing
@@ -607,6 +655,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/security':
         specifier: workspace:*
         version: link:../security
@@ -623,6 +674,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       '@raft/security':
         specifier: workspace:*
         version: link:../security
@@ -645,6 +699,9 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 
 /**
- * What holds for the README of every storage package: its quick start is `test/quick-start.ts`, which stores a greeting and
- * reads it back, and it has a row for every option of `src/options.ts`.
+ * What holds for the README of every storage package: its quick start is `test/quick-start.ts`, whose node counts its runs
+ * in the store, and it has a row for every option of `src/options.ts`.
  */
 export function readmeTests(packageFolder: URL, quickStart: () => Promise<unknown>): void {
   const read = (path: string): string => readFileSync(new URL(path, packageFolder), 'utf8');
@@ -20,11 +20,13 @@ export function readmeTests(packageFolder: URL, quickStart: () => Promise<unknow
       process.chdir(folder);
       try {
         await quickStart();
+        vi.resetModules();
+        await quickStart();
       } finally {
         process.chdir(before);
         rmSync(folder, { recursive: true });
       }
-      expect(log.mock.calls).toEqual([['hello', 'world']]);
+      expect(log.mock.calls).toEqual([['run 1'], ['run 2']]);
     }, 120_000);
 
     it('has a row for every option', () => {

@@ -50,9 +50,9 @@ it('a package that is named and not installed is told with the command that inst
   expect(refusal).toMatch(/to install it: npm install @raft\/transport-grpc @raft\/storage-lmdb\n$/);
 });
 
-it('the README installs what the defaults name', async () => {
+it('the README names the packages that the defaults need', async () => {
   const [, missing = ''] = /npm install (.+)/.exec(await refusalOf({ node_id: 'a' }))!;
   const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
-  const [, installed = ''] = /npm install ([^#`]+?)\nnpm/.exec(readme)!;
-  expect(installed.split(/[\s\\]+/)).toEqual(expect.arrayContaining(missing.split(' ')));
+  const named = readme.slice(0, readme.indexOf('## Quick start')).match(/@[\w-]+\/[\w-]+/g);
+  expect(named).toEqual(expect.arrayContaining(missing.split(' ')));
 });

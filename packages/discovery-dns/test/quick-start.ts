@@ -1,9 +1,23 @@
-import { type Discovery, RaftNode, type RaftNodeOptions } from '@raft/core';
+import { memoryStorage, RaftNode } from '@raft/core';
 import { dnsDiscovery } from '@raft/discovery-dns';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { tcpTransport } from '@raft/transport-tcp';
 
-const discovery: Discovery = dnsDiscovery({ name: '_raft._tcp.orders.example.com' });
+const servers = [process.env.DNS_SERVER ?? '127.0.0.1:53'];
+const ports = (process.env.PORTS ?? '7001,7002,7003').split(',').map(Number);
 
-/** Three nodes that know nothing but the registry found a cluster; whoever comes later joins it. */
-export function makeNode(parts: Pick<RaftNodeOptions, 'nodeId' | 'stateMachine' | 'storage' | 'transport'>): RaftNode {
-  return new RaftNode({ ...parts, discovery, bootstrapExpect: 3 });
-}
+const nodes = ports.map((port, i) => {
+  return new RaftNode({
+    nodeId: `node-${i + 1}`,
+    discovery: dnsDiscovery({ name: '_raft._tcp.raft.test', servers }),
+    bootstrapExpect: 3,
+    stateMachine: new KvStateMachine(),
+    storage: memoryStorage(),
+    transport: tcpTransport({ host: '127.0.0.1', port }),
+  });
+});
+await Promise.all(nodes.map((node) => node.start()));
+
+await new KvClient<string>(nodes[0]!).set('greeting', 'hello');
+console.log((await new KvClient<string>(nodes[2]!).get('greeting'))?.value); // hello
+await Promise.all(nodes.map((node) => node.stop()));

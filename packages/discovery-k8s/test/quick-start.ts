@@ -1,9 +1,20 @@
-import { type Discovery, RaftNode, type RaftNodeOptions } from '@raft/core';
+import { memoryStorage, RaftNode } from '@raft/core';
 import { k8sDiscovery } from '@raft/discovery-k8s';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { tcpTransport } from '@raft/transport-tcp';
 
-const discovery: Discovery = k8sDiscovery({ serviceName: 'orders' });
+const { POD_NAME = 'orders-0', POD_IP = '127.0.0.1', PORT = '7000', REPLICAS = '3' } = process.env;
 
-/** Three nodes that know nothing but the registry found a cluster; whoever comes later joins it. */
-export function makeNode(parts: Pick<RaftNodeOptions, 'nodeId' | 'stateMachine' | 'storage' | 'transport'>): RaftNode {
-  return new RaftNode({ ...parts, discovery, bootstrapExpect: 3 });
-}
+export const node = new RaftNode({
+  nodeId: POD_NAME,
+  discovery: k8sDiscovery({ serviceName: 'orders' }),
+  bootstrapExpect: Number(REPLICAS),
+  stateMachine: new KvStateMachine(),
+  storage: memoryStorage(),
+  transport: tcpTransport({ host: POD_IP, port: Number(PORT) }),
+});
+await node.start();
+
+const kv = new KvClient<string>(node);
+await kv.set('greeting', 'hello', { timeoutMs: 120_000 }); // waits for the other pods
+console.log((await kv.get('greeting'))?.value); // hello

@@ -1,3 +1,21 @@
-import { discoveryReadmeTests } from '../../../tooling/vitest/discovery-readme.js';
+import { onTestFinished, vi } from 'vitest';
+import { discoveryOptionsTest } from '../../../tooling/vitest/discovery-readme.js';
+import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
+import { ApiServer } from './support/api-server.js';
 
-discoveryReadmeTests(new URL('..', import.meta.url), () => import('./quick-start.js'));
+const folder = new URL('..', import.meta.url);
+
+async function quickStart(): Promise<void> {
+  const api = await ApiServer.start();
+  onTestFinished(() => api.stop());
+  const [port] = await stubFreePorts('PORT', 1);
+  api.serve('orders', [{ name: 'orders-0', ip: '127.0.0.1' }], port);
+  const env = { KUBECONFIG: api.kubeconfig, POD_NAME: 'orders-0', POD_IP: '127.0.0.1', REPLICAS: '1' };
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+  const { node } = await import('./quick-start.js');
+  await node.stop();
+}
+
+quickStartTest(folder, quickStart, ['hello']);
+
+discoveryOptionsTest(folder);

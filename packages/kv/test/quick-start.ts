@@ -1,7 +1,7 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 
-// One node in memory. A real cluster has three or more, each with sqliteStorage and tcpTransport: see apps/cluster.
+// One node in memory. A real cluster has three or more, each with durable storage and a network transport.
 const node = new RaftNode({
   nodeId: 'a',
   peers: [{ id: 'a', address: 'memory', port: 1 }],

@@ -1,38 +1,48 @@
 import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type StateMachine } from '@raft/core';
 import { compose, consensusHeaders, consistency, readOnlyRouting, toExpress } from '@raft/middleware';
 import express from 'express';
 
 class Counter implements StateMachine<number, number, null, number> {
-  total = 0;
-  apply = ({ command }: { command: number }): number => (this.total += command);
-  query = (): number => this.total;
+  private total = 0;
+  apply({ command }: { command: number }): number {
+    this.total += command;
+    return this.total;
+  }
+  query(): number {
+    return this.total;
+  }
   async *snapshot(): AsyncGenerator<Uint8Array> {
     yield Buffer.from(String(this.total));
   }
   async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
-    for await (const chunk of snapshot) this.total = Number(Buffer.from(chunk).toString());
+    this.total = Number(await text(snapshot));
   }
 }
 
 const counter = new Counter();
-const transport = memoryTransport({ network: new MemoryNetwork(), port: 1 });
-const peers = [{ id: 'a', address: 'memory', port: 1 }];
-const node = new RaftNode({ nodeId: 'a', peers, stateMachine: counter, storage: memoryStorage(), transport });
+const node = new RaftNode({
+  nodeId: 'node-1',
+  peers: [{ id: 'node-1', address: 'memory', port: 1 }],
+  stateMachine: counter,
+  storage: memoryStorage(),
+  transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+});
 await node.start();
-await node.barrier(); // until the cluster takes writes
+await node.barrier(); // waits until the cluster takes writes
 
 const app = express();
-// Reads on any node, as fresh as the request asks; writes on the leader, through whatever node they reach.
+// Any node serves reads, at the consistency that the request asks for. Writes are forwarded to the leader.
 const rules = compose(consensusHeaders(node), readOnlyRouting(node, { mode: 'forward' }), consistency(node));
 app.use(toExpress(rules));
-app.get('/total', (_, response) => void response.json(counter.total));
+app.get('/total', (_, response) => void response.json(counter.query()));
 app.post('/total', async (_, response) => void response.json((await node.apply(1)).value));
 
-const server = createServer(app).listen(0, async () => {
+const server = createServer(app).listen(0, '127.0.0.1', async () => {
   const { port } = server.address() as { port: number };
-  const answer = await fetch(`http://localhost:${port}/total`, { method: 'POST' });
-  console.log(await answer.json(), answer.headers.get('x-consensus-leader')); // 1 true
+  const response = await fetch(`http://127.0.0.1:${port}/total`, { method: 'POST' });
+  console.log(await response.json(), response.headers.get('x-consensus-leader')); // 1 true
   server.close();
   await node.stop();
 });

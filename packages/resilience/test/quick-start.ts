@@ -1,18 +1,18 @@
-import { RaftError } from '@raft/core';
-import { Circuits, retrying } from '@raft/resilience';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { retrying } from '@raft/resilience';
 
-const circuits = new Circuits({ onChange: ({ target, state }) => console.log(`the circuit to ${target} is ${state}`) });
+const node = new RaftNode({
+  nodeId: 'node-1',
+  peers: [{ id: 'node-1', address: 'memory', port: 1 }],
+  stateMachine: new KvStateMachine(),
+  storage: memoryStorage(),
+  transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+});
+await node.start();
 
-async function ask(url: string, signal: AbortSignal): Promise<string> {
-  try {
-    return await (await fetch(url, { signal })).text();
-  } catch (cause) {
-    throw new RaftError('RAFT_CONNECTION_FAILED', `${url} does not answer`, { cause });
-  }
-}
-
-/** Tries again with growing pauses, for ten seconds at most, and leaves a server alone that failed five times. */
-export function get(url: string): Promise<string> {
-  const circuit = circuits.to(new URL(url).host);
-  return retrying(({ signal }) => circuit.run(() => ask(url, signal)), { timeoutMs: 10_000, target: url });
-}
+// Retries only after an error which says that nothing was written, for ten seconds at most.
+const kv = new KvClient<string>(node);
+await retrying(({ signal }) => kv.set('greeting', 'hello', { signal }), { maxRetries: 10, timeoutMs: 10_000 });
+console.log((await kv.get('greeting'))?.value); // hello
+await node.stop();

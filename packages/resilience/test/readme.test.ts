@@ -2,12 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, vi } from 'vitest';
+import { quickStartTest } from '../../../tooling/vitest/readme.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const readme = read('../README.md');
 
-it('the quick start of the README is test/quick-start.ts, and gets an answer at the third attempt', async () => {
-  expect(readme).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
+quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), ['hello']);
+
+it('the circuit breaker example of the README is test/circuit-example.ts, and gets an answer at the third attempt', async () => {
+  expect(readme).toContain(`\`\`\`ts\n${read('./circuit-example.ts')}\`\`\``);
   vi.spyOn(console, 'log').mockReturnValue();
   let requests = 0;
   const server = createServer((request, response) => {
@@ -15,7 +18,7 @@ it('the quick start of the README is test/quick-start.ts, and gets an answer at 
     else response.end('hello');
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { get } = await import('./quick-start.js');
+  const { get } = await import('./circuit-example.js');
   expect(await get(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)).toBe('hello');
   server.closeAllConnections();
   server.close();
@@ -27,7 +30,7 @@ it('the README has a row for every option', () => {
   const names = interfaces.flatMap((text) =>
     [...text.matchAll(/^ {2}(?:readonly )?(\w+)\??[:(]/gm)].map(([, name]) => name),
   );
-  const section = readme.slice(readme.indexOf('## Options'), readme.indexOf('## Not for'));
+  const section = readme.slice(readme.indexOf('## Options'), readme.indexOf('## Votes and heartbeats'));
   const rows = [...section.matchAll(/^\| `(\w+)` +\|/gm)].map(([, name]) => name);
   expect(new Set(rows)).toStrictEqual(new Set(names));
 });

@@ -8,15 +8,27 @@ vi.setConfig({ testTimeout: 120_000 });
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const readme = read('../README.md');
 
-it('the quick start of the README is test/quick-start.ts, and works', async () => {
-  expect(readme).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
+function enterTemporaryDirectory(): void {
   const before = process.cwd();
   process.chdir(temporaryDirectory());
   onTestFinished(() => process.chdir(before));
+}
+
+it('the quick start of the README is test/quick-start.ts, and works', async () => {
+  expect(readme).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
+  enterTemporaryDirectory();
   vi.stubEnv('RAFT_ENCRYPTION_KEY', Buffer.alloc(32, 7).toString('base64'));
   const log = vi.spyOn(console, 'log').mockReturnValue();
   await import('./quick-start.js');
-  expect(log.mock.calls.flat()).toEqual(['CN=node-1: 364 days left', 'CN=Raft authority: 3649 days left', 'hello']);
+  expect(log.mock.calls.flat()).toEqual(['hello']);
+});
+
+it('the example of certificates is test/certificates-example.ts, and works', async () => {
+  expect(readme).toContain(`\`\`\`ts\n${read('./certificates-example.ts')}\`\`\``);
+  enterTemporaryDirectory();
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  await import('./certificates-example.js');
+  expect(log.mock.calls.flat()).toEqual(['CN=node-1: 364 days left', 'CN=Raft authority: 3649 days left']);
 });
 
 it('the example of access control is test/access-example.ts, and works', async () => {

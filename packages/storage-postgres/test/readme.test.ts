@@ -1,13 +1,16 @@
-import { describe } from 'vitest';
-import { startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { afterAll, beforeAll, describe, vi } from 'vitest';
+import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { readmeTests } from '../../../tooling/vitest/storage-readme.js';
 
 const missing = await whyNoService('postgres');
 
 describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
-  readmeTests(new URL('..', import.meta.url), async () => {
-    await using server = await startService('postgres');
-    process.env.DATABASE_URL = server.url;
-    await import('./quick-start.js');
-  });
+  let server: Service;
+  beforeAll(async () => {
+    server = await startService('postgres');
+    vi.stubEnv('DATABASE_URL', server.url);
+  }, 120_000);
+  afterAll(() => server.stop());
+
+  readmeTests(new URL('..', import.meta.url), () => import('./quick-start.js'));
 });

@@ -1,12 +1,18 @@
+import { MemoryNetwork, memoryTransport, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
 import { sqliteStorage } from '@raft/storage-sqlite';
 
-// What a node is given: new RaftNode({ …, storage: sqliteStorage({ path: 'data/node-1.db' }) })
-const storage = sqliteStorage({ path: 'data/node-1.db' });
+const node = new RaftNode({
+  nodeId: 'node-1',
+  peers: [{ id: 'node-1', address: 'memory', port: 1 }],
+  stateMachine: new KvStateMachine(),
+  storage: sqliteStorage({ path: 'data/node-1.db' }),
+  transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+});
+await node.start();
 
-// Or used by itself: an ordered store of bytes with atomic batches.
-await storage.open();
-await storage.set(Buffer.from('greeting/hello'), Buffer.from('world'), { sync: true });
-for (const { key, value } of await storage.getRange(Buffer.from('greeting/'), Buffer.from('greeting0'))) {
-  console.log(`${key}`.replace('greeting/', ''), `${value}`);
-}
-await storage.close();
+const kv = new KvClient<number>(node);
+const runs = ((await kv.get('runs'))?.value ?? 0) + 1;
+await kv.set('runs', runs);
+console.log(`run ${runs}`); // run 1, and run 2 the next time
+await node.stop();

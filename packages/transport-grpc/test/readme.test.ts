@@ -1,31 +1,32 @@
 import { readFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
-import { expect, it, vi } from 'vitest';
+import { memoryStorage, RaftNode } from '@raft/core';
+import { KvStateMachine } from '@raft/kv';
+import { expect, it } from 'vitest';
+import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
+import { grpcTransport } from '../src/index.js';
 import { caller, ForeignClient } from './support/foreign-client.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-function freePort(): Promise<number> {
-  const server = createServer();
-  return new Promise((resolve) => {
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as AddressInfo;
-      server.close(() => resolve(port));
-    });
-  });
-}
+quickStartTest(new URL('..', import.meta.url), () => stubFreePorts('PORTS', 3).then(() => import('./quick-start.js')), [
+  'hello',
+]);
 
-it('the quick start of the README is test/quick-start.ts, works, and tells foreign clients its term', async () => {
-  expect(read('../README.md')).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
-  const log = vi.spyOn(console, 'log').mockReturnValue();
-  const port = await freePort();
-  vi.stubEnv('PORT', String(port));
-  const { node } = await import('./quick-start.js');
-  expect(log).toHaveBeenCalledWith(42);
-  const client = new ForeignClient({ address: '127.0.0.1', port });
+it('an empty RequestVote returns the term of a node, as the README says', async () => {
+  const [port = 0] = await stubFreePorts('PORTS', 1);
+  const self = { id: 'node-1', address: '127.0.0.1', port };
+  const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage() };
+  const node = new RaftNode({
+    nodeId: self.id,
+    peers: [self],
+    ...parts,
+    transport: grpcTransport({ host: self.address, port }),
+  });
+  await node.start();
+  await node.barrier();
+  const client = new ForeignClient(self);
   const { nodeId, clusterId, term } = node.stats();
   const named = { ...caller, cluster_id: clusterId, target_id: nodeId };
-  // A question out of the past is answered with the present term, and changes nothing.
   expect(await client.call('RequestVote', { caller: named, request: {} })).toMatchObject({ term, granted: false });
   expect(node.isLeader).toBe(true);
   client.close();

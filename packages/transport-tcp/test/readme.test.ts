@@ -1,16 +1,13 @@
 import { readFileSync } from 'node:fs';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const readme = read('../README.md');
 
-it('the quick start of the README is test/quick-start.ts, and works', async () => {
-  expect(readme).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
-  const log = vi.spyOn(console, 'log').mockReturnValue();
-  const { first, second } = await import('./quick-start.js');
-  await vi.waitFor(() => expect(log).toHaveBeenCalledWith('node-2 hears a heartbeatRequest from node-1'));
-  await Promise.all([first.stop(), second.stop()]);
-});
+quickStartTest(new URL('..', import.meta.url), () => stubFreePorts('PORTS', 3).then(() => import('./quick-start.js')), [
+  'hello',
+]);
 
 it('the README has a row for every option', () => {
   const source = read('../../wire/src/transport/options.ts');
