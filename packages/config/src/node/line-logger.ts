@@ -41,15 +41,20 @@ export async function lineLogger(
   config: ResolvedConfig,
   to: LineSink,
 ): Promise<{ readonly logger: Logger; readonly companion: Companion }> {
-  const [{ pino, stdTimeFunctions }, { prettyFactory }] = await Promise.all([import('pino'), import('pino-pretty')]);
+  // The default exports: in a bundle that is split into chunks, a CommonJS module has no others.
+  const [{ default: pino }, { default: pinoPretty }] = await Promise.all([import('pino'), import('pino-pretty')]);
   const options: LoggerOptions = {
     level: 'trace',
     base: null,
     messageKey: 'message',
-    timestamp: stdTimeFunctions.isoTime,
+    timestamp: pino.stdTimeFunctions.isoTime,
     formatters: { level: (level) => ({ level }) },
   };
-  const pretty = prettyFactory({ messageKey: 'message', singleLine: true, colorize: to.hasColors?.() ?? false });
+  const pretty = pinoPretty.prettyFactory({
+    messageKey: 'message',
+    singleLine: true,
+    colorize: to.hasColors?.() ?? false,
+  });
   let { enable_structured: isStructured } = config.observability.logging;
   const write = writerTo(to);
   return {

@@ -17,7 +17,8 @@ type Observability = ResolvedConfig['observability'];
 /** The packages that metrics and traces are made with; only for who wants either. */
 async function tools() {
   const [observability, opentelemetry] = await Promise.all([load('@raft/observability'), load('@opentelemetry/api')]);
-  return { ...observability, tracers: opentelemetry.trace };
+  // The default export: in a bundle that is split into chunks, a CommonJS module has no others.
+  return { ...observability, tracers: opentelemetry.default.trace };
 }
 
 /** The metrics and traces of a node, as its configuration wants them at the moment. */

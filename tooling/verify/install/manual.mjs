@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../../scripts/lib/workspace.mjs';
+
+/** @param {string} name */
+const page = (name) => readFileSync(join(root, 'docs', name), 'utf8');
+
+/**
+ * The shell lines that docs/install.md prints below `<!-- install: NAME -->`.
+ * @param {string} name
+ */
+export function printedLines(name) {
+  const lines = new RegExp(`<!-- install: ${name} -->\\s*\`\`\`sh\\n([^]*?)\`\`\``).exec(page('install.md'))?.[1];
+  if (lines === undefined) throw new Error(`docs/install.md has no shell block marked "install: ${name}"`);
+  return lines;
+}
+
+/** The program of docs/getting-started.md. */
+export function gettingStartedProgram() {
+  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('getting-started.md'))?.[1];
+  if (program === undefined) throw new Error('docs/getting-started.md has no block that begins with "// node.mts"');
+  return program;
+}

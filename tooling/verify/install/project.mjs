@@ -1,0 +1,107 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { root } from '../../scripts/lib/workspace.mjs';
+
+/** Long enough to compile a SQLite driver. */
+const commandTimeoutMs = 600_000;
+
+/** @typedef {{ file: string, major: number }} NodeBinary */
+/**
+ * What all projects of one run share.
+ * @typedef {object} Site
+ * @property {string} folder Outside the checkout.
+ * @property {string} registry Where requests for `@raft/…` go.
+ * @property {string} tools A folder of programs, such as pnpm, for the PATH.
+ */
+
+/** A user's project: an empty folder and a shell that knows nothing of the checkout. */
+export class Project {
+  /** `@raft`, or `raft` when it was installed from git. */
+  scope = '@raft';
+
+  /**
+   * @param {Site} site
+   * @param {string} name
+   * @param {NodeBinary} node
+   */
+  constructor(site, name, node) {
+    this.node = node;
+    this.folder = join(site.folder, `${name}-${node.major}`);
+    mkdirSync(this.folder);
+    this.write('package.json', '{ "name": "app", "private": true }\n');
+    this.write('.npmrc', `@raft:registry=${site.registry}\naudit=false\nfund=false\n`);
+    const fromNpmRun =
+      /^(npm_(package|lifecycle|command|execpath|node_execpath|config_(loglevel|(local_)?prefix))|INIT_CWD|RAFT_)/;
+    const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.startsWith(root));
+    this.env = {
+      ...Object.fromEntries(Object.entries(process.env).filter(([key]) => !fromNpmRun.test(key))),
+      PATH: [site.tools, dirname(node.file), ...path].join(delimiter),
+      NO_COLOR: '1',
+    };
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} text
+   */
+  write(name, text) {
+    writeFileSync(join(this.folder, name), text);
+  }
+
+  /**
+   * Writes a program, with the import names that docs/install.md gives for this project's route.
+   * @param {string} name
+   * @param {string} source
+   */
+  writeProgram(name, source) {
+    this.write(name, source.replaceAll("'@raft/", `'${this.scope}/`));
+  }
+
+  /**
+   * Starts shell lines in a process group of their own, so that `stop` ends all that they have started.
+   * @param {string} lines
+   * @param {string} [cwd]
+   */
+  start(lines, cwd = this.folder) {
+    const child = spawn('sh', ['-ec', lines], {
+      cwd,
+      env: this.env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: true,
+    });
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+    const kill = () => {
+      try {
+        if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+      } catch {
+        // It has ended by itself.
+      }
+    };
+    const timer = setTimeout(kill, commandTimeoutMs);
+    process.on('exit', kill);
+    const ended = once(child, 'close').finally(() => {
+      clearTimeout(timer);
+      process.off('exit', kill);
+    });
+    const stop = async () => {
+      if (child.exitCode === null && child.signalCode === null) kill();
+      await ended;
+    };
+    return { ended, stop, output: () => output };
+  }
+
+  /**
+   * Runs shell lines and resolves with what they print. Rejects when one fails.
+   * @param {string} lines
+   * @param {string} [cwd]
+   */
+  async run(lines, cwd) {
+    const { ended, output } = this.start(lines, cwd);
+    const [code, signal] = await ended;
+    if (code !== 0) throw new Error(`${lines.trim()}\nended with ${code ?? signal}:\n${output().slice(-4_000)}`);
+    return output();
+  }
+}

@@ -1,0 +1,128 @@
+import { cpSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { packages } from '../../scripts/lib/packages.mjs';
+import { tarballName } from '../../scripts/lib/tarballs.mjs';
+import { root } from '../../scripts/lib/workspace.mjs';
+import { checkBundles, programText } from './bundles.mjs';
+import { runGettingStarted } from './getting-started.mjs';
+import { printedLines } from './manual.mjs';
+import { Project } from './project.mjs';
+import { checkImportsAndTypes, entryPoints } from './types.mjs';
+
+/** @typedef {'npm' | 'pnpm'} Manager */
+/** @typedef {{ site: import('./site.mjs').OpenSite, node: import('./project.mjs').NodeBinary, manager: Manager }} Route */
+
+/** @param {Manager} manager */
+const add = (manager) => (manager === 'npm' ? 'npm install' : 'pnpm add');
+
+/**
+ * @param {Route} route
+ * @param {string} name
+ */
+function projectWithTarballs({ site, node, manager }, name) {
+  const project = new Project(site, `${name}-${manager}`, node);
+  cpSync(site.vendor, join(project.folder, 'vendor'), { recursive: true });
+  return project;
+}
+
+/**
+ * The minimal set with the printed driver line, then the command; and a bundle in which most optional packages are missing.
+ * @param {Route} route
+ */
+export async function minimalSet(route) {
+  const project = projectWithTarballs(route, 'minimal');
+  await project.run(printedLines(`minimal ${route.manager}`));
+  await project.run(printedLines(`cli ${route.manager}`));
+  await checkDev(project, route.manager);
+  await project.run(`${add(route.manager)} ./vendor/raft-config-*.tgz ./vendor/raft-kv-*.tgz`);
+  if (route.node.major === 20) await project.run(printedLines(`driver ${route.manager}`));
+  await runGettingStarted(project);
+  await checkBundles(project, ['tcp sqlite']);
+}
+
+/**
+ * All tarballs, deployed: the project is moved and installed again from its lockfile.
+ * @param {Route} route
+ */
+export async function allTarballs(route) {
+  const built = projectWithTarballs(route, 'built');
+  await built.run(`${printedLines(`all ${route.manager}`)}${add(route.manager)} @types/node@${route.node.major}`);
+  rmSync(join(built.folder, 'node_modules'), { recursive: true });
+  const project = new Project(route.site, `deployed-${route.manager}`, route.node);
+  cpSync(built.folder, project.folder, { recursive: true });
+  rmSync(built.folder, { recursive: true });
+  await project.run(route.manager === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile');
+  await checkEverything(project, route.manager);
+}
+
+/** @param {Route} route */
+export async function gitUrl({ site, node, manager }) {
+  const project = new Project(site, `git-${manager}`, node);
+  project.scope = 'raft';
+  // First: a later installation might build the repository again.
+  await project.run(`${add(manager)} @types/node@${node.major}`);
+  await project.run(printedLines(`git ${manager}`).replaceAll('/path/to/repo', site.repository));
+  await checkEverything(project, manager);
+}
+
+/**
+ * One package with nothing but the core and its required peers.
+ * @param {Route} route
+ * @param {import('../../scripts/lib/packages.mjs').Package} source
+ */
+export async function alone({ site, node, manager }, source) {
+  const project = new Project(site, `alone-${source.folder}-${manager}`, node);
+  const tarballs = [...packages.values()].filter((one) => one === source || one.folder === 'core');
+  const files = tarballs.map((one) => join(site.vendor, tarballName(one)));
+  await project.run(`${add(manager)} --ignore-scripts ${files.join(' ')} @types/node@${node.major}`);
+  await checkImportsAndTypes(project, entryPoints(source));
+  rmSync(project.folder, { recursive: true });
+}
+
+/**
+ * The getting-started program under other runtimes, and with the newest SQLite driver.
+ * @param {Route} route
+ */
+export async function otherRuntimes(route) {
+  const project = projectWithTarballs(route, 'runtimes');
+  await project.run(printedLines(`minimal ${route.manager}`));
+  for (const runtime of ['bun', 'deno run -A']) await runGettingStarted(project, { runtime });
+  await project.run(`${add(route.manager)} better-sqlite3@13`);
+  await runGettingStarted(project, { runtime: 'node --no-experimental-sqlite' });
+}
+
+/**
+ * @param {Project} project It has every package.
+ * @param {Manager} manager
+ */
+async function checkEverything(project, manager) {
+  await checkDev(project, manager);
+  const drivers = readdirSync(join(project.folder, 'node_modules')).filter((name) => name.includes('sqlite3'));
+  if (drivers.length > 0) throw new Error(`${drivers.join(' and ')} came without being asked for`);
+  if (project.node.major === 20) linkDriver(project);
+  await runGettingStarted(project);
+  project.writeProgram('types.mts', programText('types.mts'));
+  await checkImportsAndTypes(project, [...packages.values()].flatMap(entryPoints), ['types.mts', 'node.mts']);
+  // pnpm does not put the external native modules where a bundle finds them, unless they are installed by name.
+  await checkBundles(project, manager === 'npm' ? ['grpc level', 'tcp lmdb'] : ['grpc sqlite']);
+}
+
+/**
+ * @param {Project} project
+ * @param {Manager} manager
+ */
+async function checkDev(project, manager) {
+  const lines = printedLines('check');
+  // `--no`: if the command is missing, npx must not fetch a package of that name.
+  const output = await project.run(lines.replace('npx', manager === 'npm' ? 'npx --no --' : 'pnpm exec'));
+  if (!output.includes('was read through')) throw new Error(`raft dev --check read nothing:\n${output}`);
+}
+
+/**
+ * The checkout's driver, which saves compiling it for each project; `minimalSet` installs it as printed.
+ * @param {Project} project
+ */
+function linkDriver(project) {
+  const built = realpathSync(join(root, 'tooling/node_modules/better-sqlite3'));
+  symlinkSync(built, join(project.folder, 'node_modules/better-sqlite3'));
+}

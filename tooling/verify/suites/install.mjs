@@ -1,0 +1,63 @@
+/**
+ * Installs as a user would, with the lines that docs/install.md prints, in empty folders outside the checkout.
+ *
+ *   npm run verify -- install            every check, on Node 20 and the current LTS (from conda-forge, by micromamba)
+ *   npm run verify -- install --quick    tarballs and the git URL once each, on this Node
+ *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
+ */
+import { packages } from '../../scripts/lib/packages.mjs';
+import { allTarballs, alone, gitUrl, minimalSet, otherRuntimes } from '../install/routes.mjs';
+import { nodeOf, openSite, thisNode } from '../install/site.mjs';
+
+export const printsOnly = true;
+
+const oldest = 20;
+const lts = 24;
+
+/** @typedef {import('../install/routes.mjs').Route} Route */
+/** @typedef {{ name: string, major: number, manager: Route['manager'], check: (route: Route) => Promise<void> }} Check */
+
+/** @type {(what: string, check: Check['check'], manager: Route['manager'], major: number) => Check} */
+const checkOf = (what, check, manager, major) => ({ name: `${what} ${manager} node-${major}`, check, manager, major });
+
+// From git, npm takes several times as long as pnpm: it resolves the build tools without a lockfile.
+const quick = [checkOf('tarballs', allTarballs, 'npm', thisNode.major), checkOf('git', gitUrl, 'pnpm', thisNode.major)];
+
+const all = [
+  ...[oldest, lts].flatMap((major) => [
+    .../** @type {const} */ (['npm', 'pnpm']).flatMap((manager) => [
+      checkOf('minimal', minimalSet, manager, major),
+      checkOf('tarballs', allTarballs, manager, major),
+      checkOf('git', gitUrl, manager, major),
+    ]),
+    ...[...packages.values()].map((source) =>
+      checkOf(`alone ${source.folder}`, (route) => alone(route, source), major === lts ? 'npm' : 'pnpm', major),
+    ),
+  ]),
+  checkOf('runtimes', otherRuntimes, 'npm', lts),
+];
+
+/** @param {{ args: string[], log: (line: string) => void }} context */
+export async function run({ args, log }) {
+  const matches = (/** @type {Check} */ { name }) => args.every((word) => name.split(' ').includes(word));
+  const checks = args.join(' ') === '--quick' ? quick : all.filter(matches);
+  if (checks.length === 0) {
+    return { passed: false, error: `no check matches "${args.join(' ')}"`, checks: all.map(({ name }) => name) };
+  }
+  const runtimes = checks.some(({ check }) => check === otherRuntimes) ? ['bun@1', 'deno@2'] : [];
+  const site = await openSite(['esbuild@0.28', 'tsx@4', ...runtimes]);
+  /** @type {string[]} */
+  const failed = [];
+  for (const { name, major, manager, check } of checks) {
+    const started = performance.now();
+    try {
+      await check({ site, manager, node: nodeOf(major) });
+      log(`ok     ${name} (${Math.round((performance.now() - started) / 1_000)} s)`);
+    } catch (error) {
+      failed.push(name);
+      log(`FAILED ${name}\n${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+  const passed = failed.length === 0 && site.requests.length === 0;
+  return { passed, checks: checks.length, failed, registryRequestsForOurPackages: site.requests };
+}
