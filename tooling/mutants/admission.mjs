@@ -1,38 +1,38 @@
-const test = 'node/admission-joint.test.ts';
+const test = 'node/identity/admission-joint.test.ts';
 
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const admission = [
   {
     name: 'admission ignores the old voters',
-    file: 'node/admission.ts',
+    file: 'node/identity/admission-client.ts',
     find: '{ voters, oldVoters } as Configuration',
     replace: '{ voters, oldVoters: null } as Configuration',
     test,
   },
   {
     name: 'admission ignores the new voters',
-    file: 'node/admission.ts',
+    file: 'node/identity/admission-client.ts',
     find: '{ voters, oldVoters } as Configuration',
     replace: '{ voters: oldVoters ?? voters, oldVoters } as Configuration',
     test,
   },
   {
     name: 'admission ignores another incarnation among the old voters',
-    file: 'node/admission.ts',
+    file: 'node/identity/admission-client.ts',
     find: '[...voters, ...(oldVoters ?? [])]',
     replace: 'voters',
     test,
   },
   {
     name: 'admission responses leave out the old voters',
-    file: 'node/rulings.ts',
+    file: 'node/identity/admission-server.ts',
     find: 'return { voters, oldVoters, index',
     replace: 'return { voters, oldVoters: null, index',
     test,
   },
   {
     name: 'a learner is promoted before it has the entry that added it',
-    file: 'node/autopilot.ts',
+    file: 'node/membership/autopilot.ts',
     find: 'progress.match < replica.log.configurationIndex',
     replace: 'false',
     test: 'regressions/promoted-before-it-knows.test.ts',

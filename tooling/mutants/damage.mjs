@@ -11,7 +11,7 @@ export const damage = [
   },
   {
     name: 'a damaged node stands for election',
-    file: 'consensus/elections.ts',
+    file: 'consensus/rules/election.ts',
     find: 'if (!log.isWhole || precedesOwnData(replica)) return false;',
     replace: 'if (precedesOwnData(replica)) return false;',
     only: faults,
@@ -19,14 +19,14 @@ export const damage = [
   {
     name: 'that the end of the log is missing is not noticed',
     fast: true,
-    file: 'disk/stored-state.ts',
+    file: 'disk/load.ts',
     find: 'if (isAfter(promised, end)) log.promised = promised;',
     replace: 'void promised;',
     only: faults,
   },
   {
     name: 'what a damaged log had promised is forgotten at the next start',
-    file: 'node/open-data.ts',
+    file: 'node/runtime/open-storage.ts',
     find: 'return log.promised === null ? [] : [setRecord(promiseKey, log.promised)];',
     replace: 'return [];',
     only: faults,
@@ -41,7 +41,7 @@ export const damage = [
   },
   {
     name: 'a snapshot is given to the state machine without a look whether it is whole',
-    file: 'disk/stored-state.ts',
+    file: 'disk/load.ts',
     find: 'if (pointer != null && (await this.isUsable(pointer))) {',
     replace: 'if (pointer != null) {',
     only: faults,

@@ -18,21 +18,21 @@ export const disk = [
   },
   {
     name: 'a late completion counts for the entries that took the place of others',
-    file: 'consensus/write-queue.ts',
+    file: 'consensus/state/write-queue.ts',
     find: 'if (matches(last)) this.durableLog',
     replace: 'this.durableLog',
     only: ['partitions', 'slow-disks', 'bursts', 'handovers'],
   },
   {
     name: 'a truncation leaves the durable index where it was',
-    file: 'consensus/write-queue.ts',
+    file: 'consensus/state/write-queue.ts',
     find: 'this.durableLog = Math.min(this.durableLog, index - 1);',
     replace: '',
     only: ['partitions', 'bursts', 'transfers', 'handovers'],
   },
   {
     name: 'a truncation leaves the acknowledgements of what it removed',
-    file: 'consensus/write-queue.ts',
+    file: 'consensus/state/write-queue.ts',
     find: 'this.held = this.held.filter((message) => message.acknowledges < index);',
     replace: '',
     only: ['companions'],
@@ -41,7 +41,7 @@ export const disk = [
   {
     name: 'a failed write is taken for a durable one',
     fast: true,
-    file: 'node/driver.ts',
+    file: 'node/loop/driver.ts',
     find: "this.fail(RaftError.from(error, 'RAFT_STORAGE_FAILED'));",
     replace: 'this.input(() => { this.replica.persisted(write.id, this.time()); this.hooks.written(write, 0); });',
     only: ['disk-errors'],
@@ -49,13 +49,13 @@ export const disk = [
   {
     name: 'a restart forgets the end of the log',
     fast: true,
-    file: 'disk/stored-state.ts',
+    file: 'disk/load.ts',
     find: 'for await (const block of durable.blocks(log.firstIndex)) {',
     replace:
       'for await (const block of durable.blocks(log.firstIndex)) {\n if (block.firstIndex > log.firstIndex + 30) break;',
     also: [
       {
-        file: 'disk/stored-state.ts',
+        file: 'disk/load.ts',
         find: 'if (isAfter(promised, end)) log.promised = promised;',
         replace: '',
       },
@@ -72,19 +72,19 @@ export const disk = [
   },
   {
     name: 'a write vouches for what came after it',
-    file: 'consensus/write-queue.ts',
+    file: 'consensus/state/write-queue.ts',
     find: 'this.durable = this.submitted;',
     replace: 'this.durable = this.accepted;',
   },
   {
     name: 'a second write begins before the first one is done',
-    file: 'consensus/write-queue.ts',
+    file: 'consensus/state/write-queue.ts',
     find: 'if (this.inFlight || this.submitted === this.accepted) return null;',
     replace: 'if (this.submitted === this.accepted) return null;',
   },
   {
     name: 'a snapshot leaves the durable index where it was',
-    file: 'consensus/write-queue.ts',
+    file: 'consensus/state/write-queue.ts',
     find: 'this.durableLog = 0;',
     replace: '',
   },

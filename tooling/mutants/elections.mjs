@@ -39,14 +39,14 @@ export const elections = [
   {
     name: 'a restart forgets the vote',
     fast: true,
-    file: 'disk/stored-state.ts',
+    file: 'disk/load.ts',
     find: 'return { ...found, hardState, isDamaged, forgot: false };',
     replace: 'return { ...found, hardState: { term: hardState.term, vote: null }, isDamaged, forgot: false };',
   },
   {
     name: 'a candidacy is announced before it is durable',
     fast: true,
-    file: 'consensus/elections.ts',
+    file: 'consensus/rules/election.ts',
     find: "replica.writes.afterAll(id, { type: 'voteRequest',",
     replace: "replica.send(id, { type: 'voteRequest',",
   },
@@ -60,7 +60,7 @@ export const elections = [
   {
     name: 'half of the voters are a majority',
     fast: true,
-    file: 'consensus/quorum.ts',
+    file: 'consensus/state/quorum.ts',
     find: 'return Math.floor(voters / 2) + 1;',
     replace: 'return Math.max(1, Math.floor(voters / 2));',
   },
@@ -74,7 +74,7 @@ export const elections = [
   {
     name: 'the cluster is founded by a majority of its members',
     fast: true,
-    file: 'node/formation.ts',
+    file: 'node/bootstrap/formation.ts',
     find: 'members.every(({ id }) => id === nodeId || acceptances.has(id)) === true',
     replace: 'members.some(({ id }) => acceptances.has(id)) === true',
   },
@@ -93,13 +93,13 @@ export const elections = [
   },
   {
     name: 'a vote outlives its term',
-    file: 'consensus/leading.ts',
+    file: 'consensus/rules/roles.ts',
     find: 'replica.setHardState(term, null);',
     replace: 'replica.setHardState(term, replica.vote);',
   },
   {
     name: 'a node stands for election although it has promised not to',
-    file: 'consensus/elections.ts',
+    file: 'consensus/rules/election.ts',
     find: 'if (replica.time.now < replica.stickyUntil) {',
     replace: 'if (replica.time.now < Number.NEGATIVE_INFINITY) {',
   },

@@ -2,26 +2,26 @@
 export const identity = [
   {
     name: 'an old copy of the data takes part',
-    file: 'node/registry.ts',
+    file: 'node/identity/known-boots.ts',
     find: 'if (known.speaker.incarnation !== incarnation) return known.formerly.includes(incarnation);',
     replace: 'if (boot >= 0) return false;',
     only: ['old-copies', 'crashes', 'stops', 'handovers', 'bursts'],
   },
   {
     name: 'a node takes part before the others have accepted it',
-    file: 'node/identification.ts',
+    file: 'node/identity/peer-gate.ts',
     find: 'replica.admitted = false;',
     replace: '',
     only: ['wipes'],
   },
   {
     name: 'other data count as the member whose name they bear',
-    file: 'consensus/impostor.ts',
+    file: 'consensus/rules/incarnation-check.ts',
     find: "if (expected === undefined || expected === '' || expected === from.incarnation) return false;",
     replace: 'if (from.life !== null) return false;',
     also: [
       {
-        file: 'node/registry.ts',
+        file: 'node/identity/known-boots.ts',
         find: "return memberOf(this.parts.replica.configuration, id)?.incarnation ?? '';",
         replace: "return id === '' ? memberOf(this.parts.replica.configuration, id)!.id : '';",
       },
@@ -31,14 +31,14 @@ export const identity = [
   {
     name: 'what a follower acknowledged in an earlier life still counts',
     fast: true,
-    file: 'consensus/leadership.ts',
+    file: 'consensus/state/leader-state.ts',
     find: "const fresh = progress.life === '' ? progress : this.newProgress(next, now);",
     replace: 'const fresh = progress;',
     only: ['damage', 'bursts'],
   },
   {
     name: 'a node that has forgotten its vote goes on as itself',
-    file: 'disk/stored-state.ts',
+    file: 'disk/load.ts',
     find: 'isDamaged: true, forgot: true };',
     replace: 'isDamaged: true, forgot: identity == null };',
     only: ['damage'],

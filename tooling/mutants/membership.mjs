@@ -10,28 +10,28 @@ export const membership = [
   {
     name: 'a compaction forgets the configuration that a truncation goes back to',
     fast: true,
-    file: 'consensus/configuration.ts',
+    file: 'log/configuration.ts',
     find: 'while (this.placed.length > 1 && this.placed[1]!.index <= index) this.placed.shift();',
     replace: 'while (this.placed.length > 1) this.placed.shift();',
     only: ['membership', 'snapshot-calls', 'slow-disks'],
   },
   {
     name: 'the old majority is ignored in the joint phase',
-    file: 'consensus/quorum.ts',
+    file: 'consensus/state/quorum.ts',
     find: 'if (configuration.oldVoters === null) return value;',
     replace: 'if (configuration.voters.length > 0) return value;',
     only: ['membership', 'slow-disks'],
   },
   {
     name: 'the old voters are not asked in the joint phase',
-    file: 'consensus/quorum.ts',
+    file: 'consensus/state/quorum.ts',
     find: "if (configuration.oldVoters === null || result === 'lost') return result;",
     replace: 'if (configuration.voters.length > 0) return result;',
   },
   {
     name: 'learners are counted when entries commit',
     fast: true,
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'const index = quorumValue(replica.configuration, (id) =>',
     replace:
       'const { configuration } = replica;\n' +
@@ -42,12 +42,12 @@ export const membership = [
   {
     name: 'learners stand for election',
     fast: true,
-    file: 'consensus/elections.ts',
+    file: 'consensus/rules/election.ts',
     find: 'if (replica.isVoter(replica.id)) return true;',
     replace: 'if (replica.configuration.members.some(({ id }) => id === replica.id)) return true;',
     also: [
       {
-        file: 'consensus/quorum.ts',
+        file: 'consensus/state/quorum.ts',
         find: 'const needed = majority(voters.length);',
         replace:
           'granted = [...votes.values()].filter((vote) => vote).length;\n  const needed = majority(voters.length);',
@@ -58,28 +58,28 @@ export const membership = [
   {
     name: 'a change begins before an entry of the own term is committed',
     fast: true,
-    file: 'consensus/membership.ts',
+    file: 'consensus/rules/membership.ts',
     find: "if (replica.commit < leadership.firstIndex) return 'notReady';",
     replace: '',
     also: [
       {
-        file: 'node/membership.ts',
+        file: 'node/membership/changer.ts',
         find: 'replica.leadership !== null && replica.commit >= replica.leadership.firstIndex',
         replace: 'replica.leadership !== null',
       },
       {
-        file: 'consensus/membership.ts',
+        file: 'consensus/rules/membership.ts',
         find: "if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';",
         replace: "if (replica.configuration.oldVoters !== null) return 'inProgress';",
       },
       {
-        file: 'node/membership.ts',
+        file: 'node/membership/changer.ts',
         find: 'return configuration.oldVoters === null && log.configurationIndex <= commit;',
         replace: 'return configuration.oldVoters === null && log.configurationIndex <= commit + 1e9;',
       },
       {
         // A leader that has just been elected has not heard from enough others for a change.
-        file: 'consensus/membership.ts',
+        file: 'consensus/rules/membership.ts',
         find: 'if (progress === undefined || progress.match === 0) return false;',
         replace: 'if (progress === undefined) return false;',
       },
@@ -89,7 +89,7 @@ export const membership = [
   {
     name: 'the voters change in one step',
     fast: true,
-    file: 'consensus/membership.ts',
+    file: 'consensus/rules/membership.ts',
     find: 'sameIds(current.voters, target.voters) ? final(current, target) : joint(current, target)',
     replace: 'final(current, target)',
     only: ['membership', 'transfers'],
@@ -97,14 +97,14 @@ export const membership = [
   {
     name: 'a joint configuration is left before it is committed',
     fast: true,
-    file: 'consensus/membership.ts',
+    file: 'consensus/rules/membership.ts',
     find: 'if (configuration.oldVoters === null || log.configurationIndex > commit || commit < leadership.firstIndex) return;',
     replace: 'if (configuration.oldVoters === null) return;',
     only: ['membership', 'slow-disks'],
   },
   {
     name: 'the last committed configuration counts, not the last one in the log',
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'const index = quorumValue(replica.configuration, (id) =>',
     replace: 'const index = quorumValue(replica.committedConfiguration, (id) =>',
     only: ['membership', 'slow-disks'],
@@ -112,14 +112,14 @@ export const membership = [
   {
     name: 'a snapshot carries a configuration that is not committed',
     fast: true,
-    file: 'node/snapshotter.ts',
+    file: 'node/snapshots/snapshotter.ts',
     find: 'log.configurationAt(index)',
     replace: 'log.configurationAt(Number.MAX_SAFE_INTEGER)',
     only: ['membership', 'snapshot-calls', 'slow-disks'],
   },
   {
     name: 'a successor does not complete a change',
-    file: 'consensus/membership.ts',
+    file: 'consensus/rules/membership.ts',
     find: 'appendConfiguration(replica, leadership, final(configuration, configuration));',
     replace:
       'if (log.termAt(log.configurationIndex) === replica.term) appendConfiguration(replica, leadership, final(configuration, configuration));',
@@ -134,7 +134,7 @@ export const membership = [
   },
   {
     name: 'a transfer that failed is never over',
-    file: 'consensus/transfer.ts',
+    file: 'consensus/rules/transfer.ts',
     find: 'leadership.transfer = null;',
     replace: '',
     only: ['transfers', 'drops', 'pauses'],
@@ -142,14 +142,14 @@ export const membership = [
   {
     name: 'a lease lasts ten times as long as it may',
     fast: true,
-    file: 'consensus/lease.ts',
+    file: 'consensus/rules/lease.ts',
     find: 'const length = Math.min(leaderLeaseTimeoutMs, stickinessMs / (1 + maxClockDrift));',
     replace: 'const length = 10 * Math.max(leaderLeaseTimeoutMs, stickinessMs * maxClockDrift);',
     only: ['strandings', 'partitions'],
   },
   {
     name: 'a lease goes on after another node was told to take over',
-    file: 'consensus/lease.ts',
+    file: 'consensus/rules/lease.ts',
     find: 'leadership === null || leadership.timeoutNowSent || commit < leadership.firstIndex',
     replace: 'leadership === null || commit < leadership.firstIndex',
     only: ['transfers', 'delays'],
@@ -157,7 +157,7 @@ export const membership = [
   {
     name: 'a lease holds before an entry of the own term is committed',
     fast: true,
-    file: 'consensus/lease.ts',
+    file: 'consensus/rules/lease.ts',
     find: 'leadership === null || leadership.timeoutNowSent || commit < leadership.firstIndex',
     replace: 'leadership === null || leadership.timeoutNowSent',
     only: ['transfers', 'strandings', 'slow-disks'],
@@ -165,7 +165,7 @@ export const membership = [
   {
     name: 'a leased read never looks at the lease',
     fast: true,
-    file: 'node/consistency.ts',
+    file: 'node/reads/reader.ts',
     find: 'return this.rules.clock.now() < this.source.leaseUntil;',
     replace: 'return true;',
     only: ['partitions', 'handovers'],
@@ -180,7 +180,7 @@ export const membership = [
   },
   {
     name: 'a barrier counts as soon as it is appended',
-    file: 'node/leader-duties.ts',
+    file: 'node/leadership/leader-service.ts',
     find: 'return replica.commit >= index;',
     replace: 'return index < Number.POSITIVE_INFINITY;',
     only: ['partitions', 'links', 'strandings'],
@@ -188,37 +188,37 @@ export const membership = [
   },
   {
     name: 'a bounded read is measured against the commit index of its own node',
-    file: 'node/consistency.ts',
+    file: 'node/reads/reader.ts',
     find: 'return this.isFresh(call.options) ? this.whenApplied(call, 0) : this.confirm(call);',
     replace: 'return this.whenApplied(call, this.source.replica.commit);',
     only: ['partitions', 'slow-disks'],
   },
   {
     name: 'a change of learners may be followed before it is committed',
-    file: 'consensus/membership.ts',
+    file: 'consensus/rules/membership.ts',
     find: "if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';",
     replace: "if (replica.configuration.oldVoters !== null) return 'inProgress';",
   },
   {
     name: 'a change of the voters loses the learners',
-    file: 'consensus/membership.ts',
+    file: 'consensus/rules/membership.ts',
     find: 'final(configuration, configuration)',
     replace: 'final(configuration, { ...configuration, learners: [] })',
   },
   {
     name: 'a change of the membership is done as soon as it is appended',
-    file: 'node/membership.ts',
+    file: 'node/membership/changer.ts',
     find: '() => this.isSettled() && replica.committedConfigurationIndex >= index && !isLeaving(),',
     replace: '() => true,',
   },
   {
     name: 'a member that has forgotten its promises keeps its vote',
-    file: 'node/plans.ts',
+    file: 'node/membership/changes.ts',
     find: 'voters: voters.filter((voter) => voter !== id),\n      learners: [...new Set([...learners, id])],',
     replace: 'voters,\n      learners,',
     also: [
       {
-        file: 'node/plans.ts',
+        file: 'node/membership/changes.ts',
         find: 'const promote = voters.includes(id) ? { promote: true } : {};',
         replace: 'const promote = {};',
       },
@@ -226,7 +226,7 @@ export const membership = [
   },
   {
     name: 'a promoted member is not bound to its data',
-    file: 'node/plans.ts',
+    file: 'node/membership/changes.ts',
     find: 'return { ...member, incarnation: leadership?.dataOf(member.id) ?? member.incarnation };',
     replace: 'return member;',
   },

@@ -10,14 +10,14 @@ export const replication = [
   {
     name: 'entries of old terms are committed by counting',
     fast: true,
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'if (index <= replica.commit || log.termAt(index) !== replica.term) return;',
     replace: 'if (index <= replica.commit) return;',
   },
   {
     name: 'the leader counts itself before its own disk has the entry',
     fast: true,
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'id === replica.id ? writes.durableIndex :',
     replace: 'id === replica.id ? log.lastIndex :',
   },
@@ -60,7 +60,7 @@ export const replication = [
   {
     name: 'a heartbeat carries the whole commit index',
     fast: true,
-    file: 'consensus/heartbeats.ts',
+    file: 'consensus/rules/heartbeats.ts',
     find: 'const known = Math.min(progress.match, commit);',
     replace: 'const known = Math.max(progress.match, commit);',
     only: ['partitions', 'drops', 'slow-disks'],
@@ -68,7 +68,7 @@ export const replication = [
   {
     name: 'the window is unbounded',
     fast: true,
-    file: 'consensus/progress.ts',
+    file: 'consensus/state/progress.ts',
     find: 'return this.count < this.maxMessages && this.bytesInFlight + bytes <= this.maxBytes;',
     replace: 'return bytes >= 0;',
     only: ['bursts', 'delays'],
@@ -76,7 +76,7 @@ export const replication = [
   {
     name: 'the limit of uncommitted bytes is not kept',
     fast: true,
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'if (uncommittedBytes > 0 && uncommittedBytes + sizeOf(proposals) > options.maxUncommittedBytes) {',
     replace: 'if (uncommittedBytes < 0 && sizeOf(proposals) > options.maxUncommittedBytes) {',
     only: ['strandings', 'bursts'],
@@ -84,7 +84,7 @@ export const replication = [
   },
   {
     name: 'a follower behind the compaction is never sent a snapshot',
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'replica.outbox.snapshotsWanted.push(peer);',
     replace: '',
   },
@@ -96,7 +96,7 @@ export const replication = [
   },
   {
     name: 'a follower that lacks one compacted entry gets no snapshot',
-    file: 'consensus/replication.ts',
+    file: 'consensus/rules/replication.ts',
     find: 'if (progress.next - 1 < log.start.index) return needSnapshot(',
     replace: 'if (progress.next < log.start.index) return needSnapshot(',
   },
@@ -108,7 +108,7 @@ export const replication = [
   },
   {
     name: 'the last committed block still counts as uncommitted',
-    file: 'consensus/leadership.ts',
+    file: 'consensus/state/leader-state.ts',
     find: 'this.uncommitted[done]!.lastIndex <= index',
     replace: 'this.uncommitted[done]!.lastIndex < index',
   },
@@ -144,13 +144,13 @@ export const replication = [
   },
   {
     name: 'a configuration counts only after its own entry',
-    file: 'consensus/configuration.ts',
+    file: 'log/configuration.ts',
     find: 'if (this.placed[i]!.index <= index) return this.placed[i]!;',
     replace: 'if (this.placed[i]!.index < index) return this.placed[i]!;',
   },
   {
     name: 'cluster time begins anew with every leader',
-    file: 'consensus/leading.ts',
+    file: 'consensus/rules/roles.ts',
     find: 'log.clusterTime',
     replace: '0',
   },

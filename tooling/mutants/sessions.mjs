@@ -26,7 +26,7 @@ export const sessions = [
   {
     name: "sessions expire by each node's own clock",
     fast: true,
-    file: 'node/applier.ts',
+    file: 'node/apply/applier.ts',
     find: 'this.parts.sessions.expire(entry);',
     replace: 'this.parts.sessions.expire({ ...entry, clusterTime: this.parts.clock.now() });',
     only: ['crashes', 'stops'],
@@ -34,7 +34,7 @@ export const sessions = [
   {
     name: 'snapshots are taken without the sessions',
     fast: true,
-    file: 'node/applier.ts',
+    file: 'node/apply/applier.ts',
     find: 'const clients = sessions.pieces();',
     replace: 'const clients = [\'{"ended":[[],[]],"sessions":[]}\'];\n        void sessions;',
     only: ['crashes', 'stops'],
@@ -42,7 +42,7 @@ export const sessions = [
   {
     name: 'the sessions of an installed snapshot are left out',
     fast: true,
-    file: 'node/applier.ts',
+    file: 'node/apply/applier.ts',
     find: 'sessions.restore(state.sessions);',
     replace: 'void sessions;',
     only: ['crashes', 'partitions'],
@@ -50,7 +50,7 @@ export const sessions = [
   {
     name: 'a restart finds the sessions of the snapshot only, where the state machine is further',
     fast: true,
-    file: 'node/recover-state.ts',
+    file: 'node/apply/replay.ts',
     find: 'await replaySessions(parts, sessions, snapshotIndex + 1, applied);',
     replace: 'void replaySessions;',
     only: ['crashes', 'stops'],
@@ -82,7 +82,7 @@ export const sessions = [
   },
   {
     name: 'a command that is proposed again forgets that it may be done already',
-    file: 'node/proposals.ts',
+    file: 'node/writes/proposer.ts',
     find: 'if (error.indeterminate) call.uncertain = true;',
     replace: '',
     only: ['partitions', 'delays', 'links'],

@@ -5,35 +5,35 @@ const tuning = { snapshotThreshold: 20, trailingLogs: 0, trailingBytes: 0, snaps
 export const snapshots = [
   {
     name: 'a snapshot is acknowledged before it is durable',
-    file: 'consensus/snapshots.ts',
+    file: 'consensus/rules/install-snapshot.ts',
     find: 'if (installed) replica.writes.afterAll(to, message, snapshotIndex);',
     replace: 'if (installed) replica.send(to, message);',
     only: ['crashes', 'partitions'],
   },
   {
     name: 'a snapshot is taken for known by its index only',
-    file: 'consensus/snapshots.ts',
+    file: 'consensus/rules/install-snapshot.ts',
     find: 'if (!replica.log.matches(index, term)) return false;',
     replace: 'if (index > replica.log.lastIndex || term < 0) return false;',
     only: ['strandings'],
   },
   {
     name: 'an installed snapshot does not reach the state machine',
-    file: 'node/applier.ts',
+    file: 'node/apply/applier.ts',
     find: 'await stateMachine.restore(state.machine);',
     replace: 'void stateMachine;',
     only: ['crashes', 'partitions'],
   },
   {
     name: 'a snapshot says that it is older than it is',
-    file: 'node/applier.ts',
+    file: 'node/apply/applier.ts',
     find: 'const index = applied.current;',
     replace: 'const index = Math.max(log.start.index, applied.current - 1);',
     only: ['crashes', 'snapshot-calls'],
   },
   {
     name: 'a chunk in the queue removes the snapshot that is complete',
-    file: 'node/snapshot-receiver.ts',
+    file: 'node/snapshots/receiver.ts',
     find: 'if (this.stopped || snapshot.index <= this.completed) return;',
     replace: 'if (this.stopped) return;',
     only: ['duplicates', 'slow-disks', 'partitions', 'crashes'],
@@ -42,7 +42,7 @@ export const snapshots = [
   {
     name: 'the previous snapshot is removed before the new one can be sent',
     fast: true,
-    file: 'node/snapshotter.ts',
+    file: 'node/snapshots/snapshotter.ts',
     find: 'await store.publish(snapshot, options.syncWrites);',
     replace:
       'if (previous !== null && !isInUse(previous)) await store.remove(previous.key, previous.metadata.size);\n    await store.publish(snapshot, options.syncWrites);',
@@ -52,12 +52,12 @@ export const snapshots = [
   {
     name: 'the checksum of a received snapshot is not looked at, nor its order',
     fast: true,
-    file: 'node/snapshot-receiver.ts',
+    file: 'node/snapshots/receiver.ts',
     find: 'if (offset === staging.offset && (data.length > 0 || snapshot.size === 0)) {',
     replace: 'if (data.length > 0 || snapshot.size === 0) {',
     also: [
       {
-        file: 'node/snapshot-receiver.ts',
+        file: 'node/snapshots/receiver.ts',
         find: 'if (staging.offset === snapshot.size && staging.crc === snapshot.checksum) {',
         replace: 'if (staging.offset >= snapshot.size) {',
       },
@@ -67,19 +67,19 @@ export const snapshots = [
   },
   {
     name: 'a snapshot has the term of the last entry in the log',
-    file: 'node/applier.ts',
+    file: 'node/apply/applier.ts',
     find: 'const term = log.termAt(index)!;',
     replace: 'const term = log.lastTerm;',
   },
   {
     name: 'an own snapshot that was overtaken replaces the newer one',
-    file: 'node/snapshotter.ts',
+    file: 'node/snapshots/snapshotter.ts',
     find: 'if (newest !== null && newest.index >= capture.index) {',
     replace: 'if (newest !== null && newest.index === capture.index) {',
   },
   {
     name: 'chunks that were written still count as waiting',
-    file: 'node/snapshot-receiver.ts',
+    file: 'node/snapshots/receiver.ts',
     find: '.finally(() => this.waiting--)',
     replace: '.finally(() => {})',
   },

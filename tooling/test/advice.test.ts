@@ -13,11 +13,11 @@ const libraryNames = /\b\w+\((?:'[^']*'|\w+, \{[^}]*\})?\)|\b[a-z]+(?:[A-Z][a-z]
 
 /** Names in messages about mistakes in a program, which no configuration or command can cause. */
 const forProgrammers: Readonly<Record<string, readonly string[]>> = {
-  'core/src/disk/chunks.ts': ['snapshot()', 'from()'],
+  'core/src/util/chunks.ts': ['snapshot()', 'from()'],
   'core/src/memory/storage.ts': ['open()'],
-  'core/src/node/calls.ts': ['timeoutMs'],
-  'core/src/node/commands.ts': ['encode()'],
-  'core/src/sessions/answers.ts': ['resultCodec'],
+  'core/src/node/loop/pending-calls.ts': ['timeoutMs'],
+  'core/src/node/writes/commands.ts': ['encode()'],
+  'core/src/sessions/responses.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],
   'core/src/storage/session-storage.ts': ['open()'],
   'security/src/certificates/authority.ts': ['keyBits'],

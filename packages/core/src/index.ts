@@ -1,9 +1,102 @@
-export type { Role } from './consensus/effects.js';
-export { BatchOpType, MessageType, NodeChangeType, NodeRole, NodeStatus, RaftEventType } from './constants.js';
+export type {
+  AppendEntriesRequest,
+  AppendEntriesResponse,
+  ConsensusEvent,
+  ConsensusEventType,
+  ConsensusStats,
+  EventOf,
+  HealthStatusEvent,
+  InstallSnapshotRequest,
+  InstallSnapshotResponse,
+  LeaderElectedEvent,
+  MembershipChangedEvent,
+  NodeChangeEvent,
+  PeerConfig,
+  QuorumStatusEvent,
+  RaftStats,
+  RequestVoteRequest,
+  RequestVoteResponse,
+  RoleChangedEvent,
+  SnapshotEvent,
+} from './api/aliases.js';
+export { BatchOpType, MessageType, NodeChangeType, NodeRole, NodeStatus, RaftEventType } from './api/constants.js';
+export type { MembershipAction, QuorumStatus, RaftEvent, RaftEvents } from './api/events.js';
+export type {
+  HealthCheck,
+  HealthFinding,
+  HealthLevel,
+  HealthProbe,
+  HealthStatus,
+} from './api/health.js';
+export type {
+  AcknowledgedAppend,
+  AppliedBatch,
+  CallBatch,
+  DurableWrite,
+  EntryRange,
+  FailedCalls,
+  FinishedCalls,
+  FinishedRead,
+  ObservedSpan,
+  Observer,
+  SentAppend,
+  SpanAttributes,
+  SpanEnd,
+  TracedStep,
+} from './api/observer.js';
+export type {
+  ApplyOptions,
+  ApplyResult,
+  BackupOptions,
+  CallOptions,
+  ClusterInfo,
+  ClusterWarning,
+  Consistency,
+  NodeInfo,
+  NodeState,
+  NumberingSession,
+  ReadOptions,
+  ReadResult,
+  SessionCommand,
+  SnapshotInfo,
+  SnapshotResult,
+  Stats,
+  StopOptions,
+} from './api/types.js';
+export type { Role } from './consensus/state/effects.js';
 export type { Clock, Random, Timer } from './contracts/clock.js';
 export type { Command } from './contracts/command.js';
 export type { Configuration, Member } from './contracts/configuration.js';
 export type { DiscoveredNode, Discovery, DiscoveryChange } from './contracts/discovery.js';
+export {
+  EntryBlock,
+  EntryType,
+  type EntryTypeName,
+  entrySize,
+  type LogEntry,
+  type Proposal,
+} from './contracts/entry-block.js';
+export {
+  CommandRejected,
+  isFatal,
+  isIndeterminate,
+  isNoLeaderError,
+  isNoQuorumError,
+  isNotLeaderError,
+  isRetryable,
+  isStaleTermError,
+  LeadershipLostError,
+  NoLeaderError,
+  NoQuorumError,
+  NotLeaderError,
+  RaftError,
+  type RaftErrorCode,
+  type RaftErrorJson,
+  type RaftErrorOptions,
+  raftErrorCodes,
+  StaleTermError,
+  TimeoutError,
+} from './contracts/errors.js';
 export { type Logger, type LoggerLike, type LogMethod, silentLogger, toLogger } from './contracts/logger.js';
 export type {
   AppendRequest,
@@ -30,22 +123,6 @@ export type {
   VoteResponse,
 } from './contracts/messages.js';
 export { laneOf } from './contracts/messages.js';
-export type {
-  AcknowledgedAppend,
-  AppliedBatch,
-  CallBatch,
-  DurableWrite,
-  EntryRange,
-  FailedCalls,
-  FinishedCalls,
-  FinishedRead,
-  ObservedSpan,
-  Observer,
-  SentAppend,
-  SpanAttributes,
-  SpanEnd,
-  TracedStep,
-} from './contracts/observer.js';
 export type { AppliedEntry, Codec, StateMachine } from './contracts/state-machine.js';
 export type { BatchOp, DiskSpace, KeyValue, RangeOptions, Storage, WriteOptions } from './contracts/storage.js';
 export type { TlsCredentials, TlsOptions, TlsSource } from './contracts/tls.js';
@@ -60,103 +137,26 @@ export type {
   TransportContext,
   TransportStats,
 } from './contracts/transport.js';
-export { diskSpaceAt } from './disk/disk-space.js';
-export {
-  CommandRejected,
-  isFatal,
-  isIndeterminate,
-  isNoLeaderError,
-  isNoQuorumError,
-  isNotLeaderError,
-  isRetryable,
-  isStaleTermError,
-  LeadershipLostError,
-  NoLeaderError,
-  NoQuorumError,
-  NotLeaderError,
-  RaftError,
-  type RaftErrorCode,
-  type RaftErrorJson,
-  type RaftErrorOptions,
-  raftErrorCodes,
-  StaleTermError,
-  TimeoutError,
-} from './errors.js';
-export type { MembershipAction, QuorumStatus, RaftEvent, RaftEvents } from './events.js';
-export {
-  EntryBlock,
-  EntryType,
-  type EntryTypeName,
-  entrySize,
-  type LogEntry,
-  type Proposal,
-} from './log/entry-block.js';
+export { begun } from './disk/snapshot-format.js';
 export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
-export type {
-  ApplyOptions,
-  ApplyResult,
-  BackupOptions,
-  CallOptions,
-  ClusterInfo,
-  ClusterWarning,
-  Consistency,
-  NodeInfo,
-  NodeState,
-  NumberingSession,
-  ReadOptions,
-  ReadResult,
-  SessionCommand,
-  SnapshotInfo,
-  SnapshotResult,
-  Stats,
-  StopOptions,
-} from './node/api.js';
-export { boundedLogger } from './node/bounded-logger.js';
-export { ClientSession, type SessionOptions } from './node/client-session.js';
-export { ClusterManager } from './node/cluster-manager.js';
-export { jsonCodec, rawCodec } from './node/codecs.js';
-export type {
-  HealthCheck,
-  HealthFinding,
-  HealthLevel,
-  HealthProbe,
-  HealthStatus,
-} from './node/health/types.js';
-export { LeadershipChecker } from './node/leadership-checker.js';
-export type { LeadershipContext, LeadershipTask } from './node/leadership-tasks.js';
-export { isHotOption, type OptionChange, type OptionChanges } from './node/live-options.js';
-export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership.js';
-export { defaultTuning, type RaftNodeOptions, type RaftTuning } from './node/options.js';
-export type { NewMember } from './node/plans.js';
+export { jsonCodec, rawCodec } from './node/config/codecs.js';
+export { isHotOption, type OptionChange, type OptionChanges } from './node/config/live-options.js';
+export { defaultTuning, type RaftNodeOptions, type RaftTuning } from './node/config/options.js';
+export { ClusterManager } from './node/helpers/cluster-manager.js';
+export { LeadershipChecker } from './node/helpers/leadership-checker.js';
+export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';
+export type { TransferResult } from './node/leadership/transfer.js';
+export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership/changer.js';
+export type { NewMember } from './node/membership/changes.js';
+export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';
-export type { ReadLogOptions } from './node/read-log.js';
-export { systemClock, systemRandom } from './node/system-clock.js';
-export type { TransferResult } from './node/transfers.js';
+export { ClientSession, type SessionOptions } from './node/writes/client-session.js';
 export type { BootstrapOptions } from './offline/bootstrap.js';
 export type { ReadStoredLogOptions, StoredEntry, StoredNode } from './offline/inspect.js';
 export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
-export type {
-  AppendEntriesRequest,
-  AppendEntriesResponse,
-  ConsensusEvent,
-  ConsensusEventType,
-  ConsensusStats,
-  EventOf,
-  HealthStatusEvent,
-  InstallSnapshotRequest,
-  InstallSnapshotResponse,
-  LeaderElectedEvent,
-  MembershipChangedEvent,
-  NodeChangeEvent,
-  PeerConfig,
-  QuorumStatusEvent,
-  RaftStats,
-  RequestVoteRequest,
-  RequestVoteResponse,
-  RoleChangedEvent,
-  SnapshotEvent,
-} from './seed-names.js';
-export { begun } from './sessions/state-stream.js';
+export { diskSpaceAt } from './storage/disk-space.js';
+export { boundedLogger } from './util/bounded-logger.js';
+export { systemClock, systemRandom } from './util/system-clock.js';

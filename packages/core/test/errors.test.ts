@@ -11,14 +11,14 @@ import {
   RaftError,
   type RaftErrorJson,
   raftErrorCodes,
-} from '../src/errors.js';
+} from '../src/contracts/errors.js';
 
 const classifiers = { isFatal, isIndeterminate, isNoLeaderError, isNotLeaderError, isRetryable };
 const notLeader = { nodeId: 'a', leaderId: 'b', leaderAddress: 'host:7000' };
 
 /** The class as another installed copy of this package has it. */
-async function otherCopy(): Promise<typeof import('../src/errors.js')> {
-  return import('../src/errors.js?other' as string) as Promise<typeof import('../src/errors.js')>;
+async function otherCopy(): Promise<typeof import('../src/contracts/errors.js')> {
+  return import('../src/errors.js?other' as string) as Promise<typeof import('../src/contracts/errors.js')>;
 }
 
 /** What a careless caller may throw. */

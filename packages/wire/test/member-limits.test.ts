@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkMember } from '../../core/src/node/member-checks.js';
+import { checkMember } from '../../core/src/log/member-checks.js';
 import { wireLimits } from '../src/limits.js';
 
 const text = (length) => 'x'.repeat(length);

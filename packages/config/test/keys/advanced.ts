@@ -12,29 +12,29 @@ export const advanced: Observations<AdvancedConfig> = {
     { advanced: { max_memory_usage: '70MiB' } },
     ['node.maxMemoryBytes', 70 * 1_024 * 1_024],
     [
-      'core/test/node/watchdogs.test.ts',
+      'core/test/node/monitoring/watchdogs.test.ts',
       'refuses proposals before it is reached, and takes them again when there is room',
     ],
   ),
   loop_stall_timeout: handedOn(
     { advanced: { loop_stall_timeout: 70 } },
     ['node.loopStallTimeoutMs', 70],
-    ['core/test/node/watchdogs.test.ts', 'steps down as the first thing on waking'],
+    ['core/test/node/monitoring/watchdogs.test.ts', 'steps down as the first thing on waking'],
   ),
   enable_auto_compaction: handedOn(
     { advanced: { enable_auto_compaction: false } },
     ['node.compactionIntervalMs', 0],
-    ['core/test/node/options.test.ts', 'drops what a snapshot had to leave, and with 0 nothing ever'],
+    ['core/test/node/config/options.test.ts', 'drops what a snapshot had to leave, and with 0 nothing ever'],
   ),
   compaction_interval: handedOn(
     { advanced: { compaction_interval: 70 } },
     ['node.compactionIntervalMs', 70],
-    ['core/test/node/options.test.ts', 'drops what a snapshot had to leave, and with 0 nothing ever'],
+    ['core/test/node/config/options.test.ts', 'drops what a snapshot had to leave, and with 0 nothing ever'],
   ),
   enable_read_index: handedOn(
     { advanced: { enable_read_index: false } },
     ['node.enableReadIndex', false],
-    ['core/test/node/options.test.ts', 'has linearizable reads write an entry, and see everything before it'],
+    ['core/test/node/config/options.test.ts', 'has linearizable reads write an entry, and see everything before it'],
   ),
 
   enable_auto_snapshot: [

@@ -20,7 +20,7 @@ export const election: Observations<ElectionConfig> = {
   step_down_on_remove: handedOn(
     { election: { step_down_on_remove: false } },
     ['node.stepDownOnRemove', false],
-    ['core/test/node/options.test.ts', 'spares the others the wait for their election timeout'],
+    ['core/test/node/config/options.test.ts', 'spares the others the wait for their election timeout'],
   ),
   priority_election: [
     'priorities count',

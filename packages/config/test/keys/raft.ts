@@ -174,17 +174,17 @@ export const raft: Observations<RaftConfig> = {
   snapshot_rate_limit: handedOn(
     { raft: { snapshot_rate_limit: 70 } },
     ['node.snapshotBytesPerSecond', 70],
-    ['core/test/node/options.test.ts', 'is sent no more bytes per second than snapshotBytesPerSecond'],
+    ['core/test/node/config/options.test.ts', 'is sent no more bytes per second than snapshotBytesPerSecond'],
   ),
   snapshot_timeout: handedOn(
     { raft: { snapshot_timeout: 70 } },
     ['node.snapshotTimeoutMs', 70],
-    ['core/test/node/options.test.ts', 'ends the wait for a snapshot, which goes on'],
+    ['core/test/node/config/options.test.ts', 'ends the wait for a snapshot, which goes on'],
   ),
   session_ttl: handedOn(
     { raft: { session_ttl: 70 } },
     ['node.sessionTtlMs', 70],
-    ['core/test/node/sessions.test.ts', 'is told so on every node, and nothing is applied a second time'],
+    ['core/test/node/writes/sessions.test.ts', 'is told so on every node, and nothing is applied a second time'],
   ),
   trailing_logs: [
     'a snapshot leaves that many entries',

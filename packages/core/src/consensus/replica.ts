@@ -1,40 +1,40 @@
 import type { Configuration, Member } from '../contracts/configuration.js';
+import { EntryBlock, EntryType, type Proposal } from '../contracts/entry-block.js';
 import type { ConsensusMessage, SnapshotMetadata } from '../contracts/messages.js';
-import { EntryBlock, EntryType, type Proposal } from '../log/entry-block.js';
+import { encodeConfiguration, isLearner, isVoter, memberOf } from '../log/configuration.js';
 import type { RaftLog } from '../log/raft-log.js';
 import type { LogPosition } from '../log/terms.js';
-import { checkCommit } from './check-commit.js';
-import { checkDisk } from './check-disk.js';
-import { checkLoop } from './check-loop.js';
-import { checkQuorum } from './check-quorum.js';
-import { compact, compactFurther } from './compaction.js';
-import { encodeConfiguration, isLearner, isVoter, memberOf } from './configuration.js';
-import type { Effects, HardState, ReplicaEvent, Role } from './effects.js';
-import { type Campaign, campaignTimedOut, countOwnVote } from './elections.js';
-import { isFromOtherCluster } from './generation.js';
 import { dispatch } from './handlers/dispatch.js';
-import { tickLeader } from './heartbeats.js';
-import { isImpostor } from './impostor.js';
-import type { Leadership } from './leadership.js';
-import { becomeFollower } from './leading.js';
-import { leaseUntil, tasksUntil } from './lease.js';
+import { checkCommit } from './rules/check-commit.js';
+import { checkDisk } from './rules/check-disk.js';
+import { checkLoop } from './rules/check-loop.js';
+import { checkQuorum } from './rules/check-quorum.js';
+import { isFromOtherCluster } from './rules/cluster-epoch.js';
+import { compact, compactFurther } from './rules/compaction.js';
+import { type Campaign, campaignTimedOut, countOwnVote } from './rules/election.js';
+import { tickLeader } from './rules/heartbeats.js';
+import { isImpostor } from './rules/incarnation-check.js';
+import { snapshotChunkStored, snapshotInstalled } from './rules/install-snapshot.js';
+import { leaseUntil, tasksUntil } from './rules/lease.js';
 import {
   advanceMembership,
   changeMembership,
   type MembershipOutcome,
   type MembershipTarget,
   stepDownIfRemoved,
-} from './membership.js';
-import type { ReplicaOptions, Time } from './options.js';
-import { Outbox } from './outbox.js';
-import { advanceReads, requestRead } from './reading.js';
-import { regain } from './regain.js';
-import { advanceCommit, appendToLog, type ProposeOutcome, propose, replicate } from './replication.js';
-import { retime, type Timing } from './retime.js';
-import { snapshotChunkStored, snapshotInstalled } from './snapshots.js';
-import type { Speaker } from './speaker.js';
-import { advanceTransfer, beginTransfer, standIfAsked, type TransferOutcome } from './transfer.js';
-import { WriteQueue } from './write-queue.js';
+} from './rules/membership.js';
+import { advanceReads, requestRead } from './rules/read-index.js';
+import { advanceCommit, appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
+import { regain } from './rules/restore-entries.js';
+import { becomeFollower } from './rules/roles.js';
+import { retime, type Timing } from './rules/timing.js';
+import { advanceTransfer, beginTransfer, standIfAsked, type TransferOutcome } from './rules/transfer.js';
+import type { Effects, HardState, ReplicaEvent, Role } from './state/effects.js';
+import type { Leadership } from './state/leader-state.js';
+import type { ReplicaOptions, Time } from './state/options.js';
+import { Outbox } from './state/outbox.js';
+import type { Speaker } from './state/peer-identity.js';
+import { WriteQueue } from './state/write-queue.js';
 
 /**
  * One node's consensus, pure: inputs change the state in memory, `drain` says what has to happen in the world. It reads

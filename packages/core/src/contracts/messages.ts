@@ -1,5 +1,5 @@
-import type { EntryBlock } from '../log/entry-block.js';
 import type { Configuration, Member } from './configuration.js';
+import type { EntryBlock } from './entry-block.js';
 
 /** Asks for a vote, or with `preVote` whether one would be granted (thesis 9.6). */
 export interface VoteRequest {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '../contracts/discovery.js';
+import { RaftError } from '../contracts/errors.js';
 import type { LoggerLike } from '../contracts/logger.js';
-import { RaftError } from '../errors.js';
 import { isOwn } from './own-registration.js';
 import { unlessAborted } from './unless-aborted.js';
 

@@ -1,7 +1,7 @@
-import type { LogWrite } from '../consensus/effects.js';
+import type { LogWrite } from '../consensus/state/effects.js';
+import { EntryBlock } from '../contracts/entry-block.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { BatchOp, KeyValue, Storage } from '../contracts/storage.js';
-import { EntryBlock } from '../log/entry-block.js';
 import type { LogPosition } from '../log/terms.js';
 import {
   hardStateKey,
@@ -14,9 +14,9 @@ import {
   snapshotKey,
   unstartedKey,
 } from './keys.js';
-import { type EntryRange, readOne } from './log-inspection.js';
 import { corruptRecord, encodePosition, isDamage, setRecord } from './record.js';
 import type { StoredSnapshot } from './snapshot-store.js';
+import { type EntryRange, readOne } from './verify-log.js';
 
 const pageRecords = 64;
 

@@ -1,7 +1,7 @@
-import { lifeName } from '../consensus/speaker.js';
+import { lifeName } from '../consensus/state/peer-identity.js';
 import type { Random } from '../contracts/clock.js';
+import { RaftError } from '../contracts/errors.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
-import { RaftError } from '../errors.js';
 import { identityKey } from './keys.js';
 import { recordFormat } from './readable.js';
 import { setRecord } from './record.js';

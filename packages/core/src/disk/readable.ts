@@ -1,6 +1,6 @@
+import { RaftError } from '../contracts/errors.js';
+import { newerFormat } from '../contracts/newer-format.js';
 import type { Storage } from '../contracts/storage.js';
-import { RaftError } from '../errors.js';
-import { newerFormat } from '../log/newer-format.js';
 import { formationKey, hardStateKey, identityKey, logTailKey } from './keys.js';
 import { isDamage, readWhole, unframe } from './record.js';
 

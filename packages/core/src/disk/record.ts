@@ -1,8 +1,8 @@
 import { Buffer } from 'node:buffer';
 import { crc32 } from 'node:zlib';
+import { RaftError } from '../contracts/errors.js';
+import { newerFormat } from '../contracts/newer-format.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
-import { RaftError } from '../errors.js';
-import { newerFormat } from '../log/newer-format.js';
 import type { LogPosition } from '../log/terms.js';
 
 /** Bytes behind their CRC-32, so that what a disk changed is never believed. */

@@ -1,13 +1,13 @@
-import { emptyConfiguration } from '../consensus/configuration.js';
+import type { EntryBlock } from '../contracts/entry-block.js';
 import type { Storage } from '../contracts/storage.js';
-import type { EntryBlock } from '../log/entry-block.js';
+import { emptyConfiguration } from '../log/configuration.js';
 import { sourceOf } from '../log/origin.js';
 import { RaftLog } from '../log/raft-log.js';
 import type { LogPosition } from '../log/terms.js';
 import type { DurableLog } from './durable-log.js';
 import { unstartedKey } from './keys.js';
+import type { StoredState } from './load.js';
 import { readWhole } from './record.js';
-import type { StoredState } from './stored-state.js';
 
 /** How the cluster of one in a storage was made, as long as no node has started it. */
 export type Unstarted = 'restored' | 'recovered';

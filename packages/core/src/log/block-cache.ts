@@ -1,4 +1,4 @@
-import type { EntryBlock } from './entry-block.js';
+import type { EntryBlock } from '../contracts/entry-block.js';
 
 /** Roughly what a block takes besides its bytes: objects, and what is left of the buffer that it came in. */
 const blockOverheadBytes = 512;

@@ -1,9 +1,9 @@
-import { ConfigurationHistory, decodeConfiguration } from '../consensus/configuration.js';
 import type { Configuration } from '../contracts/configuration.js';
+import { type EntryBlock, EntryType } from '../contracts/entry-block.js';
+import { RaftError } from '../contracts/errors.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
-import { RaftError } from '../errors.js';
 import { BlockCache } from './block-cache.js';
-import { type EntryBlock, EntryType } from './entry-block.js';
+import { ConfigurationHistory, decodeConfiguration } from './configuration.js';
 import { SizeIndex } from './size-index.js';
 import { isAfter, type LogPosition, TermIndex } from './terms.js';
 

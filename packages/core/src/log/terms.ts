@@ -1,4 +1,4 @@
-import { RaftError } from '../errors.js';
+import { RaftError } from '../contracts/errors.js';
 
 /** A place in the log: an index alone does not say which entry is meant. */
 export interface LogPosition {

@@ -1,5 +1,5 @@
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '../contracts/discovery.js';
-import { RaftError } from '../errors.js';
+import { RaftError } from '../contracts/errors.js';
 
 type Watcher = (change: DiscoveryChange) => void;
 

@@ -1,6 +1,6 @@
+import { RaftError } from '../contracts/errors.js';
 import type { Message } from '../contracts/messages.js';
 import type { PeerAddress, Transport, TransportContext } from '../contracts/transport.js';
-import { RaftError } from '../errors.js';
 
 interface Port {
   readonly address: string;

@@ -1,15 +1,15 @@
+import type { HealthProbe } from '../api/health.js';
+import type { NodeState, StopOptions } from '../api/types.js';
+import { RaftError, TimeoutError } from '../contracts/errors.js';
 import { openStorage } from '../disk/open-storage.js';
-import { RaftError, TimeoutError } from '../errors.js';
-import type { NodeState, StopOptions } from './api.js';
-import { clusterInfo } from './describe.js';
-import type { Emitter } from './events.js';
+import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
 import type { HealthMonitor } from './health/monitor.js';
-import type { HealthProbe } from './health/types.js';
 import { why } from './health/why.js';
-import type { LeadershipTask } from './leadership-tasks.js';
-import type { ResolvedOptions } from './options.js';
-import { Runtime } from './runtime.js';
+import type { LeadershipTask } from './leadership/tasks.js';
+import type { Emitter } from './loop/emitter.js';
+import { clusterInfo } from './monitoring/cluster-info.js';
+import { Runtime } from './runtime/runtime.js';
 
 const stopTimeoutMs = 5_000;
 /** A storage that takes longer than this to end what is under way and to close is taken for one that hangs. */

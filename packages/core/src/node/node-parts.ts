@@ -1,8 +1,8 @@
-import { Emitter } from './events.js';
+import { LiveOptions } from './config/live-options.js';
+import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { HealthMonitor } from './health/monitor.js';
 import { Lifecycle } from './lifecycle.js';
-import { LiveOptions } from './live-options.js';
-import type { RaftNodeOptions, ResolvedOptions } from './options.js';
+import { Emitter } from './loop/emitter.js';
 
 /** What there is of a node before it starts, and after it has ended. */
 export interface NodeParts<C = unknown, R = unknown, Q = unknown, A = unknown> {

@@ -1,6 +1,16 @@
+import type {
+  ApplyOptions,
+  ApplyResult,
+  BackupOptions,
+  CallOptions,
+  ReadOptions,
+  ReadResult,
+  SnapshotResult,
+  StopOptions,
+} from '../api/types.js';
 import type { Replica } from '../consensus/replica.js';
+import { RaftError } from '../contracts/errors.js';
 import type { Storage } from '../contracts/storage.js';
-import { RaftError } from '../errors.js';
 import { encodeBackup } from '../offline/backup-format.js';
 import { type BootstrapOptions, bootstrap } from '../offline/bootstrap.js';
 import {
@@ -13,39 +23,29 @@ import {
 import { hasState } from '../offline/open.js';
 import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../offline/recover.js';
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
-import type {
-  ApplyOptions,
-  ApplyResult,
-  BackupOptions,
-  CallOptions,
-  ReadOptions,
-  ReadResult,
-  SnapshotResult,
-  StopOptions,
-} from './api.js';
-import { ApplyCall } from './apply-call.js';
-import { timeoutOf } from './calls.js';
-import { ClientSession, type SessionOptions } from './client-session.js';
-import { sharesMemory } from './codecs.js';
-import { encodeCommand } from './commands.js';
-import { type Answering, Consistencies, indexIsLate, lateRead, ReadCall } from './consistency.js';
-import type { LeaderArguments, LeaderMethod, MembershipMethod } from './leader-methods.js';
-import type { LeadershipTask } from './leadership-tasks.js';
+import { sharesMemory } from './config/codecs.js';
+import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
+import type { LeaderArguments, LeaderMethod, MembershipMethod } from './leadership/rpc-methods.js';
+import type { LeadershipTask } from './leadership/tasks.js';
+import type { TransferResult } from './leadership/transfer.js';
 import type { Lifecycle } from './lifecycle.js';
-import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership.js';
+import { invalidCall } from './loop/error-factories.js';
+import { timeoutOf } from './loop/pending-calls.js';
+import { within } from './loop/with-deadline.js';
+import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/changer.js';
+import type { NewMember } from './membership/changes.js';
 import { makeParts, type NodeParts } from './node-parts.js';
-import { observedRead } from './observing/observed-read.js';
-import { traceField } from './observing/trace-field.js';
-import type { RaftNodeOptions, ResolvedOptions } from './options.js';
-import type { NewMember } from './plans.js';
-import { IndexCall } from './reads.js';
-import { invalidCall } from './refusals.js';
-import { ReportingNode } from './reporting-node.js';
-import type { Runtime } from './runtime.js';
-import { numbered, SessionCalls } from './session-calls.js';
-import { SnapshotCall } from './snapshotter.js';
-import type { TransferResult } from './transfers.js';
-import { within } from './within.js';
+import { ReportingNode } from './node-status.js';
+import { IndexCall } from './reads/read-index.js';
+import { type Answering, Consistencies, indexIsLate, lateRead, ReadCall } from './reads/reader.js';
+import type { Runtime } from './runtime/runtime.js';
+import { SnapshotCall } from './snapshots/snapshotter.js';
+import { observedRead } from './telemetry/read-metrics.js';
+import { traceField } from './telemetry/trace-field.js';
+import { ClientSession, type SessionOptions } from './writes/client-session.js';
+import { encodeCommand } from './writes/commands.js';
+import { ApplyCall } from './writes/proposal.js';
+import { numbered, SessionCalls } from './writes/session-proposer.js';
 
 /**
  * One member of a cluster: give it a state machine, a storage and a transport, and the same commands are applied in the

@@ -1,8 +1,8 @@
 import { isUint8Array } from 'node:util/types';
 import { crc32 } from 'node:zlib';
+import { RaftError } from '../contracts/errors.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
-import { RaftError } from '../errors.js';
-import { newerFormat } from '../log/newer-format.js';
+import { newerFormat } from '../contracts/newer-format.js';
 
 /*
  * The bytes of a backup:

@@ -1,8 +1,8 @@
 import type { Clock, Random } from '../contracts/clock.js';
 import type { Storage } from '../contracts/storage.js';
-import { checkMember } from '../node/member-checks.js';
-import { systemClock, systemRandom } from '../node/system-clock.js';
-import { found } from './found.js';
+import { checkMember } from '../log/member-checks.js';
+import { systemClock, systemRandom } from '../util/system-clock.js';
+import { found } from './force-new-cluster.js';
 import { refuseState, withStorage } from './open.js';
 
 export interface BootstrapOptions {

@@ -1,5 +1,5 @@
-import { decodeConfiguration } from '../consensus/configuration.js';
 import type { Configuration } from '../contracts/configuration.js';
+import { EntryType, type LogEntry } from '../contracts/entry-block.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { Storage } from '../contracts/storage.js';
 import { DurableLog } from '../disk/durable-log.js';
@@ -7,9 +7,9 @@ import { logStartKey, logTailKey, snapshotKey } from '../disk/keys.js';
 import { openStorage } from '../disk/open-storage.js';
 import { corruptRecord, readWhole } from '../disk/record.js';
 import type { StoredSnapshot } from '../disk/snapshot-store.js';
-import { EntryType, type LogEntry } from '../log/entry-block.js';
+import { decodeConfiguration } from '../log/configuration.js';
+import { decodeRequest } from '../log/session-entry.js';
 import type { LogPosition } from '../log/terms.js';
-import { decodeRequest } from '../sessions/request.js';
 import { readState, withStorage } from './open.js';
 
 /** What the storage of a node holds, as far as it is whole. */

@@ -1,11 +1,11 @@
+import { RaftError } from '../contracts/errors.js';
 import type { Storage } from '../contracts/storage.js';
 import { DurableLog } from '../disk/durable-log.js';
 import { hardStateKey, logEnd, logStart, snapshotKey } from '../disk/keys.js';
+import { type StoredState, StoredStateReader } from '../disk/load.js';
 import { type OpenedStorage, openStorage } from '../disk/open-storage.js';
 import { decodeRecord } from '../disk/record.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
-import { type StoredState, StoredStateReader } from '../disk/stored-state.js';
-import { RaftError } from '../errors.js';
 
 /** Opens a storage that no node runs on, and closes it whatever happens. */
 export async function withStorage<T>(storage: Storage, use: (opened: OpenedStorage) => Promise<T>): Promise<T> {

@@ -1,14 +1,14 @@
-import { memberOf } from '../consensus/configuration.js';
 import type { Clock, Random } from '../contracts/clock.js';
+import { RaftError } from '../contracts/errors.js';
 import type { Storage } from '../contracts/storage.js';
 import type { PeerAddress } from '../contracts/transport.js';
 import { checkIdentity } from '../disk/identity.js';
-import type { StoredState } from '../disk/stored-state.js';
-import { RaftError } from '../errors.js';
+import type { StoredState } from '../disk/load.js';
+import { memberOf } from '../log/configuration.js';
+import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
-import { checkMember } from '../node/member-checks.js';
-import { systemClock, systemRandom } from '../node/system-clock.js';
-import { found, succeed } from './found.js';
+import { systemClock, systemRandom } from '../util/system-clock.js';
+import { found, succeed } from './force-new-cluster.js';
 import { readState, withStorage } from './open.js';
 
 export interface RecoverOptions {

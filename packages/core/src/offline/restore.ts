@@ -1,16 +1,16 @@
-import { memberOf } from '../consensus/configuration.js';
 import type { Clock, Random } from '../contracts/clock.js';
+import { RaftError } from '../contracts/errors.js';
 import type { Storage } from '../contracts/storage.js';
 import { logStartKey, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from '../disk/keys.js';
 import { setRecord } from '../disk/record.js';
+import { checkStateVersion, readThrough } from '../disk/snapshot-format.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
-import { RaftError } from '../errors.js';
+import { memberOf } from '../log/configuration.js';
+import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
-import { checkMember } from '../node/member-checks.js';
-import { systemClock, systemRandom } from '../node/system-clock.js';
-import { checkStateVersion, readThrough } from '../sessions/state-stream.js';
+import { systemClock, systemRandom } from '../util/system-clock.js';
 import { type BackupHeader, type OpenBackup, withBackup } from './backup-format.js';
-import { found, succeed } from './found.js';
+import { found, succeed } from './force-new-cluster.js';
 import { refuseState, withStorage } from './open.js';
 
 export interface RestoreOptions {

@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
-import { EndedIds } from './ended-ids.js';
-import { Recency } from './recency.js';
-import type { SessionRequest } from './request.js';
+import type { SessionRequest } from '../log/session-entry.js';
+import { Recency } from './lru.js';
 import { type Outcome, Session } from './session.js';
+import { EndedIds } from './tombstones.js';
 
 /**
  * What a session entry came to.

@@ -1,13 +1,13 @@
 import { crc32 } from 'node:zlib';
-import { timeJumpOf } from '../consensus/configuration.js';
+import { EntryType, type LogEntry } from '../contracts/entry-block.js';
+import { CommandRejected } from '../contracts/errors.js';
 import type { Codec, StateMachine } from '../contracts/state-machine.js';
-import { CommandRejected } from '../errors.js';
-import { EntryType, type LogEntry } from '../log/entry-block.js';
-import { Rejection } from '../node/apply-call.js';
-import { commandRejected } from '../node/refusals.js';
-import { isPromiseLike } from '../promise-like.js';
+import { timeJumpOf } from '../log/configuration.js';
+import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
+import { commandRejected } from '../node/loop/error-factories.js';
+import { Rejection } from '../node/writes/proposal.js';
+import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
-import { decodeRequest, type SessionRequest } from './request.js';
 import type { Outcome } from './session.js';
 import { SessionTable, type Verdict } from './session-table.js';
 

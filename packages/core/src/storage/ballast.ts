@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { appendFile, readdir, rm, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DiskSpace } from '../contracts/storage.js';
-import { diskSpaceAt } from '../disk/disk-space.js';
+import { diskSpaceAt } from './disk-space.js';
 
 const KiB = 1024;
 const MiB = 1024 * KiB;

@@ -1,7 +1,7 @@
 import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
 import type { DiskSpace, Storage } from '../contracts/storage.js';
-import { diskSpaceAt } from '../disk/disk-space.js';
 import { Ballast, type BallastOptions } from './ballast.js';
+import { diskSpaceAt } from './disk-space.js';
 import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
 import { Session } from './session.js';

@@ -1,5 +1,5 @@
+import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../contracts/errors.js';
 import type { LoggerLike } from '../contracts/logger.js';
-import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../errors.js';
 
 /** Empty storage alone is no way out: the cluster rejects a member that returns with it, until it is replaced. */
 const corruptionAdvice =

@@ -1,4 +1,4 @@
-import { RaftError } from '../errors.js';
+import { RaftError } from '../contracts/errors.js';
 
 /** Says what an option must be, when the value is not that; `undefined` when it is. Never asked about `undefined`. */
 export type OptionRule = (value: unknown) => string | undefined;

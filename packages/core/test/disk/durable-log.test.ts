@@ -1,7 +1,7 @@
 import { memoryStorage } from '@raft/core';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { LogWrite } from '../../src/consensus/effects.js';
+import type { LogWrite } from '../../src/consensus/state/effects.js';
 import { DurableLog } from '../../src/disk/durable-log.js';
 import { logStartKey, snapshotKey } from '../../src/disk/keys.js';
 import type { StoredSnapshot } from '../../src/disk/snapshot-store.js';

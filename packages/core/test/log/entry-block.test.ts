@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { isFatal } from '../../src/errors.js';
-import { blockHeaderBytes, EntryBlock, EntryType, entrySize, type Proposal } from '../../src/log/entry-block.js';
+import { blockHeaderBytes, EntryBlock, EntryType, entrySize, type Proposal } from '../../src/contracts/entry-block.js';
+import { isFatal } from '../../src/contracts/errors.js';
 
 const types = fc.constantFrom(...Object.values(EntryType));
 const proposals: fc.Arbitrary<Proposal> = fc.record(

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { memoryTransport, silentLogger } from '../../src/index.js';
-import { boundedLogger } from '../../src/node/bounded-logger.js';
+import { boundedLogger } from '../../src/util/bounded-logger.js';
 import { after, clock } from './support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from './support/cluster.js';
 

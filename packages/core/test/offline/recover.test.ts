@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isSameEpoch, nextEpochTerm } from '../../src/consensus/generation.js';
+import { isSameEpoch, nextEpochTerm } from '../../src/consensus/rules/cluster-epoch.js';
 import { hardStateKey, indexIn } from '../../src/disk/keys.js';
 import { setRecord } from '../../src/disk/record.js';
 import { RaftNode } from '../../src/index.js';
-import { lastBeforeRecovery } from '../../src/node/kept-state.js';
+import { lastBeforeRecovery } from '../../src/node/apply/last-applied.js';
 import { keysOf, opened, survivor } from './support.js';
 
 describe('recoverCluster', () => {

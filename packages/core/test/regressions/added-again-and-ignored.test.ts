@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { encodeConfiguration } from '../../src/consensus/configuration.js';
 import type { Configuration } from '../../src/contracts/configuration.js';
+import { EntryBlock, EntryType } from '../../src/contracts/entry-block.js';
 import type { VoteRequest } from '../../src/contracts/messages.js';
-import { EntryBlock, EntryType } from '../../src/log/entry-block.js';
+import { encodeConfiguration } from '../../src/log/configuration.js';
 import { Solo } from '../consensus/harness/solo.js';
 
 const member = (id: string) => ({ id, address: id, port: 1, incarnation: '' });

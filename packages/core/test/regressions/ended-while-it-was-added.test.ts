@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { encodeConfiguration } from '../../src/consensus/configuration.js';
 import { Replica } from '../../src/consensus/replica.js';
-import { EntryType } from '../../src/log/entry-block.js';
+import { EntryType } from '../../src/contracts/entry-block.js';
+import { encodeConfiguration } from '../../src/log/configuration.js';
 import { RaftLog } from '../../src/log/raft-log.js';
-import { ReplicaEvents, type ReplicaEventsParts } from '../../src/node/replica-events.js';
+import { ReplicaEvents, type ReplicaEventsParts } from '../../src/node/runtime/replica-events.js';
 import { blockOf, configurationOf, defaultOptions, logOf, seededRandom } from '../consensus/harness/index.js';
 
 const started = 1_000_000;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RaftError } from '../../src/index.js';
-import { ApplyCall } from '../../src/node/apply-call.js';
-import { Calls } from '../../src/node/calls.js';
+import { Calls } from '../../src/node/loop/pending-calls.js';
+import { ApplyCall } from '../../src/node/writes/proposal.js';
 import { after, clock } from '../node/support/clock.js';
 import { TestCluster } from '../node/support/cluster.js';
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { votersOnly } from '../../src/consensus/configuration.js';
 import type { Replica } from '../../src/consensus/replica.js';
 import { type Clock, memoryStorage, type RaftError, silentLogger } from '../../src/index.js';
-import { Admission } from '../../src/node/admission.js';
-import type { PeerCalls } from '../../src/node/peer-calls.js';
-import { Registry } from '../../src/node/registry.js';
-import { type Answer, type Application, Rulings } from '../../src/node/rulings.js';
+import { votersOnly } from '../../src/log/configuration.js';
+import { Admission } from '../../src/node/identity/admission-client.js';
+import { type Answer, type Application, Rulings } from '../../src/node/identity/admission-server.js';
+import { Registry } from '../../src/node/identity/known-boots.js';
+import type { PeerCalls } from '../../src/node/loop/peer-rpc.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { addressOf } from '../node/support/cluster.js';
 

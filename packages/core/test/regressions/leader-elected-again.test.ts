@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Calls } from '../../src/node/calls.js';
-import { LeaderCalls, type LeaderCallsParts } from '../../src/node/leader-calls.js';
-import { RequestIds } from '../../src/node/request-ids.js';
-import { Watches } from '../../src/node/watches.js';
+import { Watches } from '../../src/node/loop/conditions.js';
+import { LeaderCalls, type LeaderCallsParts } from '../../src/node/loop/leader-rpc.js';
+import { Calls } from '../../src/node/loop/pending-calls.js';
+import { RequestIds } from '../../src/node/loop/request-ids.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { after, clock } from '../node/support/clock.js';
 

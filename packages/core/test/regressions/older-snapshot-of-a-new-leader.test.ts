@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { emptyConfiguration } from '../../src/consensus/configuration.js';
 import type { SnapshotMetadata } from '../../src/contracts/messages.js';
 import { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { memoryStorage, silentLogger } from '../../src/index.js';
-import { SnapshotReceiver } from '../../src/node/snapshot-receiver.js';
+import { emptyConfiguration } from '../../src/log/configuration.js';
+import { SnapshotReceiver } from '../../src/node/snapshots/receiver.js';
 
 /**
  * Found by the simulator: a node had received half of a snapshot when its sender lost leadership. The new leader had only

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Configuration } from '../../src/contracts/configuration.js';
-import { planPromote } from '../../src/node/plans.js';
+import { planPromote } from '../../src/node/membership/changes.js';
 
 /**
  * Found by the simulator: a message of a storage that was emptied since arrived late, and the node's vote was given to the

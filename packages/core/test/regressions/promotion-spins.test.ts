@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultTuning, silentLogger } from '../../src/index.js';
-import { Autopilot, type AutopilotParts } from '../../src/node/autopilot.js';
+import { Autopilot, type AutopilotParts } from '../../src/node/membership/autopilot.js';
 
 /**
  * Found by the simulator: a leader that could not yet promote a learner tried again in every turn of the event loop, each

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { StoredSnapshot } from '../../src/disk/snapshot-store.js';
-import { SnapshotSender, type SnapshotSenderParts } from '../../src/node/snapshot-sender.js';
+import { SnapshotSender, type SnapshotSenderParts } from '../../src/node/snapshots/sender.js';
 import { capabilities } from '../node/support/capabilities.js';
 
 /** Found by the simulator: leadership ended while a chunk was being read, the snapshot was replaced, and the read failed. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isSameEpoch, nextEpochTerm } from '../../src/consensus/generation.js';
+import { isSameEpoch, nextEpochTerm } from '../../src/consensus/rules/cluster-epoch.js';
 import { memoryStorage, memoryTransport, RaftNode } from '../../src/index.js';
 import { after } from '../node/support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';

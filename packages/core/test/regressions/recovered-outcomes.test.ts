@@ -1,9 +1,9 @@
 import { crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
+import type { LogEntry } from '../../src/contracts/entry-block.js';
 import { EntryType, memoryStorage } from '../../src/index.js';
-import type { LogEntry } from '../../src/log/entry-block.js';
+import { encodeRequest } from '../../src/log/session-entry.js';
 import { OutcomeJournal } from '../../src/sessions/outcome-journal.js';
-import { encodeRequest } from '../../src/sessions/request.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 
 /** After a recovery the log has other entries under the numbers of those that were lost. */

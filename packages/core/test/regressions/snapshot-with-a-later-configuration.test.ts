@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { emptyConfiguration } from '../../src/consensus/configuration.js';
 import { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { memoryStorage } from '../../src/index.js';
-import { Snapshotter, type SnapshotterParts } from '../../src/node/snapshotter.js';
+import { emptyConfiguration } from '../../src/log/configuration.js';
+import { Snapshotter, type SnapshotterParts } from '../../src/node/snapshots/snapshotter.js';
 import { clock } from '../node/support/clock.js';
 
 /**

@@ -3,12 +3,12 @@ import type { DurableLog } from '../../src/disk/durable-log.js';
 import type { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { type AppliedEntry, EntryBlock, EntryType, type StateMachine, systemClock } from '../../src/index.js';
 import { RaftLog } from '../../src/log/raft-log.js';
-import { AppliedIndex } from '../../src/node/applied-index.js';
-import { Applier } from '../../src/node/applier.js';
-import { Checkpoints } from '../../src/node/checkpoints.js';
-import { jsonCodec, rawCodec } from '../../src/node/codecs.js';
-import type { Observing } from '../../src/node/observing/observing.js';
-import type { Proposals } from '../../src/node/proposals.js';
+import { Applier } from '../../src/node/apply/applier.js';
+import { Checkpoints } from '../../src/node/apply/state-hashes.js';
+import { jsonCodec, rawCodec } from '../../src/node/config/codecs.js';
+import { AppliedIndex } from '../../src/node/loop/applied-index.js';
+import type { Observing } from '../../src/node/telemetry/instrumentation.js';
+import type { Proposals } from '../../src/node/writes/proposer.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 import { until } from '../node/support/clock.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { speakerOf } from '../../src/consensus/speaker.js';
+import { speakerOf } from '../../src/consensus/state/peer-identity.js';
 import { appendResponse, heartbeat, member, Solo } from '../consensus/harness/index.js';
 
 /**

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { DurableLog } from '../../src/disk/durable-log.js';
 import { logKey } from '../../src/disk/keys.js';
-import { cutAt } from '../../src/node/others-entries.js';
+import { cutAt } from '../../src/node/repair/peer-fetch.js';
 import { TestCluster, until } from '../node/support/cluster.js';
 
 /** The entries that stay were read from the damaged record alone, and the node stopped. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { EndedIds } from '../../src/sessions/ended-ids.js';
 import { SessionTable } from '../../src/sessions/session-table.js';
+import { EndedIds } from '../../src/sessions/tombstones.js';
 import { TestCluster } from '../node/support/cluster.js';
 
 const command = Buffer.from('pay');

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import type { SessionRequest } from '../../src/sessions/request.js';
+import type { SessionRequest } from '../../src/log/session-entry.js';
 import { SessionTable } from '../../src/sessions/session-table.js';
 
 const ttlMs = 100;

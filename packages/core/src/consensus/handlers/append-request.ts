@@ -1,11 +1,11 @@
+import type { EntryBlock } from '../../contracts/entry-block.js';
+import { RaftError } from '../../contracts/errors.js';
 import type { AppendRequest } from '../../contracts/messages.js';
-import { RaftError } from '../../errors.js';
-import type { EntryBlock } from '../../log/entry-block.js';
-import { checkCommitted } from '../check-committed.js';
-import { commitTo } from '../commit.js';
-import { hearLeader } from '../following.js';
 import type { Replica } from '../replica.js';
-import { appendToLog, configurationChanged } from '../replication.js';
+import { checkCommitted } from '../rules/check-committed.js';
+import { commitTo } from '../rules/commit.js';
+import { hearLeader } from '../rules/leader-contact.js';
+import { appendToLog, configurationChanged } from '../rules/replication.js';
 
 /** Appends what fits, and says so once it is durable (§5.3). */
 export function handleAppendRequest(replica: Replica, from: string, message: AppendRequest): void {

@@ -1,6 +1,6 @@
 import type { AppendResponse } from '../../contracts/messages.js';
-import type { Progress } from '../progress.js';
 import type { Replica } from '../replica.js';
+import type { Progress } from '../state/progress.js';
 
 /** A follower has made entries durable, or its log differs from what was sent. */
 export function handleAppendResponse(replica: Replica, from: string, message: AppendResponse): void {

@@ -1,6 +1,6 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
-import { becomeFollower } from '../leading.js';
 import type { Replica } from '../replica.js';
+import { becomeFollower } from '../rules/roles.js';
 import { handleAppendRequest } from './append-request.js';
 import { handleAppendResponse } from './append-response.js';
 import { handleHeartbeatRequest } from './heartbeat-request.js';

@@ -1,7 +1,7 @@
 import type { HeartbeatRequest } from '../../contracts/messages.js';
-import { commitTo } from '../commit.js';
-import { hearLeader } from '../following.js';
 import type { Replica } from '../replica.js';
+import { commitTo } from '../rules/commit.js';
+import { hearLeader } from '../rules/leader-contact.js';
 
 /**
  * The leader is alive. Its commit index is never past what this node has acknowledged, but a restart may have lost that

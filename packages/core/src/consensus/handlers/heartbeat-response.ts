@@ -1,7 +1,7 @@
 import type { HeartbeatResponse } from '../../contracts/messages.js';
-import { extendLease } from '../lease.js';
-import type { Progress } from '../progress.js';
 import type { Replica } from '../replica.js';
+import { extendLease } from '../rules/lease.js';
+import type { Progress } from '../state/progress.js';
 
 /** A follower is there: confirms the round, and gets again what seems to have been lost on the way. */
 export function handleHeartbeatResponse(replica: Replica, from: string, message: HeartbeatResponse): void {

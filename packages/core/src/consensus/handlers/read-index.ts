@@ -1,6 +1,6 @@
 import type { ReadIndexRequest, ReadIndexResponse } from '../../contracts/messages.js';
-import { requestRead } from '../reading.js';
 import type { Replica } from '../replica.js';
+import { requestRead } from '../rules/read-index.js';
 
 export function handleReadIndexRequest(replica: Replica, from: string, { id }: ReadIndexRequest): void {
   requestRead(replica, { from, id });

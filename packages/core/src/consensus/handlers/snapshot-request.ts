@@ -1,7 +1,7 @@
 import type { SnapshotRequest } from '../../contracts/messages.js';
-import { hearLeader } from '../following.js';
 import type { Replica } from '../replica.js';
-import { answerSnapshot, hasSnapshotEntries } from '../snapshots.js';
+import { answerSnapshot, hasSnapshotEntries } from '../rules/install-snapshot.js';
+import { hearLeader } from '../rules/leader-contact.js';
 
 /** A chunk of the leader's snapshot: kept, unless this node has its entries already (§7). */
 export function handleSnapshotRequest(replica: Replica, from: string, message: SnapshotRequest): void {

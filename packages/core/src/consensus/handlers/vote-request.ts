@@ -1,6 +1,6 @@
 import type { VoteRequest } from '../../contracts/messages.js';
-import { quorumContact } from '../check-quorum.js';
 import type { Replica } from '../replica.js';
+import { quorumContact } from '../rules/check-quorum.js';
 
 /**
  * Votes by term, earlier vote and completeness of the log (§5.2, §5.4.1). Whoever asks is answered, member or not: this

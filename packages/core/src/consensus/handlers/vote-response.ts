@@ -1,6 +1,6 @@
 import type { VoteResponse } from '../../contracts/messages.js';
-import { settleElection } from '../elections.js';
 import type { Replica } from '../replica.js';
+import { settleElection } from '../rules/election.js';
 
 /** Counts a vote of the election that is under way; the first answer of each voter stands. */
 export function handleVoteResponse(replica: Replica, from: string, message: VoteResponse): void {

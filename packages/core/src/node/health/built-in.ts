@@ -1,6 +1,7 @@
-import type { ClusterInfo } from '../api.js';
-import type { ResolvedOptions } from '../options.js';
-import type { Runtime } from '../runtime.js';
+import type { HealthProbe } from '../../api/health.js';
+import type { ClusterInfo } from '../../api/types.js';
+import type { ResolvedOptions } from '../config/options.js';
+import type { Runtime } from '../runtime/runtime.js';
 import { certificatesCheck } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { diskSpaceCheck } from './checks/disk-space.js';
@@ -11,7 +12,6 @@ import { quorumCheck } from './checks/quorum.js';
 import { replicationLagCheck } from './checks/replication-lag.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
-import type { HealthProbe } from './types.js';
 
 export interface CheckedNode<C, R, Q, A> {
   readonly options: ResolvedOptions<C, R, Q, A>;

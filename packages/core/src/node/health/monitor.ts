@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
+import type { HealthCheck, HealthProbe, HealthStatus } from '../../api/health.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
-import type { Emitter } from '../events.js';
-import type { RaftTuning } from '../options.js';
+import type { RaftTuning } from '../config/options.js';
+import type { Emitter } from '../loop/emitter.js';
 import { runProbe } from './run-probe.js';
-import type { HealthCheck, HealthProbe, HealthStatus } from './types.js';
-import { Verdict, worstOf } from './verdict.js';
+import { Verdict, worstOf } from './thresholds.js';
 
 type Options = Pick<
   RaftTuning,

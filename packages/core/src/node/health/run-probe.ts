@@ -1,5 +1,5 @@
+import type { HealthCheck, HealthFinding, HealthProbe } from '../../api/health.js';
 import type { Clock } from '../../contracts/clock.js';
-import type { HealthCheck, HealthFinding, HealthProbe } from './types.js';
 
 export interface ProbeRun {
   readonly name: string;

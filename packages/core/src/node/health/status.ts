@@ -1,6 +1,6 @@
-import type { ClusterInfo, NodeState } from '../api.js';
+import type { HealthCheck, HealthStatus } from '../../api/health.js';
+import type { ClusterInfo, NodeState } from '../../api/types.js';
 import type { HealthResults } from './monitor.js';
-import type { HealthCheck, HealthStatus } from './types.js';
 
 export interface StatusParts {
   readonly state: NodeState;

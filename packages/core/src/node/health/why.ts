@@ -1,13 +1,13 @@
-import { laggingVoters, stalledForMs } from '../../consensus/check-commit.js';
-import { precedesOwnData } from '../../consensus/impostor.js';
+import type { NodeState } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import type { RaftError } from '../../errors.js';
-import { recoverAdvice } from '../advice.js';
-import type { NodeState } from '../api.js';
-import type { DiskReserve } from '../disk-reserve.js';
-import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../member-status.js';
-import type { Rendezvous } from '../rendezvous.js';
-import type { Vitals } from '../vitals/vitals.js';
+import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit.js';
+import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
+import type { RaftError } from '../../contracts/errors.js';
+import { recoverAdvice } from '../../util/advice.js';
+import type { Rendezvous } from '../bootstrap/manager.js';
+import type { DiskReserve } from '../limits/disk-reserve.js';
+import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
+import type { Vitals } from '../monitoring/monitor.js';
 
 export interface Explained {
   readonly nodeId: string;

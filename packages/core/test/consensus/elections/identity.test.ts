@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { byId, encodeConfiguration } from '../../../src/consensus/configuration.js';
-import { speakerOf } from '../../../src/consensus/speaker.js';
+import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import { EntryType } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage } from '../../../src/contracts/messages.js';
-import { EntryType } from '../../../src/log/entry-block.js';
+import { byId, encodeConfiguration } from '../../../src/log/configuration.js';
 import {
   appendRequest,
   blockOf,

@@ -1,6 +1,6 @@
-import type { Time } from '../../../src/consensus/options.js';
+import type { Time } from '../../../src/consensus/state/options.js';
+import type { EntryBlock } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage } from '../../../src/contracts/messages.js';
-import type { EntryBlock } from '../../../src/log/entry-block.js';
 import { Invariants } from './invariants.js';
 import { logOf } from './logs.js';
 import { agrees, type Envelope, type Filter, Network } from './network.js';

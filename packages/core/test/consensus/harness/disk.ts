@@ -1,6 +1,6 @@
-import type { HardState, LogWrite } from '../../../src/consensus/effects.js';
+import type { HardState, LogWrite } from '../../../src/consensus/state/effects.js';
+import { EntryBlock } from '../../../src/contracts/entry-block.js';
 import type { SnapshotMetadata } from '../../../src/contracts/messages.js';
-import { EntryBlock } from '../../../src/log/entry-block.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import type { LogPosition } from '../../../src/log/terms.js';
 

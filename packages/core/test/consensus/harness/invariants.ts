@@ -1,6 +1,6 @@
-import type { Effects } from '../../../src/consensus/effects.js';
+import type { Effects } from '../../../src/consensus/state/effects.js';
 import type { Configuration } from '../../../src/contracts/configuration.js';
-import type { LogEntry } from '../../../src/log/entry-block.js';
+import type { LogEntry } from '../../../src/contracts/entry-block.js';
 import type { Envelope } from './network.js';
 import type { SimNode } from './node.js';
 import { checkPromise } from './promises.js';

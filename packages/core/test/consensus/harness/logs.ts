@@ -1,6 +1,6 @@
-import { byId, encodeConfiguration } from '../../../src/consensus/configuration.js';
 import type { Configuration, Member } from '../../../src/contracts/configuration.js';
-import { EntryBlock, EntryType, type Proposal } from '../../../src/log/entry-block.js';
+import { EntryBlock, EntryType, type Proposal } from '../../../src/contracts/entry-block.js';
+import { byId, encodeConfiguration } from '../../../src/log/configuration.js';
 
 export function member(id: string, incarnation = ''): Member {
   return { id, address: id, port: 7000, incarnation };

@@ -1,10 +1,10 @@
-import type { Effects, ReplicaEvent } from '../../../src/consensus/effects.js';
-import type { ReplicaOptions, Time } from '../../../src/consensus/options.js';
 import { Replica } from '../../../src/consensus/replica.js';
-import type { ProposeOutcome } from '../../../src/consensus/replication.js';
-import { speakerOf } from '../../../src/consensus/speaker.js';
+import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
+import type { Effects, ReplicaEvent } from '../../../src/consensus/state/effects.js';
+import type { ReplicaOptions, Time } from '../../../src/consensus/state/options.js';
+import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import { EntryType, type Proposal } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage, SnapshotMetadata, SnapshotRequest } from '../../../src/contracts/messages.js';
-import { EntryType, type Proposal } from '../../../src/log/entry-block.js';
 import { type Records, VirtualDisk } from './disk.js';
 import type { Invariants } from './invariants.js';
 import { command } from './logs.js';

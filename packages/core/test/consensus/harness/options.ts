@@ -1,4 +1,4 @@
-import type { ReplicaOptions } from '../../../src/consensus/options.js';
+import type { ReplicaOptions } from '../../../src/consensus/state/options.js';
 
 /** The defaults of spec/config.md, apart from what a single replica is given. */
 export const defaultOptions: Omit<ReplicaOptions, 'nodeId' | 'random'> = {

@@ -1,10 +1,10 @@
-import type { Effects, HardState } from '../../../src/consensus/effects.js';
-import type { Time } from '../../../src/consensus/options.js';
 import { Replica } from '../../../src/consensus/replica.js';
-import type { ProposeOutcome } from '../../../src/consensus/replication.js';
-import { speakerOf } from '../../../src/consensus/speaker.js';
+import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
+import type { Effects, HardState } from '../../../src/consensus/state/effects.js';
+import type { Time } from '../../../src/consensus/state/options.js';
+import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import type { EntryBlock } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage } from '../../../src/contracts/messages.js';
-import type { EntryBlock } from '../../../src/log/entry-block.js';
 import { VirtualDisk } from './disk.js';
 import { command, logOf } from './logs.js';
 import { defaultOptions, type TestOptions } from './options.js';

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Configuration } from '../../../src/contracts/configuration.js';
 import {
   ConfigurationHistory,
   decodeConfiguration,
@@ -7,8 +8,7 @@ import {
   encodeConfiguration,
   isVoter,
   votersOnly,
-} from '../../../src/consensus/configuration.js';
-import type { Configuration } from '../../../src/contracts/configuration.js';
+} from '../../../src/log/configuration.js';
 import { configurationOf, member } from '../harness/index.js';
 
 /** Told apart by its only voter. */

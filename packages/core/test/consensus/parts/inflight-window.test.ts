@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InflightWindow, Progress } from '../../../src/consensus/progress.js';
+import { InflightWindow, Progress } from '../../../src/consensus/state/progress.js';
 
 const operations = fc.array(
   fc.oneof(

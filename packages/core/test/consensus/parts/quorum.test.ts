@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { electionResult, majority, majorityValue, quorumValue } from '../../../src/consensus/quorum.js';
+import { electionResult, majority, majorityValue, quorumValue } from '../../../src/consensus/state/quorum.js';
 import { configurationOf } from '../harness/index.js';
 
 const ids = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];

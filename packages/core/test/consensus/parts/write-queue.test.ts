@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { OutgoingMessage } from '../../../src/consensus/effects.js';
-import { WriteQueue } from '../../../src/consensus/write-queue.js';
+import type { OutgoingMessage } from '../../../src/consensus/state/effects.js';
+import { WriteQueue } from '../../../src/consensus/state/write-queue.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { appendResponse, commandsAt, snapshotAt, VirtualDisk, voteResponse } from '../harness/index.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { EntryBlock } from '../../../src/contracts/entry-block.js';
 import type { AppendRequest, AppendResponse } from '../../../src/contracts/messages.js';
-import type { EntryBlock } from '../../../src/log/entry-block.js';
 import { appendRequest, appendResponse, blockOf, command, commandsAt, Solo } from '../harness/index.js';
 
 interface Row {

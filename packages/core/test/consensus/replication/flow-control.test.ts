@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Progress } from '../../../src/consensus/progress.js';
+import type { Progress } from '../../../src/consensus/state/progress.js';
 import type { AppendRequest } from '../../../src/contracts/messages.js';
 import { Cluster, defaultOptions, type Envelope, type TestOptions } from '../harness/index.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Progress } from '../../../src/consensus/progress.js';
+import type { Progress } from '../../../src/consensus/state/progress.js';
 import { Cluster, commandsAt, type SimNode, type TestOptions } from '../harness/index.js';
 
 const voters = ['a', 'b', 'c'];

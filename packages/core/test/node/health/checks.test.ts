@@ -6,7 +6,7 @@ import { diskSpaceCheck } from '../../../src/node/health/checks/disk-space.js';
 import { eventLoopCheck } from '../../../src/node/health/checks/event-loop.js';
 import { replicationLagCheck } from '../../../src/node/health/checks/replication-lag.js';
 import { transportCheck } from '../../../src/node/health/checks/transport.js';
-import type { Peers } from '../../../src/node/vitals/peers.js';
+import type { Peers } from '../../../src/node/monitoring/peer-monitor.js';
 
 /** Self-signed, valid until 5 March 2035, 07:57 UTC. */
 const certificate = `-----BEGIN CERTIFICATE-----

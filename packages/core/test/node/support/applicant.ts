@@ -1,9 +1,9 @@
-import { votersOnly } from '../../../src/consensus/configuration.js';
 import type { Replica } from '../../../src/consensus/replica.js';
 import { type RaftError, silentLogger } from '../../../src/index.js';
-import { Admission } from '../../../src/node/admission.js';
-import type { PeerCalls } from '../../../src/node/peer-calls.js';
-import type { Answer, Application, Ruling } from '../../../src/node/rulings.js';
+import { votersOnly } from '../../../src/log/configuration.js';
+import { Admission } from '../../../src/node/identity/admission-client.js';
+import type { Answer, Application, Ruling } from '../../../src/node/identity/admission-server.js';
+import type { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { after, clock } from './clock.js';
 import { addressOf } from './cluster.js';

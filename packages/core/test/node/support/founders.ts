@@ -2,7 +2,7 @@ import type { Random } from '../../../src/contracts/clock.js';
 import type { FormationMessage } from '../../../src/contracts/messages.js';
 import type { PeerAddress } from '../../../src/contracts/transport.js';
 import { silentLogger } from '../../../src/index.js';
-import { Formation } from '../../../src/node/formation.js';
+import { Formation } from '../../../src/node/bootstrap/formation.js';
 import { drawBelow } from '../../consensus/harness/random.js';
 import { addressOf } from './cluster.js';
 

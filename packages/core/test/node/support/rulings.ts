@@ -1,9 +1,9 @@
-import { votersOnly } from '../../../src/consensus/configuration.js';
 import type { Replica } from '../../../src/consensus/replica.js';
 import { memoryStorage } from '../../../src/index.js';
-import type { PeerCalls } from '../../../src/node/peer-calls.js';
-import { Registry } from '../../../src/node/registry.js';
-import { type Answer, type Application, Rulings } from '../../../src/node/rulings.js';
+import { votersOnly } from '../../../src/log/configuration.js';
+import { type Answer, type Application, Rulings } from '../../../src/node/identity/admission-server.js';
+import { Registry } from '../../../src/node/identity/known-boots.js';
+import type { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { addressOf } from './cluster.js';
 

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
+import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import type { Clock } from '../../../contracts/clock.js';
 import type { Transport } from '../../../contracts/transport.js';
-import type { HealthFinding, HealthProbe } from '../types.js';
 
 const dayMs = 86_400_000;
 const renewOwn = 'renew the certificate; a running node takes over the new one';

@@ -1,5 +1,5 @@
-import type { Peers } from '../../vitals/peers.js';
-import type { HealthFinding, HealthProbe } from '../types.js';
+import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import type { Peers } from '../../monitoring/peer-monitor.js';
 
 /** Wall clocks further apart than this make logs of several nodes hard to read together. */
 const maxSkewMs = 500;

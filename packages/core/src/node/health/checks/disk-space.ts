@@ -1,6 +1,6 @@
+import type { HealthProbe } from '../../../api/health.js';
 import type { Storage } from '../../../contracts/storage.js';
-import { reserveOf } from '../../disk-reserve.js';
-import type { HealthProbe } from '../types.js';
+import { reserveOf } from '../../limits/disk-reserve.js';
 
 const MiB = 1024 ** 2;
 const GiB = 1024 ** 3;

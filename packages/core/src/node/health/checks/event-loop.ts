@@ -1,4 +1,4 @@
-import type { HealthProbe } from '../types.js';
+import type { HealthProbe } from '../../../api/health.js';
 
 export interface EventLoopCheckParts {
   readonly options: { readonly heartbeatIntervalMs: number; readonly electionTimeoutMinMs: number };

@@ -1,5 +1,5 @@
-import type { ClusterWarning } from '../../api.js';
-import type { HealthProbe } from '../types.js';
+import type { HealthProbe } from '../../../api/health.js';
+import type { ClusterWarning } from '../../../api/types.js';
 
 /** Where the configured or discovered peers disagree with the stored membership; absent while they agree. */
 export function membershipCheck(agreement: { readonly warnings: readonly ClusterWarning[] }): HealthProbe {

@@ -1,4 +1,4 @@
-import type { HealthProbe } from '../types.js';
+import type { HealthProbe } from '../../../api/health.js';
 
 export interface MemoryCheckParts {
   readonly memory: { readonly bytes: number };

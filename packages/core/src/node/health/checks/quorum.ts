@@ -1,5 +1,5 @@
-import type { ClusterInfo } from '../../api.js';
-import type { HealthProbe } from '../types.js';
+import type { HealthProbe } from '../../../api/health.js';
+import type { ClusterInfo } from '../../../api/types.js';
 
 export interface QuorumCheckParts {
   clusterInfo(): ClusterInfo;

@@ -1,5 +1,5 @@
-import type { ClusterInfo } from '../../api.js';
-import type { HealthFinding, HealthProbe } from '../types.js';
+import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import type { ClusterInfo } from '../../../api/types.js';
 
 /** Milliseconds. Load makes entries wait for a moment; only what waits for longer is a lag. */
 const maxLagMs = 5_000;

@@ -1,7 +1,7 @@
+import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import { RaftError } from '../../../contracts/errors.js';
 import type { Storage } from '../../../contracts/storage.js';
 import { healthCheckKey } from '../../../disk/keys.js';
-import { RaftError } from '../../../errors.js';
-import type { HealthFinding, HealthProbe } from '../types.js';
 
 export interface StorageCheckParts {
   readonly storage: Storage;

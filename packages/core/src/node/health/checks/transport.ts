@@ -1,6 +1,6 @@
+import type { HealthProbe } from '../../../api/health.js';
 import type { Clock } from '../../../contracts/clock.js';
-import type { Peers } from '../../vitals/peers.js';
-import type { HealthProbe } from '../types.js';
+import type { Peers } from '../../monitoring/peer-monitor.js';
 
 export interface TransportCheckParts {
   readonly peers: Peers;

@@ -1,0 +1,19 @@
+import { RaftError } from '../../contracts/errors.js';
+import type { Replica } from '../replica.js';
+
+/**
+ * Every leader holds every committed entry (§5.4), unless acknowledged writes were lost, as `syncWrites: false` allows.
+ * A node that has committed what the leader lacks must stop: its state machine cannot take the entry back.
+ *
+ * `term` is that of the leader's entry at `index`.
+ */
+export function checkCommitted({ log, commit }: Replica, index: number, term: number): void {
+  if (index > commit || index === 0) return;
+  const own = log.termAt(index);
+  // Of a compacted entry only an upper bound of the term is known.
+  if (own === undefined ? term <= log.start.term : own === term) return;
+  const what = `entry ${index} was committed here, but the leader has another one of term ${term} in its place`;
+  const why = 'a majority has lost acknowledged writes, as a power cut with syncWrites off can cause';
+  const next = 'Restart this node; if it stops again, move its data directory aside and run replaceNode() for it';
+  throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: ${why}. ${next}`, { details: { index, term } });
+}

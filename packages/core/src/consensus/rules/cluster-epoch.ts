@@ -1,0 +1,41 @@
+import type { ConsensusMessage } from '../../contracts/messages.js';
+import type { Replica } from '../replica.js';
+
+/*
+ * A cluster that was recovered or restored is a new cluster, although members of the old one may still be alive. Its terms
+ * start far above theirs, in a new cluster epoch, so every message and entry says which of the two it belongs to.
+ *
+ * The first term of an epoch comes from the wall clock. Terms are fencing tokens, and must grow also when an older backup
+ * is restored after a newer one: only the clock knows of that.
+ */
+
+/** Terms below this belong to a cluster that was never recovered or restored. */
+const firstEpochTerms = 2 ** 32;
+/** Terms of a later epoch differ by less than this: a member that has missed a million elections must be replaced. */
+const epochWidth = 2 ** 20;
+/** Above the terms that the first release drew at random. */
+const clockBase = 2 ** 50;
+/** The start of 2020. */
+const clockStart = 1_577_836_800_000;
+/** Faster than any cluster elects. Terms stay safe integers until the year 2140. */
+const termsPerMs = 2_048;
+
+export function isSameEpoch(a: number, b: number): boolean {
+  if (a < firstEpochTerms || b < firstEpochTerms) return a < firstEpochTerms && b < firstEpochTerms;
+  return Math.abs(a - b) < epochWidth;
+}
+
+/** The first term of an epoch that begins at wall-clock time `wall`, after the epoch of `term`. */
+export function nextEpochTerm(term: number, wall: number): number {
+  return Math.max(term + 2 * epochWidth, clockBase + Math.max(0, Math.floor(wall - clockStart)) * termsPerMs);
+}
+
+/** The wall-clock time from which on `nextEpochTerm` is above `term`, whatever it starts from. */
+export function wallTimeAbove(term: number): number {
+  return clockStart + Math.ceil((term + epochWidth / 64 - clockBase) / termsPerMs);
+}
+
+/** Whether the message comes from another cluster than the one whose log this node has. */
+export function isFromOtherCluster({ hasCluster, term }: Replica, message: ConsensusMessage): boolean {
+  return hasCluster && !isSameEpoch(message.term, term);
+}

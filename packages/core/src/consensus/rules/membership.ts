@@ -1,0 +1,133 @@
+import type { Configuration, Member } from '../../contracts/configuration.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import { byId, encodeConfiguration } from '../../log/configuration.js';
+import type { Replica } from '../replica.js';
+import type { Leadership } from '../state/leader-state.js';
+import { majority } from '../state/quorum.js';
+import { appendOwn } from './replication.js';
+import { stepDown } from './roles.js';
+
+/** Who shall take part. Every id of `voters` and `learners` is one of `members`. */
+export interface MembershipTarget {
+  readonly members: readonly Member[];
+  readonly voters: readonly string[];
+  readonly learners: readonly string[];
+}
+
+export type MembershipRefusal = 'notLeader' | 'notReady' | 'inProgress' | 'transferring' | 'noVoters' | 'losesQuorum';
+
+export type MembershipOutcome =
+  | { readonly accepted: true; readonly index: number; readonly term: number }
+  | { readonly accepted: false; readonly reason: MembershipRefusal };
+
+/**
+ * Appends the first entry of a change (thesis 4.3): joint, when the voters change; at once the new configuration, when
+ * only learners and addresses do, because every quorum stays what it was.
+ */
+export function changeMembership(replica: Replica, target: MembershipTarget): MembershipOutcome {
+  const { leadership } = replica;
+  if (leadership === null) return { accepted: false, reason: 'notLeader' };
+  const refusal = refusalOf(replica, leadership, target);
+  if (refusal !== null) return { accepted: false, reason: refusal };
+  const current = replica.configuration;
+  const next = sameIds(current.voters, target.voters) ? final(current, target) : joint(current, target);
+  const index = appendConfiguration(replica, leadership, next);
+  return { accepted: true, index, term: replica.term };
+}
+
+export function refusalOf(
+  replica: Replica,
+  leadership: Leadership,
+  target: MembershipTarget,
+): MembershipRefusal | null {
+  // Before an entry of its own term is committed, a leader does not know which change is the last one.
+  if (replica.commit < leadership.firstIndex) return 'notReady';
+  if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';
+  // A leader that the last change has left out is about to go: the next change is for its successor.
+  if (!replica.isVoter(replica.id)) return 'notLeader';
+  if (leadership.isHandingOver) return 'transferring';
+  if (target.voters.length === 0) return 'noVoters';
+  const active = target.voters.filter((id) => isActive(replica, leadership, id)).length;
+  return active < majority(target.voters.length) ? 'losesQuorum' : null;
+}
+
+function isActive(replica: Replica, leadership: Leadership, id: string): boolean {
+  if (id === replica.id) return true;
+  const progress = leadership.progress.get(id);
+  if (progress === undefined || progress.match === 0) return false;
+  return progress.lastContact >= replica.time.now - replica.options.electionTimeoutMaxMs;
+}
+
+function joint(current: Configuration, target: MembershipTarget): Configuration {
+  const kept = new Map(current.members.map((member) => [member.id, member]));
+  for (const member of target.members) kept.set(member.id, member);
+  return {
+    members: [...kept.values()].sort(byId),
+    voters: [...target.voters].sort(),
+    oldVoters: current.voters,
+    learners: [...target.learners].sort(),
+    removed: removedWith(current, [...kept.keys()]),
+    ...originOf(current),
+  };
+}
+
+/** It stays the same cluster. */
+function originOf({ origin }: Configuration): Pick<Configuration, 'origin'> {
+  return origin === undefined ? {} : { origin };
+}
+
+function final(current: Configuration, { members, voters, learners }: MembershipTarget): Configuration {
+  const kept = members.filter(({ id }) => voters.includes(id) || learners.includes(id)).sort(byId);
+  const removed = removedWith(
+    current,
+    kept.map(({ id }) => id),
+  );
+  const sets = { voters: [...voters].sort(), oldVoters: null, learners: [...learners].sort() };
+  return { members: kept, ...sets, removed, ...originOf(current) };
+}
+
+/** Who has been removed once only `kept` are left of `current`. */
+function removedWith(current: Configuration, kept: readonly string[]): string[] {
+  const gone = [...(current.removed ?? []), ...current.members.map(({ id }) => id)];
+  return [...new Set(gone)].filter((id) => !kept.includes(id)).slice(-64);
+}
+
+/**
+ * Completes a change whose joint configuration is committed, whoever began it: the leader that did, or a successor that
+ * found it in its log.
+ */
+export function advanceMembership(replica: Replica, leadership: Leadership): void {
+  leadership.dropDeparted(replica.time.now);
+  const { configuration, log, commit } = replica;
+  if (configuration.oldVoters === null || log.configurationIndex > commit || commit < leadership.firstIndex) return;
+  // Whoever was told to take over has the log as it is. With another entry that others have, it could not be elected.
+  if (leadership.transfer?.sent === true) return;
+  appendConfiguration(replica, leadership, final(configuration, configuration));
+}
+
+/**
+ * A leader that a committed change has left out has led to its end, and goes (thesis 4.2.2). It first has another voter take
+ * over: proposals wait until one has the whole log, and no longer than the others would need to elect one by themselves.
+ */
+export function stepDownIfRemoved(replica: Replica): void {
+  const { leadership, log, options, time } = replica;
+  if (leadership === null || replica.isVoter(replica.id) || log.configurationIndex > replica.commit) return;
+  if (options.stepDownOnRemove) {
+    const successor = [...leadership.progress].find(
+      ([id, { match }]) => replica.isVoter(id) && match === log.lastIndex,
+    );
+    leadership.leavesAt = Math.min(leadership.leavesAt, time.now + options.electionTimeoutMinMs);
+    if (successor !== undefined) replica.send(successor[0], { type: 'timeoutNowRequest', term: replica.term });
+    else if (time.now < leadership.leavesAt) return;
+  }
+  stepDown(replica, 'removed from the cluster');
+}
+
+function appendConfiguration(replica: Replica, leadership: Leadership, configuration: Configuration): number {
+  appendOwn(replica, leadership, [{ type: EntryType.config, data: encodeConfiguration(configuration) }]);
+  return replica.log.lastIndex;
+}
+
+function sameIds(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((id) => b.includes(id));
+}

@@ -1,0 +1,30 @@
+import type { Replica } from '../replica.js';
+import type { ReplicaOptions } from '../state/options.js';
+
+const names = [
+  'heartbeatIntervalMs',
+  'electionTimeoutMinMs',
+  'electionTimeoutMaxMs',
+  'leaderStickinessMs',
+  'leaderLeaseTimeoutMs',
+  'diskStallTimeoutMs',
+  'loopStallTimeoutMs',
+] as const;
+
+/** The options that may change while a replica runs. */
+export type Timing = Pick<ReplicaOptions, (typeof names)[number]>;
+
+/**
+ * Takes over another timing. Promises stay: a follower that told its leader for how long it helps nobody else keeps to
+ * that, because `stickyUntil` never goes back.
+ */
+export function retime(replica: Replica, timing: Timing): void {
+  const { options, leadership, time } = replica;
+  for (const name of names) Object.assign(options, { [name]: timing[name] });
+  if (leadership === null) {
+    replica.resetElectionDeadline();
+    return;
+  }
+  leadership.heartbeatDeadline = Math.min(leadership.heartbeatDeadline, time.now + options.heartbeatIntervalMs);
+  leadership.quorumDeadline = Math.min(leadership.quorumDeadline, time.now + options.electionTimeoutMaxMs);
+}

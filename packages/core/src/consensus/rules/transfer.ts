@@ -1,0 +1,92 @@
+import type { Replica } from '../replica.js';
+import type { Leadership } from '../state/leader-state.js';
+import { mayStand, stand } from './election.js';
+import { stepDown } from './roles.js';
+
+/** Leadership on its way to another node: meanwhile nothing is proposed. */
+export interface Transfer {
+  readonly target: string;
+  /** The leader goes on leading, in a new term, when nobody has taken over by then. */
+  readonly deadline: number;
+  /** The target has been told to stand for election. */
+  readonly sent: boolean;
+}
+
+/** `noneHeard`: there are other voters, and all of them are silent. */
+export type TransferRefusal = 'notLeader' | 'notVoter' | 'inProgress' | 'noOther' | 'noneHeard';
+
+export type TransferOutcome =
+  | { readonly accepted: true; readonly target: string }
+  | { readonly accepted: false; readonly reason: TransferRefusal };
+
+/** The same target again joins the transfer that is under way. */
+export function beginTransfer(replica: Replica, wanted: string | null): TransferOutcome {
+  const { leadership, time, options } = replica;
+  if (leadership === null) return { accepted: false, reason: 'notLeader' };
+  const target = wanted ?? leadership.transfer?.target ?? furthestVoter(replica, leadership);
+  if (target === null) {
+    const isAlone = !replica.others().some((id) => replica.configuration.voters.includes(id));
+    return { accepted: false, reason: isAlone ? 'noOther' : 'noneHeard' };
+  }
+  if (!replica.configuration.voters.includes(target)) return { accepted: false, reason: 'notVoter' };
+  if (leadership.transfer !== null && leadership.transfer.target !== target) {
+    return { accepted: false, reason: 'inProgress' };
+  }
+  if (target !== replica.id) {
+    leadership.transfer ??= { target, deadline: time.now + options.electionTimeoutMaxMs, sent: false };
+  }
+  return { accepted: true, target };
+}
+
+/**
+ * Whoever is heard from and has most of the log: the transfer that takes least time. Of equals the next one by name, so that
+ * everybody has a turn when one after the other hands over.
+ */
+function furthestVoter(replica: Replica, leadership: Leadership): string | null {
+  let best: string | null = null;
+  let bestMatch = -1;
+  const since = replica.time.now - replica.options.electionTimeoutMinMs;
+  const ids = [...leadership.progress.keys()].sort();
+  const next = ids.filter((id) => id > replica.id);
+  for (const id of [...next, ...ids.slice(0, ids.length - next.length)]) {
+    const { match, lastContact } = leadership.progress.get(id)!;
+    if (!replica.configuration.voters.includes(id) || lastContact < since || match <= bestMatch) continue;
+    best = id;
+    bestMatch = match;
+  }
+  return best;
+}
+
+/** Tells the target once it has the whole log; gives up when it left the voters or took too long. */
+export function advanceTransfer(replica: Replica, leadership: Leadership): void {
+  const { transfer } = leadership;
+  if (transfer === null) return;
+  const isVoter = replica.configuration.voters.includes(transfer.target);
+  if (!isVoter || replica.time.now >= transfer.deadline) {
+    leadership.transfer = null;
+    replica.emit({ type: 'transferFailed', target: transfer.target, reason: isVoter ? 'timeout' : 'notVoter' });
+    if (transfer.sent && mayStand(replica)) leadAnew(replica);
+    return;
+  }
+  if (transfer.sent || leadership.progress.get(transfer.target)?.match !== replica.log.lastIndex) return;
+  leadership.transfer = { ...transfer, sent: true };
+  leadership.timeoutNowSent = true;
+  replica.send(transfer.target, { type: 'timeoutNowRequest', term: replica.term });
+}
+
+/**
+ * The request to the target may only be late, and as long as it could elect somebody this leader has no lease. In a new term
+ * it elects nobody; the others vote as they do for whoever a leader names.
+ */
+function leadAnew(replica: Replica): void {
+  stepDown(replica, 'a transfer has failed: leads on in a new term');
+  stand(replica, true, replica.time.now);
+}
+
+/** Campaigns when the leader has asked for it and everything this node would claim is durable. */
+export function standIfAsked(replica: Replica): void {
+  if (!replica.askedToStand || !replica.writes.allDurable) return;
+  replica.askedToStand = false;
+  if (replica.role !== 'follower' || !mayStand(replica)) return;
+  stand(replica, true, replica.time.now);
+}

@@ -1,0 +1,26 @@
+import type { Sender } from '../../contracts/transport.js';
+
+/** Who says something: a node, with which data, in which of their lives. */
+export interface Speaker {
+  readonly id: string;
+  /** The random name of the node's data. */
+  readonly incarnation: string;
+  /** The boot number with which this life began. */
+  readonly boot: number;
+  /** The name of the life: all of this in one word, and something random. */
+  readonly life: string;
+}
+
+export function lifeName(incarnation: string, boot: number, run: string): string {
+  return `${incarnation}.${boot}.${run}`;
+}
+
+export function speakerOf(id: string, life: string): Speaker {
+  const [incarnation = '', boot] = life.split('.');
+  return { id, incarnation, boot: Number(boot ?? 0), life };
+}
+
+/** A transport knows the name of a life only as a word that handshakes carry. */
+export function speakerFrom({ id, incarnation: life }: Sender): Speaker {
+  return speakerOf(id, life);
+}

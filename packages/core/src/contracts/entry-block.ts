@@ -1,0 +1,283 @@
+import { Buffer } from 'node:buffer';
+import { crc32 } from 'node:zlib';
+import { RaftError } from './errors.js';
+import { newerFormat } from './newer-format.js';
+
+/** What an entry is for. Unknown types are refused, so that a newer leader cannot make an older node skip one. */
+export const EntryType = Object.freeze({
+  /** A command of the state machine. */
+  normal: 0,
+  /** A configuration of the cluster. */
+  config: 1,
+  /** The entry by which a new leader commits what it inherited (thesis 6.4). */
+  noop: 2,
+  /** An empty entry that a caller waits for. */
+  barrier: 3,
+  /** A command of a client session, or the opening of one. */
+  session: 4,
+} as const);
+
+export type EntryTypeName = keyof typeof EntryType;
+export type EntryType = (typeof EntryType)[EntryTypeName];
+
+const highestType = EntryType.session;
+
+/** One position of the log. */
+export interface LogEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly type: EntryType;
+  /** A view into the block; never changed. */
+  readonly data: Uint8Array;
+  /** Cluster time in milliseconds, see `AppliedEntry.clusterTime`. */
+  readonly clusterTime: number;
+  /** The leader's wall clock in milliseconds. Informational. */
+  readonly wallTime: number;
+  /** W3C `traceparent` of the proposal, or empty. */
+  readonly trace: string;
+}
+
+/** An entry before it has a position. */
+export interface Proposal {
+  readonly type: EntryType;
+  readonly data: Uint8Array;
+  readonly trace?: string;
+}
+
+export interface BlockTimes {
+  readonly clusterTime: number;
+  readonly wallTime: number;
+}
+
+/*
+ * Layout, little-endian. Checksum and version stay where they are in every version.
+ *    0 u32  CRC-32 of everything after it
+ *    4 u8   version
+ *    5 u8   1 when an entry has a trace, else 0
+ *    6 u16  reserved, 0
+ *    8 u64  index of the first entry
+ *   16 u64  term of all entries
+ *   24 f64  cluster time
+ *   32 f64  wall time
+ *   40 u32  number of entries
+ *   44      entries: u8 type, u8 length of the trace, u32 length of the data, trace, data
+ */
+const version = 1;
+/** Bytes of a block before its entries. */
+export const blockHeaderBytes = 44;
+const entryHeaderBytes = 6;
+const maxTraceBytes = 255;
+
+/** Bytes that one entry adds to a block. */
+export function entrySize(proposal: Proposal): number {
+  return entryHeaderBytes + (proposal.trace?.length ?? 0) + proposal.data.length;
+}
+
+/**
+ * Consecutive entries of one term as one immutable piece of bytes: what a leader encodes once is what goes to every
+ * follower, into every log record, and back out of it.
+ */
+export class EntryBlock {
+  readonly bytes: Buffer;
+  readonly firstIndex: number;
+  readonly term: number;
+  readonly count: number;
+  readonly clusterTime: number;
+  readonly wallTime: number;
+  /** Whether an entry has a trace. */
+  readonly traced: boolean;
+  /** Where the last search for an entry ended. A block is applied in parts, and each begins where the one before ends. */
+  #passed = 0;
+  #offset = blockHeaderBytes;
+  #isLent = false;
+
+  private constructor(bytes: Buffer) {
+    this.bytes = bytes;
+    this.firstIndex = readU64(bytes, 8);
+    this.term = readU64(bytes, 16);
+    this.clusterTime = bytes.readDoubleLE(24);
+    this.wallTime = bytes.readDoubleLE(32);
+    this.count = bytes.readUInt32LE(40);
+    this.traced = bytes[5] === 1;
+  }
+
+  get lastIndex(): number {
+    return this.firstIndex + this.count - 1;
+  }
+
+  get byteLength(): number {
+    return this.bytes.length;
+  }
+
+  /** False when the block was lent, and its bytes were changed. */
+  get isIntact(): boolean {
+    return !this.#isLent || hasValidChecksum(this.bytes);
+  }
+
+  /** Makes a block of at least one proposal, to stand at `firstIndex`. */
+  static encode(firstIndex: number, term: number, times: BlockTimes, proposals: readonly Proposal[]): EntryBlock {
+    let size = blockHeaderBytes;
+    for (const proposal of proposals) size += entrySize(proposal);
+    const bytes = Buffer.allocUnsafe(size);
+    writeHeader(bytes, firstIndex, term, times, proposals.length);
+    let offset = blockHeaderBytes;
+    for (const { type, data, trace = '' } of proposals) {
+      if (trace.length > maxTraceBytes) throw RaftError.internal(`a trace context of ${trace.length} bytes`);
+      bytes[offset] = type;
+      bytes[offset + 1] = trace.length;
+      bytes.writeUInt32LE(data.length, offset + 2);
+      offset += entryHeaderBytes;
+      if (trace.length > 0) {
+        bytes[5] = 1;
+        offset += bytes.write(trace, offset, 'latin1');
+      }
+      bytes.set(data, offset);
+      offset += data.length;
+    }
+    bytes.writeUInt32LE(crc32(bytes.subarray(4)), 0);
+    return new EntryBlock(bytes);
+  }
+
+  /**
+   * Reads a block that came from a disk or a peer, without copying it: the caller does not change `bytes` afterwards.
+   * Throws `RAFT_STORAGE_CORRUPT` when the checksum or the structure is wrong, and `RAFT_UNSUPPORTED_VERSION` when the
+   * block is intact and of a newer format.
+   */
+  static decode(bytes: Uint8Array): EntryBlock {
+    const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    if (buffer.length < blockHeaderBytes) throw corrupt(`it has ${buffer.length} bytes, fewer than its header`);
+    if (!hasValidChecksum(buffer)) throw corrupt('its checksum does not match');
+    if (buffer[4]! > version) throw newerFormat(`a log block has version ${buffer[4]}`);
+    if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is not known; version ${version} is`);
+    const block = new EntryBlock(buffer);
+    block.checkStructure();
+    return block;
+  }
+
+  private checkStructure(): void {
+    if (this.count === 0 || this.firstIndex < 1 || !Number.isSafeInteger(this.lastIndex)) throw corrupt('it is empty');
+    let offset = blockHeaderBytes;
+    for (let i = 0; i < this.count; i++) {
+      if (offset + entryHeaderBytes > this.bytes.length) throw corrupt('an entry ends past the block');
+      if (this.bytes[offset]! > highestType) throw newerFormat(`a log entry has type ${this.bytes[offset]}`);
+      offset = this.entryEnd(offset);
+    }
+    if (offset !== this.bytes.length) throw corrupt('its entries do not fill it');
+  }
+
+  /** The entries from `from` to `to`, both within the block. With `copy`, their data can be changed without changing it. */
+  entries(from = this.firstIndex, to = this.lastIndex, copy = false): LogEntry[] {
+    const result: LogEntry[] = [];
+    const bytes = copy ? Buffer.from(this.payload(from, to)) : this.bytes;
+    let offset = copy ? 0 : this.offsetOf(from);
+    for (let index = from; index <= to; index++) {
+      const traceStart = offset + entryHeaderBytes;
+      const traceEnd = traceStart + bytes[offset + 1]!;
+      const end = traceEnd + bytes.readUInt32LE(offset + 2);
+      result.push({
+        index,
+        term: this.term,
+        type: bytes[offset] as EntryType,
+        data: bytes.subarray(traceEnd, end),
+        clusterTime: this.clusterTime,
+        wallTime: this.wallTime,
+        trace: traceEnd === traceStart ? '' : bytes.toString('latin1', traceStart, traceEnd),
+      });
+      offset = end;
+    }
+    return result;
+  }
+
+  /** The entries without a copy, for code that may change their data. From now on, check `isIntact` before using the bytes. */
+  lend(from: number, to: number): LogEntry[] {
+    this.#isLent = true;
+    return this.entries(from, to);
+  }
+
+  /** The bytes of the entries from `from` to `to`, however they were cut into blocks. */
+  payload(from: number, to: number): Buffer {
+    const start = this.offsetOf(from);
+    return this.bytes.subarray(start, to === this.lastIndex ? this.byteLength : this.offsetOf(to + 1));
+  }
+
+  /** Whether an entry of `type` is in the block: cheaper than decoding it. */
+  has(type: EntryType): boolean {
+    let offset = blockHeaderBytes;
+    for (let i = 0; i < this.count; i++) {
+      if (this.bytes[offset] === type) return true;
+      offset = this.entryEnd(offset);
+    }
+    return false;
+  }
+
+  /** The part from `from` to `to`, both within the block, as a block of its own. The whole is returned as it is. */
+  slice(from: number, to: number): EntryBlock {
+    if (from === this.firstIndex && to === this.lastIndex) return this;
+    const start = this.offsetOf(from);
+    let end = start;
+    let traced = 0;
+    for (let index = from; index <= to; index++) {
+      if (this.bytes[end + 1]! > 0) traced = 1;
+      end = this.entryEnd(end);
+    }
+    const bytes = Buffer.allocUnsafe(blockHeaderBytes + end - start);
+    writeHeader(bytes, from, this.term, this, to - from + 1);
+    bytes[5] = traced;
+    bytes.set(this.bytes.subarray(start, end), blockHeaderBytes);
+    bytes.writeUInt32LE(crc32(bytes.subarray(4)), 0);
+    return new EntryBlock(bytes);
+  }
+
+  /** The part from `from` on that keeps to the limits, and has one entry at least. */
+  within(from: number, maxEntries: number, maxBytes: number): EntryBlock {
+    if (from === this.firstIndex && this.count <= maxEntries && this.byteLength <= maxBytes) return this;
+    const last = Math.min(this.lastIndex, from + maxEntries - 1);
+    const start = this.offsetOf(from);
+    let to = from;
+    for (let end = this.entryEnd(start); to < last; to++) {
+      end = this.entryEnd(end);
+      if (blockHeaderBytes + end - start > maxBytes) break;
+    }
+    return this.slice(from, to);
+  }
+
+  private offsetOf(index: number): number {
+    const before = index - this.firstIndex;
+    if (before < this.#passed) {
+      this.#passed = 0;
+      this.#offset = blockHeaderBytes;
+    }
+    for (; this.#passed < before; this.#passed++) this.#offset = this.entryEnd(this.#offset);
+    return this.#offset;
+  }
+
+  private entryEnd(offset: number): number {
+    return offset + entryHeaderBytes + this.bytes[offset + 1]! + this.bytes.readUInt32LE(offset + 2);
+  }
+}
+
+function hasValidChecksum(bytes: Buffer): boolean {
+  return crc32(bytes.subarray(4)) === bytes.readUInt32LE(0);
+}
+
+function writeHeader(bytes: Buffer, firstIndex: number, term: number, times: BlockTimes, count: number): void {
+  bytes.writeUInt32LE(version, 4);
+  writeU64(bytes, firstIndex, 8);
+  writeU64(bytes, term, 16);
+  bytes.writeDoubleLE(times.clusterTime, 24);
+  bytes.writeDoubleLE(times.wallTime, 32);
+  bytes.writeUInt32LE(count, 40);
+}
+
+function writeU64(bytes: Buffer, value: number, offset: number): void {
+  bytes.writeUInt32LE(value >>> 0, offset);
+  bytes.writeUInt32LE(Math.floor(value / 2 ** 32), offset + 4);
+}
+
+function readU64(bytes: Buffer, offset: number): number {
+  return bytes.readUInt32LE(offset) + bytes.readUInt32LE(offset + 4) * 2 ** 32;
+}
+
+function corrupt(what: string): RaftError {
+  return new RaftError('RAFT_STORAGE_CORRUPT', `a block of log entries is damaged: ${what}`);
+}

@@ -1,0 +1,158 @@
+import type { HardState } from '../consensus/state/effects.js';
+import type { Configuration, Member } from '../contracts/configuration.js';
+import { type EntryBlock, EntryType } from '../contracts/entry-block.js';
+import type { Storage } from '../contracts/storage.js';
+import { RaftLog } from '../log/raft-log.js';
+import { checkRequestVersion } from '../log/session-entry.js';
+import { isAfter, type LogPosition } from '../log/terms.js';
+import type { DurableLog } from './durable-log.js';
+import type { Identity } from './identity.js';
+import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
+import { corruptRecord, isDamage, readWhole } from './record.js';
+import { readThrough, splitState } from './snapshot-format.js';
+import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
+
+/** What a restart finds, as far as it is whole. */
+export interface StoredState {
+  /** Null at the first start, and when it cannot be read. */
+  readonly identity: Identity | null;
+  readonly hardState: HardState;
+  readonly log: RaftLog;
+  readonly snapshot: StoredSnapshot | null;
+  /** Wall-clock time of the oldest entry that a leader wrote; null when there is none. */
+  readonly oldestEntryAt: number | null;
+  /** The members, also where only a snapshot that is damaged says so. */
+  readonly members: readonly Member[];
+  /** Records that are damaged or missing, by name: those that are known. */
+  readonly damaged: readonly string[];
+  /** Something is damaged, or was and may not be good again: a state machine that keeps its state can be ahead. */
+  readonly isDamaged: boolean;
+  /** What the node has promised cannot be told any more: it cannot go on under this incarnation. */
+  readonly forgot: boolean;
+}
+
+export interface StoredStateParts {
+  readonly storage: Storage;
+  readonly durable: DurableLog;
+  readonly snapshots: SnapshotStore;
+  readonly logCacheBytes: number;
+  /** The last entry whose effects the state machine keeps by itself. */
+  readonly machineAt: number;
+  /** See `OpenedStorage`: terms, votes and entries may be missing without a trace in the records. */
+  readonly lostWrites: boolean;
+}
+
+/**
+ * Reads everything back. Nothing damaged is believed and nothing is removed: from the first damaged record on, the log
+ * stays on the disk as it is until a leader has sent it again. See docs/internals/identity.md.
+ */
+export class StoredStateReader {
+  private readonly damaged: string[] = [];
+  /** As of the snapshot, when that is damaged. */
+  private lost: Configuration | null = null;
+  private oldestEntryAt: number | null = null;
+
+  constructor(private readonly parts: StoredStateParts) {}
+
+  async read(): Promise<StoredState> {
+    const { lostWrites } = this.parts;
+    if (lostWrites) this.damaged.push('latest synced writes');
+    const identity = await this.find<Identity>(identityKey, 'identity');
+    const hardState = await this.find<HardState>(hardStateKey, 'term and vote');
+    const tail = await this.find<LogPosition>(logTailKey, 'end of the log');
+    const promise = await this.find<LogPosition>(promiseKey, 'promised end of the log');
+    const formation = await this.find(formationKey, 'founding promise');
+    const { log, snapshot } = await this.readLog();
+    const { damaged, lost } = this;
+    const members = (log.configuration.members.length > 0 ? log.configuration : lost)?.members ?? [];
+    const found = { identity: identity ?? null, log, snapshot, members, damaged, oldestEntryAt: this.oldestEntryAt };
+    const isEmpty = log.lastIndex === 0 && damaged.length === 0;
+    if (isEmpty && identity === undefined && hardState === undefined && tail === undefined) {
+      return { ...found, hardState: { term: 0, vote: null }, isDamaged: false, forgot: false };
+    }
+    const end = { index: log.lastIndex, term: log.lastTerm };
+    // Who has had a log founds nothing any more.
+    const forgotFounding = formation == null && tail?.index === 0;
+    // All of them were written at the first start.
+    if (identity == null || hardState == null || tail == null || promise === null || forgotFounding || lostWrites) {
+      const term = Math.max(hardState?.term ?? 0, end.term);
+      return { ...found, hardState: { term, vote: null }, isDamaged: true, forgot: true };
+    }
+    const promised = promise !== undefined && isAfter(promise, tail) ? promise : tail;
+    if (isAfter(promised, end)) log.promised = promised;
+    const wasDamaged = identity.formerly.length > 0 || (promise?.index ?? 0) > end.index;
+    const isDamaged = damaged.length > 0 || !log.isWhole || wasDamaged;
+    return { ...found, hardState, isDamaged, forgot: false };
+  }
+
+  private async find<T>(key: Uint8Array, name: string): Promise<T | null | undefined> {
+    const found = await readWhole<T>(this.parts.storage, key);
+    if (found === null) this.damaged.push(name);
+    return found;
+  }
+
+  private async readLog(): Promise<{ readonly log: RaftLog; readonly snapshot: StoredSnapshot | null }> {
+    const pointer = await this.find<StoredSnapshot>(snapshotKey, 'snapshot');
+    const start = await this.find<LogPosition>(logStartKey, 'start of the log');
+    if (pointer != null && (await this.isUsable(pointer))) {
+      const { metadata } = pointer;
+      // Without a start, nothing was ever removed from the log.
+      const begins = start === undefined ? { index: 0, term: 0 } : (start ?? undefined);
+      let log = await this.readBlocks(new RaftLog(metadata, begins));
+      // What the snapshot covers is needed by nobody here, so damage in it is not looked at again.
+      if (log.lastIndex < metadata.index) log = await this.readBlocks(new RaftLog(metadata));
+      return { log, snapshot: pointer };
+    }
+    this.lost = pointer?.metadata.configuration ?? null;
+    if ((start?.index ?? 0) === 0) return { log: await this.readBlocks(new RaftLog()), snapshot: null };
+    // The entries that are left continue a state that is not here.
+    this.parts.durable.distrustFrom(0);
+    return { log: new RaftLog(), snapshot: null };
+  }
+
+  /**
+   * A snapshot that the state machine will be given has to be whole before it is given the first byte. One that keeps its
+   * state by itself is given none, and only the sessions are read.
+   */
+  private async isUsable(snapshot: StoredSnapshot): Promise<boolean> {
+    const { index } = snapshot.metadata;
+    const stream = this.parts.snapshots.stream(snapshot);
+    try {
+      if (this.parts.machineAt >= index) await splitState(stream);
+      else await readThrough(stream);
+      return true;
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.damaged.push(`snapshot ${index}`);
+      return false;
+    } finally {
+      await stream.return(undefined);
+    }
+  }
+
+  /** Fills the log up to the first record that is damaged, missing, or does not continue the one before it. */
+  private async readBlocks(log: RaftLog): Promise<RaftLog> {
+    const { storage, durable, logCacheBytes } = this.parts;
+    durable.distrustFrom(Number.POSITIVE_INFINITY);
+    try {
+      for await (const block of durable.blocks(log.firstIndex)) {
+        if (block.term < log.lastTerm) throw corruptRecord(storage, `log entry ${log.lastIndex + 1}`);
+        checkSessionVersions(block);
+        if (block.wallTime > 0) this.oldestEntryAt ??= block.wallTime;
+        log.append(block.slice(Math.max(block.firstIndex, log.firstIndex), block.lastIndex));
+        log.cache.evict(logCacheBytes, log.lastIndex);
+      }
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.damaged.push(String(error.details.record ?? `log entry ${log.lastIndex + 1}`));
+      durable.distrustFrom(log.lastIndex + 1);
+    }
+    return log;
+  }
+}
+
+/** A newer entry must stop the start, not the node once it has voted and acknowledged. */
+function checkSessionVersions(block: EntryBlock): void {
+  if (!block.has(EntryType.session)) return;
+  for (const { type, data } of block.entries()) if (type === EntryType.session) checkRequestVersion(data);
+}

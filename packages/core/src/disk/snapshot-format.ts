@@ -1,0 +1,109 @@
+import { RaftError } from '../contracts/errors.js';
+import { newerFormat } from '../contracts/newer-format.js';
+
+/*
+ * The bytes of a snapshot:
+ *    0 u8   version
+ *    1 u32  little-endian, bytes of the sessions
+ *    5      the sessions, as UTF-8 text
+ *           the state machine's own bytes
+ */
+const version = 1;
+/** The same layout, with a session table that keeps evicted sessions: the first release would misread it. */
+const keepsEvictedVersion = 2;
+const headerBytes = 5;
+
+/** The state of a node at one index. */
+export interface State {
+  /** The text of a `SessionTable`. */
+  readonly sessions: string;
+  /** What the state machine has written, and nothing else. */
+  readonly machine: AsyncIterable<Uint8Array>;
+}
+
+/**
+ * The same bytes, from a stream that has begun: whatever a generator does before its first await, it has done when this
+ * returns, and not when its bytes are asked for. A node takes the stream of `StateMachine.snapshot` so; tests do the same.
+ */
+export function begun(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  const parts = stream[Symbol.asyncIterator]();
+  let first: Promise<IteratorResult<Uint8Array>> | null = parts.next();
+  // Whoever reads the stream hears of it.
+  first.catch(() => {});
+  const next = (): Promise<IteratorResult<Uint8Array>> => {
+    const result = first ?? parts.next();
+    first = null;
+    return result;
+  };
+  let closing: Promise<unknown> | undefined;
+  const end = async (): Promise<IteratorResult<Uint8Array>> => {
+    closing ??= Promise.resolve(parts.return?.());
+    await closing;
+    return { done: true, value: undefined };
+  };
+  return { [Symbol.asyncIterator]: () => ({ next, return: end }) };
+}
+
+/** The stream of a snapshot. There may be very many sessions: others get their turn after each piece of their text. */
+export async function* joinState(
+  sessions: Iterable<string>,
+  machine: AsyncIterable<Uint8Array>,
+  turn: () => Promise<void> = () => Promise.resolve(),
+  keepsEvicted = false,
+): AsyncGenerator<Uint8Array> {
+  const pieces: Buffer[] = [];
+  for (const piece of sessions) {
+    pieces.push(Buffer.from(piece));
+    await turn();
+  }
+  const header = Buffer.alloc(headerBytes);
+  header[0] = keepsEvicted ? keepsEvictedVersion : version;
+  header.writeUInt32LE(
+    pieces.reduce((bytes, { length }) => bytes + length, 0),
+    1,
+  );
+  yield header;
+  yield* pieces;
+  yield* machine;
+}
+
+/** Throws `RAFT_UNSUPPORTED_VERSION` when the snapshot that begins with these bytes has a newer format. */
+export function checkStateVersion(first: Uint8Array): void {
+  if (first[0] !== version && first[0] !== keepsEvictedVersion) throw newerFormat(`a snapshot has version ${first[0]}`);
+}
+
+/** Reads a snapshot to its end, for the errors that this throws. */
+export async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
+  let isFirst = true;
+  for await (const chunk of snapshot) {
+    if (isFirst) checkStateVersion(chunk);
+    isFirst = false;
+  }
+}
+
+/** Takes the stream of a snapshot apart. What is left of it is read, or closed, through `machine`. */
+export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<State> {
+  const chunks = stream[Symbol.asyncIterator]();
+  let read: Uint8Array = new Uint8Array(0);
+  const atLeast = async (bytes: number): Promise<Buffer> => {
+    const parts = [read];
+    for (let length = read.length; length < bytes; length += parts.at(-1)!.length) {
+      const { done, value } = await chunks.next();
+      if (done === true) throw new RaftError('RAFT_STORAGE_CORRUPT', 'a snapshot ends before the state machine begins');
+      parts.push(value);
+    }
+    const joined = Buffer.concat(parts);
+    read = joined;
+    return joined;
+  };
+  const header = await atLeast(headerBytes);
+  checkStateVersion(header);
+  const end = headerBytes + header.readUInt32LE(1);
+  const section = await atLeast(end);
+  return { sessions: section.toString('utf8', headerBytes, end), machine: rest(section.subarray(end), chunks) };
+}
+
+async function* rest(first: Uint8Array, chunks: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  if (first.length > 0) yield first;
+  yield* { [Symbol.asyncIterator]: () => chunks };
+}

@@ -1,0 +1,88 @@
+import { EntryBlock } from '../contracts/entry-block.js';
+import type { KeyValue, Storage } from '../contracts/storage.js';
+import { indexIn, logEnd, logKey, logStart } from './keys.js';
+import { isDamage } from './record.js';
+
+const pageRecords = 8;
+
+export interface EntryRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface Inspection {
+  /** Everything before this entry was looked at. */
+  readonly next: number;
+  readonly bytes: number;
+  /** Entries whose record is damaged or missing; null when there are none. */
+  readonly damaged: EntryRange | null;
+}
+
+/** Reads a few records of the log, from the one that holds `from`, up to the first that is damaged, or to entry `end`. */
+export async function inspectLog(storage: Storage, from: number, end: number): Promise<Inspection> {
+  const holder = await readOne(storage, logStart, logKey(from + 1), true);
+  const records = await readPage(storage, holder?.key ?? logKey(from));
+  let next = from;
+  let bytes = 0;
+  for (const [at, { key, value }] of records.entries()) {
+    if (next > end || at === pageRecords) return { next, bytes, damaged: null };
+    bytes += value.length;
+    const block = decoded(key, value);
+    if (block !== null && block.firstIndex <= next && block.lastIndex >= next) {
+      next = block.lastIndex + 1;
+      continue;
+    }
+    const following = indexIn(key) > next ? key : records[at + 1]?.key;
+    const last = following === undefined ? end : Math.min(end, indexIn(following) - 1);
+    return { next: last + 1, bytes, damaged: { first: next, last } };
+  }
+  return { next: end + 1, bytes, damaged: next > end ? null : { first: next, last: end } };
+}
+
+async function readPage(storage: Storage, start: Uint8Array): Promise<KeyValue[]> {
+  const limit = pageRecords + 1;
+  try {
+    return await storage.getRange(start, logEnd, { limit });
+  } catch (error) {
+    if (damagedKey(error) === null) throw error;
+  }
+  const records: KeyValue[] = [];
+  for (let from = start; records.length < limit; ) {
+    const record = await readOne(storage, from, logEnd);
+    if (record === undefined) break;
+    records.push(record);
+    from = logKey(indexIn(record.key) + 1);
+  }
+  return records;
+}
+
+/** The first record in a range of the log; without bytes when the storage itself knows it to be damaged. */
+export async function readOne(
+  storage: Storage,
+  start: Uint8Array,
+  end: Uint8Array,
+  reverse = false,
+): Promise<KeyValue | undefined> {
+  try {
+    return (await storage.getRange(start, end, { limit: 1, reverse }))[0];
+  } catch (error) {
+    const key = damagedKey(error);
+    if (key === null) throw error;
+    return { key, value: new Uint8Array() };
+  }
+}
+
+/** The key of the log record that a storage with checksums of its own refuses to give. */
+function damagedKey(error: unknown): Buffer | null {
+  const key = isDamage(error) ? Buffer.from(String(error.details.record), 'hex') : null;
+  return key?.length === logStart.length + 8 && key[0] === logStart[0] ? key : null;
+}
+
+function decoded(key: Uint8Array, value: Uint8Array): EntryBlock | null {
+  try {
+    const block = EntryBlock.decode(value);
+    return block.firstIndex === indexIn(key) ? block : null;
+  } catch {
+    return null;
+  }
+}

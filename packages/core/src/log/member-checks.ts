@@ -1,0 +1,93 @@
+import type { Configuration, Member } from '../contracts/configuration.js';
+import { RaftError } from '../contracts/errors.js';
+import { isDialable } from '../node/bootstrap/discovered-peers.js';
+import type { MessageLimit } from '../node/limits/capabilities.js';
+
+/*
+ * A configuration travels in the header of every snapshot chunk, so one that a member cannot receive would keep every
+ * lagging member from catching up. These are the bounds of the wire protocol; a test in `@raft/wire` holds them equal.
+ */
+const maxMembers = 1_024;
+const maxAddressLength = 255;
+const maxMetadataEntries = 256;
+const maxKeyLength = 256;
+const maxValueLength = 4_096;
+/** What a configuration must leave of a message for snapshot bytes. */
+const minChunkBytes = 32 * 1024;
+
+const loneSurrogate = /\p{Surrogate}/u;
+
+function isText(value: unknown, maxLength: number): value is string {
+  return typeof value === 'string' && value.length <= maxLength && !loneSurrogate.test(value);
+}
+
+export function isAddress(address: unknown): boolean {
+  return isText(address, maxAddressLength) && /^[^\s/]+$/.test(address);
+}
+
+/** Throws `RAFT_INVALID_PEER` with everything that is wrong with it. */
+export function checkMember({
+  id,
+  address,
+  port,
+  metadata,
+}: Pick<Member, 'id' | 'address' | 'port' | 'metadata'>): void {
+  const problems: string[] = [];
+  if (typeof id !== 'string' || !/^[A-Za-z0-9._-]{1,128}$/.test(id))
+    problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
+  if (!isAddress(address)) problems.push(`its address '${shortened(address)}' is no host name or IP address`);
+  if (!Number.isInteger(port) || port < 1 || port > 65_535)
+    problems.push(`its port ${port} is not between 1 and 65535`);
+  if (metadata !== undefined) problems.push(...metadataProblems(metadata));
+  if (problems.length > 0)
+    throw new RaftError('RAFT_INVALID_PEER', `node '${shortened(id)}' cannot be a member: ${problems.join('; ')}`);
+}
+
+/** Throws `RAFT_INVALID_PEER` for an address that only a listener can use. */
+export function checkDialable(id: string, address: string): void {
+  if (isDialable(address)) return;
+  const message = `other nodes cannot dial node '${id}' at ${address}: give the host name or IP address at which they reach it`;
+  throw new RaftError('RAFT_INVALID_PEER', message);
+}
+
+function metadataProblems(metadata: unknown): string[] {
+  if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata)) {
+    return ['its metadata must be an object of strings'];
+  }
+  const entries = Object.entries(metadata).filter(([, value]) => value !== undefined);
+  if (entries.length > maxMetadataEntries)
+    return [`its metadata has ${entries.length} keys, more than ${maxMetadataEntries}`];
+  return entries.flatMap(([key, value]) => {
+    if (!isText(key, maxKeyLength))
+      return `metadata key '${shortened(key)}' must be text of at most ${maxKeyLength} characters`;
+    return isText(value, maxValueLength)
+      ? []
+      : `metadata '${key}' must be text of at most ${maxValueLength} characters`;
+  });
+}
+
+/** At least what the members take in a message. */
+export function configurationBytes({ members }: Pick<Configuration, 'members'>): number {
+  // Each id also stands in up to two sets of voters.
+  return members.reduce((sum, member) => sum + Buffer.byteLength(JSON.stringify(member)) + 2 * member.id.length, 0);
+}
+
+/** Throws `RAFT_INVALID_PEER` when `next` has grown past what every member can receive. Shrinking is always allowed. */
+export function checkConfigurationSize(
+  current: Pick<Configuration, 'members'>,
+  next: Pick<Configuration, 'members'>,
+  { messageBytes, member }: MessageLimit,
+): void {
+  if (next.members.length > Math.max(maxMembers, current.members.length)) {
+    throw new RaftError('RAFT_INVALID_PEER', `a cluster has at most ${maxMembers} members; remove one first`);
+  }
+  const bytes = configurationBytes(next);
+  if (bytes <= messageBytes - minChunkBytes || next.members.length <= current.members.length) return;
+  const what = `the members and their metadata would take ${bytes} bytes, and ${member} receives messages of ${messageBytes}`;
+  throw new RaftError('RAFT_INVALID_PEER', `${what}; nothing was changed. Use less metadata`, { details: { bytes } });
+}
+
+function shortened(value: unknown): string {
+  const text = String(value);
+  return text.length > 140 ? `${text.slice(0, 140)}…` : text;
+}

@@ -1,0 +1,82 @@
+import { newerFormat } from '../contracts/newer-format.js';
+
+/** What a session entry asks for: it is all that decides, on every node alike. */
+export interface SessionRequest {
+  /** 1 to 128 printable ASCII characters without spaces. */
+  readonly id: string;
+  /** Milliseconds of cluster time after which a silent session expires, from this entry on. */
+  readonly ttlMs: number;
+  /** The `ClientSession` that asks; 0 for a caller that numbers its commands itself. */
+  readonly holder: number;
+  /** The number of the command, from 1; 0 opens the session for `holder`. */
+  readonly sequence: number;
+  /** The client has seen the answers to all commands up to this number. */
+  readonly acknowledged: number;
+  readonly command: Uint8Array;
+  /** Version 2, of feature level 2: from this entry on, the table keeps the tombstones of evicted sessions. */
+  readonly keepsEvicted?: boolean;
+}
+
+/*
+ * The data of a session entry, little-endian:
+ *    0 u8   version
+ *    1 u48  time to live
+ *    7 u48  holder
+ *   13 u48  sequence
+ *   19 u48  acknowledged
+ *   25 u8   length of the id
+ *   26      id, command
+ */
+const version = 1;
+const keepsEvictedVersion = 2;
+const headerBytes = 26;
+
+/** Holders and sequences are below this. */
+export const sequenceLimit = 2 ** 48;
+
+export function encodeRequest({
+  id,
+  ttlMs,
+  holder,
+  sequence,
+  acknowledged,
+  command,
+  keepsEvicted,
+}: SessionRequest): Buffer {
+  const bytes = Buffer.allocUnsafe(headerBytes + id.length + command.length);
+  bytes[0] = keepsEvicted === true ? keepsEvictedVersion : version;
+  bytes.writeUIntLE(Math.min(Math.ceil(ttlMs), sequenceLimit - 1), 1, 6);
+  bytes.writeUIntLE(holder, 7, 6);
+  bytes.writeUIntLE(sequence, 13, 6);
+  bytes.writeUIntLE(acknowledged, 19, 6);
+  bytes[25] = id.length;
+  bytes.write(id, headerBytes, 'latin1');
+  bytes.set(command, headerBytes + id.length);
+  return bytes;
+}
+
+/** Throws `RAFT_UNSUPPORTED_VERSION` for the data of a session entry of a newer format. */
+export function checkRequestVersion(data: Uint8Array): void {
+  if (data[0] !== version && data[0] !== keepsEvictedVersion)
+    throw newerFormat(`a session entry has version ${data[0]}`);
+}
+
+export function decodeRequest(data: Uint8Array): SessionRequest {
+  const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+  checkRequestVersion(bytes);
+  const end = headerBytes + bytes[25]!;
+  return {
+    id: bytes.toString('latin1', headerBytes, end),
+    ttlMs: bytes.readUIntLE(1, 6),
+    holder: bytes.readUIntLE(7, 6),
+    sequence: bytes.readUIntLE(13, 6),
+    acknowledged: bytes.readUIntLE(19, 6),
+    command: bytes.subarray(end),
+    ...(bytes[0] === keepsEvictedVersion && { keepsEvicted: true }),
+  };
+}
+
+/** How large the command in the data of a session entry is. */
+export function commandBytesOf(data: Uint8Array): number {
+  return data.length - headerBytes - data[headerBytes - 1]!;
+}

@@ -1,0 +1,398 @@
+import type { Clock } from '../../contracts/clock.js';
+import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
+import { CommandRejected, RaftError } from '../../contracts/errors.js';
+import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { Codec, StateMachine } from '../../contracts/state-machine.js';
+import type { DurableLog } from '../../disk/durable-log.js';
+import { begun, joinState, splitState } from '../../disk/snapshot-format.js';
+import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { RaftLog } from '../../log/raft-log.js';
+import type { Sessions } from '../../sessions/sessions.js';
+import { isPromiseLike } from '../../util/promise-like.js';
+import { sharesMemory } from '../config/codecs.js';
+import type { AppliedIndex } from '../loop/applied-index.js';
+import { commandRejected } from '../loop/error-factories.js';
+import type { Observing } from '../telemetry/instrumentation.js';
+import { Rejection } from '../writes/proposal.js';
+import type { Proposals } from '../writes/proposer.js';
+import type { Checkpoints } from './state-hashes.js';
+
+/** How long applies may hold the event loop before timers and sockets get their turn. */
+const sliceMs = 10;
+const maxEntries = 4_096;
+const maxBytes = 4 * 1024 * 1024;
+
+/** The state as it was between two applies. */
+export interface Capture {
+  readonly index: number;
+  readonly term: number;
+  readonly clusterTime: number;
+  readonly stream: AsyncIterable<Uint8Array>;
+  /** Closes the state machine's stream, also when `stream` was never read. */
+  close(): Promise<unknown>;
+}
+
+interface CaptureRequest {
+  readonly isWanted: (index: number) => boolean;
+  readonly resolve: (capture: Capture | null) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+export interface ApplierParts<C, R, Q, A> {
+  readonly stateMachine: StateMachine<C, R, Q, A>;
+  readonly codec: Codec<C>;
+  readonly log: RaftLog;
+  readonly durable: Pick<DurableLog, 'read'>;
+  readonly snapshots: SnapshotStore;
+  readonly sessions: Sessions<R>;
+  readonly proposals: Proposals<R>;
+  readonly applied: AppliedIndex;
+  readonly clock: Clock;
+  readonly checkpoints: Checkpoints;
+  readonly observing: Observing;
+  /** Whether the log cache alone refers to the blocks up to `index`. Absent: never. */
+  mayLend?(index: number): boolean;
+  onApplied(index: number): void;
+  onRestored(snapshot: SnapshotMetadata): void;
+  onFailure(error: RaftError): void;
+}
+
+/**
+ * The only caller of `apply`, `snapshot` and `restore`: one thing at a time, in the order of the log. Callers' promises
+ * are settled from here, in that order too.
+ */
+export class Applier<C, R, Q, A> {
+  /** Commands applied since the start, and those of them that the state machine rejected. */
+  appliedCommands = 0;
+  rejectedCommands = 0;
+  private target = 0;
+  /** The state machine keeps what it applies, and has these entries already: only the sessions still need them. */
+  private machineAt = 0;
+  private restore: StoredSnapshot | null = null;
+  /** The log was replaced by a snapshot that is not durable yet: nothing is applied until it is restored. */
+  private awaitsRestore = false;
+  private captures: CaptureRequest[] = [];
+  private running: Promise<void> | null = null;
+  /** Something is being applied, captured or restored: at once, or in `running`. */
+  private busy = false;
+  private stopped = false;
+  private breathesAt = 0;
+  /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
+  private exclusiveUntil = 0;
+  private clusterTime = 0;
+
+  constructor(private readonly parts: ApplierParts<C, R, Q, A>) {}
+
+  /** Everything up to `index` has been applied already, and by the state machine itself up to `machineAt`. */
+  startAt(index: number, clusterTime: number, machineAt: number): void {
+    this.target = index;
+    this.machineAt = machineAt;
+    this.parts.checkpoints.startAt(index, machineAt > index);
+    this.clusterTime = clusterTime;
+    this.parts.applied.advance(index);
+  }
+
+  /** Entries up to `index` are committed and durable here. */
+  applyTo(index: number): void {
+    if (index <= this.target) return;
+    this.target = index;
+    this.run();
+  }
+
+  /** A snapshot is about to replace the log; `restoreFrom` follows. */
+  holdForRestore(): void {
+    this.awaitsRestore = true;
+  }
+
+  /** The log before this snapshot is gone: its state replaces the state machine's. */
+  restoreFrom(snapshot: StoredSnapshot): void {
+    this.awaitsRestore = false;
+    this.restore = snapshot;
+    this.target = Math.max(this.target, snapshot.metadata.index);
+    this.run();
+  }
+
+  /** Captures the state between two applies; null when nobody wants the one at the index that is applied then. */
+  capture(isWanted: (index: number) => boolean): Promise<Capture | null> {
+    return new Promise((resolve, reject) => {
+      if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
+      this.captures.push({ isWanted, resolve, reject });
+      this.run();
+    });
+  }
+
+  /** Starts nothing new; resolves when what runs has come to its end. */
+  async stop(): Promise<void> {
+    this.stopped = true;
+    for (const { reject } of this.captures) reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
+    this.captures = [];
+    this.parts.applied.stopWaiting();
+    await this.running;
+  }
+
+  private get hasWork(): boolean {
+    if (this.stopped) return false;
+    if (this.restore !== null) return true;
+    if (this.awaitsRestore) return false;
+    return this.captures.length > 0 || this.parts.applied.current < this.target;
+  }
+
+  private run(): void {
+    if (this.busy || !this.hasWork) return;
+    this.busy = true;
+    let rest: Promise<void> | undefined;
+    try {
+      rest = this.applyAtOnce();
+    } catch (error) {
+      this.fail(error);
+    }
+    if (rest === undefined && !this.hasWork) {
+      this.busy = false;
+      return;
+    }
+    this.running = this.work(rest)
+      .catch((error: unknown) => this.fail(error))
+      .finally(() => {
+        this.running = null;
+        this.busy = false;
+        this.run();
+      });
+  }
+
+  private fail(error: unknown): void {
+    this.stopped = true;
+    this.parts.onFailure(RaftError.from(error, 'RAFT_STATE_MACHINE_FAILED'));
+  }
+
+  /**
+   * The common case costs no promise: the entries are in memory, and the state machine answers at once. Gives the rest of
+   * a block whose results have to be awaited; what else is left is for `work`.
+   */
+  private applyAtOnce(): Promise<void> | undefined {
+    const { clock, applied, log } = this.parts;
+    const until = clock.now() + sliceMs;
+    while (this.hasWork && this.restore === null && this.captures.length === 0 && !applied.hasQueries) {
+      const block = log.cache.holding(applied.current + 1);
+      if (block === undefined) return undefined;
+      const rest = this.applyBlock(block, this.target);
+      if (rest !== undefined || clock.now() >= until) return rest;
+    }
+    return undefined;
+  }
+
+  private async work(first: Promise<void> | undefined): Promise<void> {
+    await first;
+    this.breathesAt = this.parts.clock.now() + sliceMs;
+    while (this.hasWork) {
+      if (this.restore !== null) await this.restoreNow(this.restore);
+      else if (this.captures.length > 0) await this.captureNow();
+      else await this.applyNext();
+      await this.breathe();
+    }
+  }
+
+  /** Everybody else has a turn after each slice of time: heartbeats among them. */
+  private async breathe(): Promise<void> {
+    const { clock } = this.parts;
+    if (clock.now() < this.breathesAt) return;
+    await new Promise<void>((resolve) => clock.defer(resolve));
+    this.breathesAt = clock.now() + sliceMs;
+  }
+
+  /** The applier then has the state for as long as it waited, so that neither slow queries nor writes starve the other. */
+  private async waitForQueries(): Promise<void> {
+    const { applied, clock } = this.parts;
+    const since = clock.now();
+    await applied.holdAfterQueries();
+    this.exclusiveUntil = 2 * clock.now() - since;
+  }
+
+  /** From the cache where possible; entries that left it are read from the disk. */
+  private async nextBlocks(): Promise<readonly EntryBlock[]> {
+    const { applied, log, durable } = this.parts;
+    const next = applied.current + 1;
+    const cached = log.cache.from(next, maxEntries, maxBytes);
+    if (cached !== undefined) return cached;
+    const blocks = await durable.read(next, maxEntries, maxBytes);
+    if (blocks.length > 0 || this.restore !== null || this.awaitsRestore || this.stopped) return blocks;
+    throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is committed and not in the log`);
+  }
+
+  /**
+   * Applies what is committed as the blocks are fetched, and nothing after it: the same blocks may hold entries that a new
+   * leader replaces before their index is committed.
+   */
+  private async applyNext(): Promise<void> {
+    const limit = this.target;
+    for (const block of await this.nextBlocks()) {
+      while (this.parts.applied.current < Math.min(block.lastIndex, limit)) {
+        if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
+        if (this.stopped || this.restore !== null || this.awaitsRestore) return;
+        await this.applyBlock(block, limit);
+        await this.breathe();
+      }
+    }
+  }
+
+  /**
+   * Applies the entries of `block` that are due, up to `limit` or the next checkpoint. Gives a promise only when there is
+   * something to await.
+   */
+  private applyBlock(block: EntryBlock, limit: number): Promise<void> | undefined {
+    const { applied, checkpoints } = this.parts;
+    const last = Math.min(block.lastIndex, limit, Math.max(checkpoints.next, applied.current + 1));
+    const first = Math.max(block.firstIndex, applied.current + 1);
+    const entries = this.entriesOf(block, first, last);
+    checkpoints.applying(block, first, last);
+    const results: (R | Rejection)[] = [];
+    this.parts.observing.applying(block);
+    for (const entry of entries) {
+      const result = this.applyEntry(entry);
+      if (isPromiseLike(result)) return this.applyRest(block, entries, results, result);
+      results.push(result);
+    }
+    this.done(block, entries, results);
+    return undefined;
+  }
+
+  /**
+   * A state machine may change the bytes of a command. It gets the block's own only when the block is committed and on
+   * the disk and no message refers to it, and a copy otherwise.
+   */
+  private entriesOf(block: EntryBlock, first: number, last: number): readonly LogEntry[] {
+    if (!sharesMemory(this.parts.codec)) return block.entries(first, last);
+    const mayLend = block.lastIndex <= this.target && this.parts.mayLend?.(block.lastIndex) === true;
+    return mayLend ? block.lend(first, last) : block.entries(first, last, true);
+  }
+
+  /**
+   * Nobody reads the state until the state machine has done with an entry, and who reads it then is told the index of that
+   * very entry.
+   */
+  private async applyRest(
+    block: EntryBlock,
+    entries: readonly LogEntry[],
+    results: (R | Rejection)[],
+    pending: Promise<R | Rejection>,
+  ): Promise<void> {
+    let next: R | Rejection | Promise<R | Rejection> = pending;
+    let from = 0;
+    const tell = (): void => {
+      this.done(block, entries.slice(from, results.length), results.slice(from));
+      from = results.length;
+    };
+    for (;;) {
+      if (isPromiseLike(next)) {
+        this.parts.applied.hold();
+        results.push(await next);
+        tell();
+      } else results.push(next);
+      if (results.length === entries.length) break;
+      if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
+      if (this.stopped) break;
+      next = this.applyEntry(entries[results.length]!);
+    }
+    if (from < results.length) tell();
+  }
+
+  /** Callers get their results, and whoever waits for the index goes on. */
+  private done(block: EntryBlock, entries: readonly LogEntry[], results: readonly (R | Rejection)[]): void {
+    const { applied, proposals, observing, checkpoints, clock, onApplied } = this.parts;
+    const first = entries[0]!.index;
+    const last = entries.at(-1)!.index;
+    this.clusterTime = block.clusterTime;
+    observing.applied(block, first, last);
+    if (first > this.machineAt) checkpoints.applied(entries.at(-1)!, results.at(-1));
+    else checkpoints.startAt(last, true);
+    if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results);
+    if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;
+    if (this.exclusiveUntil > 0) applied.advanceHeld(last);
+    else applied.advance(last);
+    onApplied(last);
+  }
+
+  private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
+    this.parts.sessions.expire(entry);
+    if (entry.index <= this.machineAt) return this.replayEntry(entry);
+    if (entry.type === EntryType.normal) return this.applyCommand(entry, entry.data);
+    if (entry.type !== EntryType.session) return undefined as R;
+    // A verdict instead of a result: it goes to a call of `SessionCalls`, which knows what to make of it.
+    return this.parts.sessions.apply(entry, (data) => this.applyCommand(entry, data)) as R | Promise<R>;
+  }
+
+  private replayEntry(entry: LogEntry): R | Promise<R> {
+    const { sessions, stateMachine } = this.parts;
+    if (entry.type !== EntryType.session) return undefined as R;
+    return sessions.replay(entry, stateMachine.resultAt?.bind(stateMachine)) as Promise<R>;
+  }
+
+  private applyCommand(
+    { index, term, clusterTime }: LogEntry,
+    data: Uint8Array,
+  ): R | Rejection | Promise<R | Rejection> {
+    this.appliedCommands++;
+    try {
+      const command = this.parts.codec.decode(data);
+      const result = this.parts.stateMachine.apply({ index, term, command, clusterTime });
+      if (!isPromiseLike(result)) return result;
+      return result.then(undefined, (error: unknown) => this.rejection(index, error));
+    } catch (error) {
+      return this.rejection(index, error);
+    }
+  }
+
+  /** A refusal is a result; anything else ends the node, because an entry is never skipped. */
+  private rejection(index: number, error: unknown): Rejection {
+    if (error instanceof CommandRejected) {
+      this.rejectedCommands++;
+      return new Rejection(commandRejected(index, error));
+    }
+    const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
+    const next = 'The node has stopped and skipped nothing; fix the state machine and start it again';
+    throw new RaftError('RAFT_STATE_MACHINE_FAILED', `${what}. ${next}`, { cause: error, details: { index } });
+  }
+
+  private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
+    const { stateMachine, sessions, snapshots, applied, proposals, onRestored } = this.parts;
+    const state = await splitState(snapshots.stream(snapshot));
+    await applied.holdAfterQueries();
+    if (this.stopped) return;
+    await stateMachine.restore(state.machine);
+    sessions.restore(state.sessions);
+    this.machineAt = 0;
+    this.parts.checkpoints.startAt(snapshot.metadata.index);
+    if (this.restore === snapshot) this.restore = null;
+    const { index, clusterTime } = snapshot.metadata;
+    this.clusterTime = clusterTime;
+    proposals.skipped(index);
+    applied.advance(index);
+    onRestored(snapshot.metadata);
+  }
+
+  private async captureNow(): Promise<void> {
+    const { stateMachine, sessions, applied, log, clock } = this.parts;
+    const requests = this.captures;
+    this.captures = [];
+    for (const { isWanted, resolve, reject } of requests) {
+      try {
+        const index = applied.current;
+        if (!isWanted(index)) {
+          resolve(null);
+          continue;
+        }
+        if (index < this.machineAt) {
+          throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the damaged log is not whole again yet: try again later');
+        }
+        const term = log.termAt(index)!;
+        const { clusterTime } = this;
+        const clients = sessions.pieces();
+        const turn = (): Promise<void> => new Promise((resolved) => clock.defer(resolved));
+        const machine = begun(await stateMachine.snapshot());
+        const close = async (): Promise<unknown> => machine[Symbol.asyncIterator]().return?.();
+        resolve({ index, term, clusterTime, stream: joinState(clients, machine, turn, sessions.keepsEvicted), close });
+      } catch (error) {
+        reject(error);
+      }
+    }
+  }
+}

@@ -1,0 +1,123 @@
+import type { Replica } from '../../consensus/replica.js';
+import { majority } from '../../consensus/state/quorum.js';
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import { replaceAdvice } from '../../util/advice.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { Checkpoint, Checkpoints } from './state-hashes.js';
+
+/** Results that differ are spoken of this often. */
+const repeatAfterMs = 3_600_000;
+
+/** A follower lets its leader look at most this often. */
+const restMs = 250;
+
+type Part = 'log' | 'state' | 'result';
+
+/** What the leader found out about one entry. */
+interface Finding {
+  readonly index: number;
+  readonly part: Part;
+  /** What a majority has there, and who said so; null when no majority agrees. */
+  readonly agreed: { readonly value: string | number; readonly ids: readonly string[] } | null;
+}
+
+export interface DivergenceParts {
+  readonly replica: Replica;
+  readonly peerCalls: PeerCalls;
+  readonly clock: Clock;
+  readonly options: { readonly logger: Logger; readonly electionTimeoutMinMs: number };
+  readonly checkpoints: Checkpoints;
+  onFailure(error: RaftError): void;
+}
+
+/**
+ * Compares the checkpoints of all members. A node whose log or state differs from that of a majority stops: its memory or
+ * storage is damaged, or its state machine is not deterministic. Different results are only reported, because two versions
+ * of an application may answer differently.
+ */
+export class Divergence {
+  private comparedAt = Number.NEGATIVE_INFINITY;
+  private isAsking = false;
+  /** Versions of the application may answer differently for as long as they run side by side. */
+  private silentUntil = Number.NEGATIVE_INFINITY;
+
+  constructor(private readonly parts: DivergenceParts) {
+    const { peerCalls, checkpoints } = parts;
+    peerCalls.on('compare', (_, theirs: Checkpoint) => {
+      const ours = checkpoints.at(theirs.index);
+      const part = ours === undefined ? null : differenceOf(ours, theirs);
+      if (part !== null) this.findOut(theirs.index, part);
+    });
+    peerCalls.on('checkpoint', (_, index: number) => checkpoints.at(index));
+    peerCalls.on('diverged', (from, finding: Finding) => {
+      if (from.id === parts.replica.leader) this.heard(finding);
+    });
+  }
+
+  /** This node has reached a checkpoint. */
+  reached(checkpoint: Checkpoint): void {
+    const { replica, peerCalls, clock } = this.parts;
+    const { leader, id } = replica;
+    if (leader === null || leader === id || clock.now() - this.comparedAt < restMs) return;
+    this.comparedAt = clock.now();
+    peerCalls.ask(leader, 'compare', checkpoint, () => {});
+  }
+
+  /** Has every voter say what it has, and tells all of them who is right. */
+  private findOut(index: number, part: Part): void {
+    const { replica, peerCalls, clock, options, checkpoints } = this.parts;
+    if (this.isAsking || replica.leadership === null) return;
+    this.isAsking = true;
+    const found = new Map<string, string | number>();
+    const heard = (id: string, value: string | number | undefined): void => {
+      if (value !== undefined && value !== '') found.set(id, value);
+    };
+    heard(replica.id, checkpoints.at(index)?.[part]);
+    const others = replica.configuration.voters.filter((id) => id !== replica.id);
+    for (const id of others) {
+      peerCalls.ask(id, 'checkpoint', index, (theirs: Checkpoint | null) => heard(id, theirs?.[part]));
+    }
+    clock.setTimer(() => {
+      this.isAsking = false;
+      const finding = { index, part, agreed: agreeing(found, majority(others.length + 1)) };
+      for (const id of replica.others()) peerCalls.ask(id, 'diverged', finding, () => {});
+      this.heard(finding);
+    }, options.electionTimeoutMinMs);
+  }
+
+  /** Only what this node has itself says that it is wrong: it may just not have been asked in time, or have started since. */
+  private heard({ index, part, agreed }: Finding): void {
+    const { replica, clock, options, onFailure, checkpoints } = this.parts;
+    const right = agreed?.ids ?? null;
+    const ours = checkpoints.at(index)?.[part] ?? '';
+    if (part === 'result' && clock.now() < this.silentUntil) return;
+    if (part === 'result') this.silentUntil = clock.now() + repeatAfterMs;
+    if (part === 'result' || right === null || ours === '' || ours === agreed?.value) {
+      options.logger.error({ index, part, right }, 'the members differ: the state machine may not be deterministic');
+      return;
+    }
+    const what = `the ${part} of node '${replica.id}' differs from that of ${right.join(', ')} at entry ${index}`;
+    const why = 'its memory or storage is damaged, or its state machine is not deterministic';
+    const next = replaceAdvice(replica.id);
+    const code = part === 'log' ? 'RAFT_LOG_INCONSISTENT' : 'RAFT_STATE_MACHINE_FAILED';
+    onFailure(new RaftError(code, `${what}: ${why}. To use it again: ${next}`, { details: { index, part, right } }));
+  }
+}
+
+function differenceOf(a: Checkpoint, b: Checkpoint): Part | null {
+  if (a.log !== b.log) return 'log';
+  // A version of the application without a digest says nothing.
+  if (a.state !== b.state && a.state !== '' && b.state !== '') return 'state';
+  return a.result === b.result ? null : 'result';
+}
+
+/** What at least `enough` of them have, and who they are. */
+function agreeing(found: ReadonlyMap<string, string | number>, enough: number): Finding['agreed'] {
+  for (const value of new Set(found.values())) {
+    const ids = [...found].filter(([, theirs]) => theirs === value).map(([id]) => id);
+    if (ids.length >= enough) return { value, ids: ids.sort() };
+  }
+  return null;
+}

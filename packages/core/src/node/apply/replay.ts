@@ -1,0 +1,84 @@
+import { EntryType } from '../../contracts/entry-block.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Storage } from '../../contracts/storage.js';
+import type { DurableLog } from '../../disk/durable-log.js';
+import type { StoredState } from '../../disk/load.js';
+import { splitState } from '../../disk/snapshot-format.js';
+import type { SnapshotStore } from '../../disk/snapshot-store.js';
+import { OutcomeJournal } from '../../sessions/outcome-journal.js';
+import { Sessions } from '../../sessions/sessions.js';
+import type { ResolvedOptions } from '../config/options.js';
+
+const maxEntries = 4_096;
+const maxBytes = 4 * 1024 * 1024;
+
+export interface RecoverStateParts<R> {
+  readonly options: Pick<ResolvedOptions<never, R, never, unknown>, 'stateMachine' | 'resultCodec' | 'syncWrites'> & {
+    readonly storage: Storage;
+  };
+  readonly durable: DurableLog;
+  readonly store: SnapshotStore;
+  readonly state: StoredState;
+  /** What the state machine has applied and keeps by itself. */
+  readonly machineAt: number;
+  onExpired(session: string): void;
+  onFailure(error: unknown): void;
+}
+
+export interface RecoveredState<R> {
+  readonly sessions: Sessions<R>;
+  /**
+   * The sessions hold everything up to this index, and the state machine at least that: more, when the log was damaged
+   * before the last entry that the state machine keeps by itself.
+   */
+  readonly applied: number;
+  readonly machineAt: number;
+}
+
+/**
+ * Gives the state machine and the sessions what they had before the restart: that of the latest snapshot, or where the
+ * state machine is durable by itself, that of the last entry that it says it has applied.
+ */
+export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<RecoveredState<R>> {
+  const { options, store, state, machineAt, onExpired, onFailure } = parts;
+  const { stateMachine, storage, syncWrites, resultCodec } = options;
+  const journal = stateMachine.lastApplied === undefined ? null : new OutcomeJournal(storage, syncWrites, onFailure);
+  const sessions = new Sessions(resultCodec, journal, onExpired);
+  const { snapshot, log } = state;
+  const snapshotIndex = snapshot?.metadata.index ?? 0;
+  if (machineAt > log.lastIndex && !state.isDamaged) {
+    const what = `the state machine has applied ${machineAt} entries, and the log ends at ${log.lastIndex}`;
+    throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: their data do not belong together`);
+  }
+  if (snapshot !== null) {
+    const { sessions: clients, machine } = await splitState(store.stream(snapshot));
+    if (machineAt < snapshotIndex) await stateMachine.restore(machine);
+    sessions.restore(clients);
+  }
+  const applied = Math.max(snapshotIndex, Math.min(machineAt, log.lastIndex));
+  await replaySessions(parts, sessions, snapshotIndex + 1, applied);
+  return { sessions, applied, machineAt };
+}
+
+/** What the state machine had applied since the snapshot, only for what it did to the sessions. */
+async function replaySessions<R>(
+  { options, durable }: RecoverStateParts<R>,
+  sessions: Sessions<R>,
+  from: number,
+  to: number,
+): Promise<void> {
+  const resultAt = options.stateMachine.resultAt?.bind(options.stateMachine);
+  for (let next = from; next <= to; ) {
+    const blocks = await durable.read(next, maxEntries, maxBytes);
+    if (blocks.length === 0) throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is not in the log`);
+    for (const block of blocks) {
+      if (block.firstIndex > to) break;
+      for (const entry of block.entries(block.firstIndex, Math.min(block.lastIndex, to))) {
+        sessions.expire(entry);
+        if (entry.type !== EntryType.session) continue;
+        await sessions.replay(entry, resultAt);
+      }
+    }
+    next = blocks.at(-1)!.lastIndex + 1;
+  }
+}

@@ -1,0 +1,174 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { Configuration } from '../../contracts/configuration.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import { memberOf } from '../../log/configuration.js';
+import { isAddress } from '../../log/member-checks.js';
+import type { Emitter } from '../loop/emitter.js';
+import { membershipChanges } from '../membership/diff.js';
+import { isDialable, isLoopback, isSamePlace, type Neighbours, type Place } from './discovered-peers.js';
+
+export interface MembersParts {
+  readonly replica: Replica;
+  readonly transport: Transport;
+  readonly emitter: Emitter;
+  readonly logger: Logger;
+  readonly options: { readonly peers: readonly PeerAddress[]; readonly electionTimeoutMinMs: number };
+  /** The initial members that this node has accepted, while there is no configuration. */
+  accepted(): readonly PeerAddress[];
+  /** Who is registered where: all there is before there is a configuration, and the first to know who has moved. */
+  readonly neighbours: Pick<Neighbours, 'nodes' | 'find'> | null;
+  readonly clock: Pick<Clock, 'now'>;
+  /** Whether messages to the peer arrive. */
+  isReached(id: string): boolean;
+}
+
+/** An address is given so long before another one has its turn: a connection may take some time to be made. */
+const patienceMs = 3_000;
+/** For an address from `peers` or from the peer itself: a member that was only down returns at its stored one. */
+const hintPatienceMs = 1_000;
+
+/**
+ * The address book: keeps the transport and the listeners up to date about the members. One that is not reached at its
+ * stored address is tried in turn where the registry, `peers` and the member itself say that it is.
+ */
+export class Members {
+  private known = new Map<string, PeerAddress>();
+  /** The stored addresses as of the last `syncPeers`. */
+  private stored = new Map<string, Place>();
+  /** Until when each peer is left at the address that is being tried. */
+  private readonly triedUntil = new Map<string, number>();
+  /** Where a member that is not reached says it is, and since when. */
+  private readonly stated = new Map<string, { readonly place: Place; readonly since: number }>();
+  private committed: Configuration;
+
+  constructor(private readonly parts: MembersParts) {
+    this.committed = parts.replica.committedConfiguration;
+  }
+
+  /** Every other node that has an address here: members, and configured and discovered peers. */
+  get peers(): readonly string[] {
+    return [...this.known.keys()];
+  }
+
+  dialled(id: string): Place | null {
+    const peer = this.known.get(id);
+    return peer === undefined ? null : { address: peer.address, port: peer.port };
+  }
+
+  /** The members, also those of a change under way. */
+  get ids(): readonly string[] {
+    const { committedConfiguration, configuration } = this.parts.replica;
+    return [...new Set([...idsOf(committedConfiguration), ...idsOf(configuration)])].sort();
+  }
+
+  /** Whether there are members, and the node is none of them. */
+  isStranger(id: string): boolean {
+    const { ids } = this;
+    return ids.length > 0 && !ids.includes(id);
+  }
+
+  /** The transport knows the members of the active configuration, and the configured and discovered peers. */
+  syncPeers(): void {
+    const { replica, transport, accepted, options, neighbours } = this.parts;
+    const { members } = replica.configuration;
+    const listed = [...(members.length > 0 ? [] : accepted()), ...options.peers, ...(neighbours?.nodes ?? [])];
+    const wanted = new Map<string, PeerAddress>();
+    for (const peer of members) wanted.set(peer.id, this.addressOf(peer));
+    for (const peer of listed) if (!members.some(({ id }) => id === peer.id)) wanted.set(peer.id, peer);
+    wanted.delete(replica.id);
+    for (const id of this.known.keys()) if (!wanted.has(id)) this.forget(id);
+    for (const { id, address, port } of wanted.values()) transport.addPeer({ id, address, port });
+    this.known = wanted;
+    this.stored = new Map(members.map((member) => [member.id, member]));
+  }
+
+  /** It may have moved; or else a registry or a file is wrong. The next address has its turn. */
+  unreachable(id: string): void {
+    const { options, clock } = this.parts;
+    const now = clock.now();
+    const dialled = this.known.get(id);
+    // The change of the address itself loses what was on its way to the old one.
+    if (dialled === undefined || now < (this.triedUntil.get(id) ?? now)) return;
+    const stated = this.stated.get(id);
+    const isStatedDue = stated !== undefined && now - stated.since >= options.electionTimeoutMinMs;
+    const all = [...this.placesOf(id), ...(isStatedDue ? [stated.place] : [])];
+    const places = all.filter((place, i) => all.findIndex((other) => isSamePlace(place, other)) === i);
+    const next = places[(places.findIndex((place) => isSamePlace(place, dialled)) + 1) % places.length];
+    if (next !== undefined && !isSamePlace(next, dialled)) this.dial(id, next);
+  }
+
+  /** A node is up, and says where. Only a member's own data are trusted with that, and only while it is not reached. */
+  heardFrom({ id, incarnation }: Speaker, place: Place): void {
+    const { replica, clock, isReached } = this.parts;
+    const dialled = this.known.get(id);
+    const member = memberOf(replica.configuration, id);
+    if (dialled === undefined || member === undefined || ![incarnation, ''].includes(member.incarnation)) return;
+    if (isReached(id) || isSamePlace(place, dialled)) this.stated.delete(id);
+    else if (this.placesOf(id).some((known) => isSamePlace(known, place))) this.dial(id, place);
+    else if (isAddress(place.address) && isDialable(place.address) && (!isLoopback(place) || isLoopback(member))) {
+      this.stated.set(id, { place, since: this.stated.get(id)?.since ?? clock.now() });
+    }
+  }
+
+  /** Where a member may be: by its stored address, the registry and `peers`. */
+  private placesOf(id: string): Place[] {
+    const { options, neighbours } = this.parts;
+    const stored = this.stored.get(id);
+    if (stored === undefined) return [];
+    return [stored, neighbours?.find(id), options.peers.find((peer) => peer.id === id)].filter(
+      (place) => place !== undefined,
+    );
+  }
+
+  private dial(id: string, { address, port }: Place): void {
+    const { transport, neighbours, clock } = this.parts;
+    const isTrusted = [this.stored.get(id), neighbours?.find(id)].some(
+      (place) => place && isSamePlace(place, { address, port }),
+    );
+    this.triedUntil.set(id, clock.now() + (isTrusted ? patienceMs : hintPatienceMs));
+    this.known.set(id, { id, address, port });
+    transport.addPeer({ id, address, port });
+  }
+
+  private forget(id: string): void {
+    this.parts.transport.removePeer(id);
+    this.triedUntil.delete(id);
+    this.stated.delete(id);
+  }
+
+  /** A registry moves nobody who is reached where it was; a change of the stored address does. */
+  private addressOf(member: PeerAddress): PeerAddress {
+    const { neighbours, isReached } = this.parts;
+    const dialled = this.known.get(member.id);
+    if (neighbours !== null)
+      return (isReached(member.id) ? dialled : undefined) ?? neighbours.find(member.id) ?? member;
+    const before = this.stored.get(member.id);
+    return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;
+  }
+
+  /** A configuration was committed. The joint one in the middle of a change says nothing yet. */
+  committedAt(index: number): void {
+    const { replica, emitter, logger } = this.parts;
+    const { committedConfiguration } = replica;
+    if (committedConfiguration.oldVoters !== null) return;
+    const changes = membershipChanges(this.committed, committedConfiguration);
+    const before = idsOf(this.committed);
+    const after = idsOf(committedConfiguration);
+    this.committed = committedConfiguration;
+    logger.info({ index, members: after, voters: committedConfiguration.voters }, 'configuration committed');
+    emitter.emit('cluster.updated', { index, members: after });
+    for (const { action, member } of changes) {
+      const { id: nodeId, address, port } = member;
+      emitter.emit('cluster.membership.changed', { action, nodeId, index, before, after });
+      if (action === 'added') emitter.emit('node.joined', { nodeId, address, port });
+      if (action === 'removed') emitter.emit('node.left', { nodeId });
+    }
+  }
+}
+
+function idsOf({ members }: Configuration): string[] {
+  return members.map(({ id }) => id);
+}

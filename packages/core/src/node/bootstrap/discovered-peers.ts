@@ -1,0 +1,170 @@
+import { setMaxListeners } from 'node:events';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import type { DiscoveredNode, Discovery, DiscoveryChange } from '../../contracts/discovery.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import { byId } from '../../log/configuration.js';
+
+/** A registry that fails is tried again after this long, then after twice as long, up to the longest. */
+const firstRetryMs = 250;
+const longestRetryMs = 15_000;
+
+/** The key of a registration's metadata that names its cluster. */
+const clusterKey = 'cluster';
+
+export interface Place {
+  readonly address: string;
+  readonly port: number;
+}
+
+/** What a transport says that listens everywhere and was not told where others reach it. */
+export function isLoopback({ address }: Place): boolean {
+  return /^(127\.|::1$)/.test(address);
+}
+
+export function isSamePlace(a: Place, b: Place): boolean {
+  return a.address === b.address && a.port === b.port;
+}
+
+/** A wildcard is for listening: another machine that dials it reaches itself. */
+export function isDialable(address: string): boolean {
+  return !/^(0\.0\.0\.0|\[?[0:]+\]?|\*)$/.test(address);
+}
+
+export interface NeighboursParts {
+  readonly discovery: Discovery;
+  readonly nodeId: string;
+  readonly clusterId: string;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** Where this node is reached; known once its transport listens. */
+  address(): Place;
+  /** Whether a cluster exists that the node is no member of. */
+  isStranger(id: string): boolean;
+  /** Somebody came, went or moved. */
+  onChange(): void;
+}
+
+type NeighboursOptions = Pick<NeighboursParts, 'nodeId' | 'clusterId' | 'logger'> & {
+  readonly discovery?: Discovery;
+  readonly transport: Transport;
+};
+
+/** Null without a registry. */
+export function neighboursOf(
+  options: NeighboursOptions,
+  clock: Clock,
+  members: Pick<NeighboursParts, 'isStranger' | 'onChange'>,
+): Neighbours | null {
+  const { discovery, transport, nodeId, clusterId, logger } = options;
+  if (discovery === undefined) return null;
+  return new Neighbours({
+    discovery,
+    nodeId,
+    clusterId,
+    logger,
+    clock,
+    ...members,
+    address: () => transport.address(),
+  });
+}
+
+/**
+ * Who is registered for this cluster, as far as this node can see. It says where nodes are reached, and never who
+ * belongs to the cluster. A registry that is away is reported and tried again, and disturbs nothing.
+ */
+export class Neighbours {
+  /** Where the registry has this node, when that itself does not know where others reach it. */
+  place: Place | null = null;
+  /** The registry has listed its nodes after this one registered: whoever is missing will see this one. */
+  hasAnswered = false;
+  private readonly known = new Map<string, PeerAddress>();
+  private readonly ending = new AbortController();
+  private timer: Timer | null = null;
+  private retryMs = firstRetryMs;
+  private isStarted = false;
+  private isRegistered = false;
+  private following: Promise<void> = Promise.resolve();
+
+  constructor(private readonly parts: NeighboursParts) {
+    setMaxListeners(0, this.ending.signal);
+  }
+
+  /** The others, by id. */
+  get nodes(): readonly PeerAddress[] {
+    return [...this.known.values()].sort(byId);
+  }
+
+  find(id: string): PeerAddress | undefined {
+    return this.known.get(id);
+  }
+
+  start(): void {
+    this.following = this.follow().then(
+      () => this.tryAgain('the watch has ended'),
+      (error: unknown) => this.tryAgain(error),
+    );
+  }
+
+  /** Takes the registration back. What the registry answers to that is nobody's concern any more. */
+  async stop(): Promise<void> {
+    const { discovery } = this.parts;
+    this.ending.abort();
+    this.timer?.cancel();
+    if (this.isRegistered) await discovery.unregister().catch(() => {});
+    // Also one that is still starting: it would be waited for.
+    await discovery.stop().catch(() => {});
+    await this.following;
+  }
+
+  private async follow(): Promise<void> {
+    const { discovery, nodeId, clusterId, address } = this.parts;
+    if (!this.isStarted) await discovery.start();
+    this.isStarted = true;
+    if (this.ending.signal.aborted) return;
+    if (!this.isRegistered) {
+      await discovery.register({ id: nodeId, ...address(), metadata: { [clusterKey]: clusterId } });
+    }
+    this.isRegistered = true;
+    if (!this.hasAnswered) for (const node of await discovery.getNodes()) this.apply({ type: 'added', node });
+    this.hasAnswered = true;
+    for await (const change of discovery.watch({ signal: this.ending.signal })) {
+      this.retryMs = firstRetryMs;
+      this.apply(change);
+    }
+  }
+
+  private tryAgain(error: unknown): void {
+    if (this.ending.signal.aborted) return;
+    const { logger, clock } = this.parts;
+    logger.warn({ err: error, retryMs: this.retryMs }, 'the registry does not answer; members are not affected');
+    this.timer = clock.setTimer(() => this.start(), this.retryMs);
+    this.retryMs = Math.min(2 * this.retryMs, longestRetryMs);
+  }
+
+  private apply({ type, node }: DiscoveryChange): void {
+    const { nodeId, address, logger, isStranger, onChange } = this.parts;
+    if (node.id === nodeId && type !== 'removed' && isLoopback(address())) {
+      this.place = { address: node.address, port: node.port };
+      return;
+    }
+    if (this.isForeign(node)) return;
+    if (type === 'added' && !this.known.has(node.id) && isStranger(node.id)) {
+      logger.warn({ node: node.id }, 'a node that is no member is registered; ignored until it asks to be added');
+    }
+    if (type === 'removed') this.known.delete(node.id);
+    else this.known.set(node.id, { id: node.id, address: node.address, port: node.port });
+    onChange();
+  }
+
+  /** A registration under this node's name, or for another cluster, changes nothing here. */
+  private isForeign({ id, address, port, metadata }: DiscoveredNode): boolean {
+    const { nodeId, clusterId, logger } = this.parts;
+    const cluster = metadata?.[clusterKey] ?? clusterId;
+    if (id === nodeId) logger.warn({ address, port }, 'somebody is registered under the name of this node; ignored');
+    else if (cluster !== clusterId)
+      logger.warn({ node: id, cluster }, 'a node of another cluster is registered; ignored');
+    else return false;
+    return true;
+  }
+}

@@ -1,0 +1,406 @@
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import { majority } from '../../consensus/state/quorum.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Configuration, Member } from '../../contracts/configuration.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { FormationMessage, FormationProposal } from '../../contracts/messages.js';
+import type { Storage } from '../../contracts/storage.js';
+import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import { formationKey } from '../../disk/keys.js';
+import { encodeRecord, readWhole } from '../../disk/record.js';
+import { isVoter, votersOnly } from '../../log/configuration.js';
+import { makeOrigin } from '../../log/origin.js';
+import {
+  foundsNothing,
+  hasAccepted,
+  higherId,
+  idAfter,
+  isLost,
+  nothingPromised,
+  proposerOf,
+} from './formation-ballots.js';
+
+type Phase = FormationMessage['phase'];
+
+export interface FormationParts {
+  readonly nodeId: string;
+  readonly incarnation: string;
+  /** Whether the founders are found in a registry: then nodes may disagree about them for a while. */
+  readonly discovers: boolean;
+  readonly storage: Pick<Storage, 'get' | 'set'>;
+  readonly transport: Pick<Transport, 'send'>;
+  readonly clock: Pick<Clock, 'setTimer' | 'wallNow'>;
+  readonly logger: Logger;
+  readonly options: {
+    readonly heartbeatIntervalMs: number;
+    readonly bootstrapExpect?: number;
+  };
+  /** Whom this node would found a cluster with, itself among them; nobody while too few are known, or none are wanted. */
+  founders(): readonly PeerAddress[];
+  /** Whether enough is known to propose `founders()`: the registry and the founders have answered. */
+  mayPropose(): boolean;
+  /** Everybody that a registry knows. */
+  neighbours(): readonly PeerAddress[];
+  /** The members, also those of changes under way, for those who ask whether they still are one. */
+  membersNow(): readonly string[];
+  /** A majority of the voters that this node knows has committed a configuration without it. */
+  onRemoved(): void;
+  /** Other founding members than before may have been accepted. */
+  onPromised(): void;
+  /** Whether this node has a log: its cluster exists then. */
+  isFormed(): boolean;
+  /** This peer belongs to a cluster that was formed without this node's data: it may have been added to it since. */
+  onFormedWithout(peer: string): void;
+  /** All members have accepted: this is the first configuration. */
+  onFormed(configuration: Configuration, proposedHere: boolean): void;
+  onFailure(error: RaftError): void;
+}
+
+/** Another node, as it was heard last. */
+interface Heard {
+  readonly incarnation: string;
+  /** Whether it would found the cluster with the same members. */
+  readonly agrees: boolean;
+  /** The members that it has accepted or would propose; null when it belongs to a cluster. */
+  readonly intends: readonly string[] | null;
+}
+
+/**
+ * Founds a cluster once. The lowest id proposes the founding members with their incarnations, and it becomes the first
+ * configuration when *all* have durably accepted it. Two clusters can never form out of one, also when nodes disagree
+ * about the founders, or are wiped: `ballots.ts` says why.
+ */
+export class Formation {
+  /** The highest proposal that this node knows of and went on to; with members, it has accepted them. Durable. */
+  private promised = nothingPromised;
+  /** What was accepted can never be founded. */
+  private isFreed = false;
+  /** What this node asks the others to accept. It accepts last. */
+  private proposed: FormationProposal | null = null;
+  private readonly acceptances = new Set<string>();
+  private highestId = '';
+  /** This node has founded its cluster, and did not join it. Those who do not know it since a restart say nothing. */
+  private hasFounded = false;
+  /** A member of a cluster that exists, and that this node may want to be added to. */
+  existing: string | null = null;
+  private readonly heard = new Map<string, Heard>();
+  private readonly deniers = new Set<string>();
+  private asked: Configuration | null = null;
+  private timer: Timer | null = null;
+  private stopped = false;
+  private writing: Promise<void> | null = null;
+
+  constructor(private readonly parts: FormationParts) {}
+
+  /** Where it is damaged, the node has a log and needs it no more, or goes on under another incarnation. */
+  async load(): Promise<void> {
+    const { storage, nodeId } = this.parts;
+    this.promised = (await readWhole<FormationProposal>(storage, formationKey)) ?? nothingPromised;
+    this.hasFounded = proposerOf(this.promised.members) === nodeId;
+  }
+
+  /** Begins, or goes on, unless the cluster exists or this node waits to be added to one. */
+  start(): void {
+    const { nodeId, incarnation } = this.parts;
+    this.heard.set(nodeId, { incarnation, agrees: true, intends: [] });
+    if (this.hasFounded && this.forming) this.formed();
+    this.proceed();
+    this.tick();
+  }
+
+  async stop(): Promise<void> {
+    this.stopped = true;
+    this.timer?.cancel();
+    await this.writing;
+  }
+
+  receive(from: Speaker, message: FormationMessage): void {
+    if (this.stopped) return;
+    switch (message.phase) {
+      case 'query':
+        // What is being written may be a proposal that the response would not mention. The query is repeated.
+        return this.writing === null ? this.tell(from.id, 'status') : undefined;
+      case 'status':
+        return this.heardStatus(from, message);
+      case 'propose':
+        return this.heardProposal(from, message);
+      case 'commit':
+        return this.heardCommit(message);
+    }
+  }
+
+  /** The founding members that this node has accepted, if any. */
+  get accepted(): readonly Member[] {
+    return this.promised.members;
+  }
+
+  /** The founding members that are missing; null when this node founds nothing and waits to be added. */
+  get waitsFor(): readonly string[] | null {
+    if (this.isBound) {
+      const { members } = this.promised;
+      return members
+        .filter(({ id, incarnation }) => this.heard.get(id)?.incarnation !== incarnation)
+        .map(({ id }) => id);
+    }
+    const ids = this.founderIds;
+    return ids.length === 0 ? null : ids.filter((id) => this.heard.get(id)?.agrees !== true);
+  }
+
+  /**
+   * The other registered nodes that may have, or may start, a cluster without any of these founders: empty unless they
+   * are enough for its quorum. One that shares a founder is kept from it by the ballots.
+   */
+  get uncleared(): readonly string[] {
+    const { discovers, neighbours } = this.parts;
+    const ours = this.founderIds;
+    if (!discovers || ours.length === 0) return [];
+    const isCleared = (id: string): boolean => {
+      const intends = this.heard.get(id)?.intends ?? null;
+      return intends !== null && (intends.length === 0 || intends.some((other) => ours.includes(other)));
+    };
+    const others = neighbours()
+      .map(({ id }) => id)
+      .filter((id) => !ours.includes(id) && !isCleared(id));
+    return others.length >= majority(ours.length) ? others : [];
+  }
+
+  /** It has accepted founding members, and can take part in nothing else as long as they may found a cluster. */
+  get isBound(): boolean {
+    return hasAccepted(this.promised) && !this.isFreed;
+  }
+
+  /** With whom this node would found a cluster. */
+  private get founderIds(): readonly string[] {
+    if (this.promised.id === foundsNothing.id) return [];
+    return this.parts
+      .founders()
+      .map(({ id }) => id)
+      .sort();
+  }
+
+  private get forming(): boolean {
+    const { isFormed, discovers, founders } = this.parts;
+    return !this.stopped && !isFormed() && (discovers || founders().length > 0);
+  }
+
+  /** Repeats what has not been answered, until the cluster exists. */
+  private tick(): void {
+    if (!this.forming) return;
+    // A single founder gets no response that would move it on.
+    if (this.proposed === null && this.founderIds.length === 1) this.proceed();
+    const { parts, proposed, promised } = this;
+    const everybody = [parts.founders(), parts.neighbours(), promised.members, proposed?.members ?? []].flat();
+    for (const id of new Set(everybody.map((node) => node.id))) {
+      if (id === parts.nodeId) continue;
+      const isAsked = proposed?.members.some((member) => member.id === id) === true && !this.acceptances.has(id);
+      this.tell(id, isAsked ? 'propose' : 'query');
+    }
+    this.timer = parts.clock.setTimer(() => this.tick(), parts.options.heartbeatIntervalMs);
+  }
+
+  private tell(to: string, phase: Phase): void {
+    const { isFormed, membersNow, transport } = this.parts;
+    const formed = isFormed();
+    const state = formed ? 'formed' : hasAccepted(this.promised) ? 'accepted' : 'fresh';
+    const peers = formed ? membersNow() : (this.proposed?.members.map(({ id }) => id).sort() ?? this.founderIds);
+    const proposal = phase === 'propose' ? this.proposed : this.stated(formed);
+    transport.send(to, { type: 'formation', phase, state, proposal, peers });
+  }
+
+  /** A member that has joined its cluster does not say that it was founded by what this node had once accepted. */
+  private stated(formed: boolean): FormationProposal | null {
+    const { id } = this.promised;
+    if (id === nothingPromised.id) return null;
+    return formed && !this.hasFounded ? { id, members: [] } : this.promised;
+  }
+
+  /** No leader is heard: perhaps because this node is no longer a member. */
+  askMembership(configuration: Configuration): void {
+    this.asked = configuration;
+    for (const { id } of configuration.members) if (id !== this.parts.nodeId) this.tell(id, 'query');
+  }
+
+  heardLeader(): void {
+    this.asked = null;
+    this.deniers.clear();
+  }
+
+  private countDenial(from: Speaker, members: readonly string[]): void {
+    if (this.asked === null || members.length === 0) return;
+    if (members.includes(this.parts.nodeId)) this.deniers.delete(from.id);
+    else if (isVoter(this.asked, from.id)) this.deniers.add(from.id);
+    if (this.deniers.size >= majority(this.asked.voters.length)) this.parts.onRemoved();
+  }
+
+  private heardStatus(from: Speaker, message: FormationMessage): void {
+    const { state, proposal, peers } = message;
+    if (state === 'formed') this.countDenial(from, peers);
+    if (!this.forming || !this.concerns(from.id)) return;
+    this.learn(from, message);
+    if (state === 'formed') {
+      const heard = this.heard.get(from.id);
+      if (heard !== undefined) this.heard.set(from.id, { ...heard, intends: null });
+      if (proposal !== null && this.isAccepted(proposal)) this.formed();
+      // One that has lost its data, or is left of a cluster that is gone, has nobody to join.
+      else if (peers.length > 0) {
+        this.existing = from.id;
+        this.heardFormed(from);
+      }
+      return;
+    }
+    this.compare(from, peers, state === 'accepted' ? (proposal?.members.map(({ id }) => id) ?? peers) : peers);
+    if (state === 'accepted' && proposal !== null) {
+      if (proposal.id === this.proposed?.id) this.acceptances.add(from.id);
+      else if (proposal.id === this.promised.id && !hasAccepted(this.promised)) this.withdraw();
+    }
+    this.proceed();
+  }
+
+  private concerns(id: string): boolean {
+    const isAmong = (nodes: readonly PeerAddress[]): boolean => nodes.some((node) => node.id === id);
+    return this.parts.discovers || isAmong(this.parts.founders()) || isAmong(this.promised.members);
+  }
+
+  /** Whether what was accepted, or is proposed, can still be founded. */
+  private learn(from: Speaker, message: FormationMessage): void {
+    if (message.proposal !== null) this.highestId = higherId(this.highestId, message.proposal.id);
+    if (this.proposed !== null && isLost(this.proposed, from, message)) this.proposed = null;
+    if (!this.isBound || !isLost(this.promised, from, message)) return;
+    this.parts.logger.info(
+      { peer: from.id },
+      'the founding members that were accepted cannot found a cluster any more',
+    );
+    this.isFreed = true;
+  }
+
+  private compare({ id, incarnation }: Speaker, theirs: readonly string[], intends: readonly string[]): void {
+    const { discovers, logger } = this.parts;
+    const ours = this.founderIds;
+    const agrees = theirs.join() === ours.join();
+    this.heard.set(id, { incarnation, agrees, intends });
+    if (agrees || !ours.includes(id)) return;
+    const fields = { peer: id, theirs, ours };
+    if (discovers) logger.debug(fields, 'a peer sees other founding members; looking again');
+    else logger.warn(fields, 'a peer was configured with other founding members; no cluster is formed');
+  }
+
+  /** The other belongs to a cluster that exists. */
+  private heardFormed(from: Speaker): void {
+    const { discovers, onFormedWithout } = this.parts;
+    if (!discovers || this.promised.id === foundsNothing.id) onFormedWithout(from.id);
+    else if (!this.isBound && this.writing === null) this.promise(foundsNothing, () => onFormedWithout(from.id));
+  }
+
+  private isAccepted({ id, members }: FormationProposal): boolean {
+    return members.length > 0 && hasAccepted(this.promised) && id === this.promised.id;
+  }
+
+  /** Another node is bound by something that this one no longer proposes: going beyond it sets the other free. */
+  private withdraw(): void {
+    if (this.writing !== null) return;
+    this.promise({ id: this.nextId(), members: [] }, () => this.proceed());
+  }
+
+  /** The proposer moves on when everybody has accepted, and when everybody is known and sees the same founders. */
+  proceed(): void {
+    if (!this.forming || this.writing !== null) return;
+    const { proposed, acceptances } = this;
+    const { nodeId } = this.parts;
+    if (proposed?.members.every(({ id }) => id === nodeId || acceptances.has(id)) === true) {
+      this.promise(proposed, () => this.formed());
+      return;
+    }
+    if (proposed !== null && this.isCurrent(proposed)) return;
+    this.proposed = null;
+    const ids = this.founderIds;
+    const isReady = ids[0] === nodeId && !this.isBound && ids.every((id) => this.heard.get(id)?.agrees);
+    if (isReady && this.uncleared.length === 0 && this.parts.mayPropose()) this.propose();
+  }
+
+  /** These are still the founders, with the same data. */
+  private isCurrent({ members }: FormationProposal): boolean {
+    const isSame = ({ id, incarnation }: Member): boolean => this.heard.get(id)?.incarnation === incarnation;
+    return idsOf(members) === this.founderIds.join() && members.every(isSame);
+  }
+
+  private propose(): void {
+    const members: Member[] = this.parts.founders().map(({ id, address, port }) => {
+      return { id, address, port, incarnation: this.heard.get(id)!.incarnation };
+    });
+    const proposal = { id: this.nextId(), members };
+    this.promise({ id: proposal.id, members: [] }, () => {
+      this.proposed = proposal;
+      this.acceptances.clear();
+      for (const { id } of members) if (id !== this.parts.nodeId) this.tell(id, 'propose');
+      this.proceed();
+    });
+  }
+
+  private nextId(): string {
+    // The id of the accepted proposal becomes the cluster UUID.
+    const { incarnation, clock } = this.parts;
+    return idAfter(higherId(this.highestId, this.promised.id), makeOrigin(incarnation, clock.wallNow()));
+  }
+
+  private heardProposal(from: Speaker, message: FormationMessage): void {
+    const { proposal } = message;
+    if (!this.forming || this.writing !== null || proposal === null) return;
+    this.learn(from, message);
+    const answer = (): void => this.tell(from.id, 'status');
+    const isOpen = !this.isBound && proposal.id > this.promised.id;
+    if (isOpen && this.fits(from, proposal)) {
+      this.promise(proposal, answer);
+      return;
+    }
+    if (isOpen) {
+      this.parts.logger.warn({ peer: from.id }, 'a founding proposal does not fit this node and was not accepted');
+    }
+    // The proposer learns from it why not.
+    answer();
+  }
+
+  /** Made by its lowest id, with this node's data among the founders, and with those that this node expects. */
+  private fits(from: Speaker, { id, members }: FormationProposal): boolean {
+    const { nodeId, incarnation, discovers, options } = this.parts;
+    if (higherId('', id) !== id || proposerOf(members) !== from.id) return false;
+    if (members.find((member) => member.id === nodeId)?.incarnation !== incarnation) return false;
+    return discovers ? members.length === options.bootstrapExpect : idsOf(members) === this.founderIds.join();
+  }
+
+  private heardCommit({ proposal }: FormationMessage): void {
+    if (this.forming && this.writing === null && proposal !== null && this.isAccepted(proposal)) this.formed();
+  }
+
+  /** Goes on to a higher proposal, durably and for ever. */
+  private promise(promised: FormationProposal, then: () => void): void {
+    this.writing = this.parts.storage
+      .set(formationKey, encodeRecord(promised), { sync: true })
+      .then(() => {
+        this.writing = null;
+        this.promised = promised;
+        this.isFreed = false;
+        this.proposed = null;
+        this.parts.onPromised();
+        if (!this.stopped) then();
+      })
+      .catch((error: unknown) => this.parts.onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED')));
+  }
+
+  /** Everybody has accepted what this node has accepted. */
+  private formed(): void {
+    const { nodeId, onFormed } = this.parts;
+    const { id: origin, members } = this.promised;
+    this.timer?.cancel();
+    this.hasFounded = true;
+    onFormed(votersOnly(members, origin), proposerOf(members) === nodeId);
+    for (const { id } of members) if (id !== nodeId) this.tell(id, 'commit');
+  }
+}
+
+function idsOf(members: readonly PeerAddress[]): string {
+  return members
+    .map(({ id }) => id)
+    .sort()
+    .join();
+}

@@ -1,0 +1,103 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import { sourceOf } from '../../log/origin.js';
+import type { RaftTuning } from '../config/options.js';
+import type { LeaderCalls } from '../loop/leader-rpc.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import { isDialable, isLoopback, type Place } from './discovered-peers.js';
+
+/** Where the node that asks is reached. Who it is, its connection says. */
+interface JoinRequest extends Place {
+  /** The backup that it was restored from. */
+  readonly source?: string;
+}
+
+/** Empty when the node was added; else why not. */
+interface JoinAnswer {
+  readonly refusal: string;
+}
+
+export interface JoiningParts {
+  readonly replica: Replica;
+  readonly peerCalls: PeerCalls;
+  readonly leaderCalls: LeaderCalls;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly options: Pick<RaftTuning, 'membershipTimeoutMs' | 'electionTimeoutMaxMs' | 'electionTimeoutMinMs'>;
+  address(): Place;
+  /** The node has this cluster's backup, and so nothing to catch up with. */
+  onRestoredPeer(id: string): void;
+}
+
+/**
+ * A node that finds a cluster asks a member to be added, over a connection that shows who it is; any member passes it on to
+ * the leader. A member that has moved says where it is now in the same way.
+ */
+export class Joining {
+  private askedAt = Number.NEGATIVE_INFINITY;
+  private hasMoved = false;
+
+  constructor(private readonly parts: JoiningParts) {
+    parts.peerCalls.on('join', (from, request: JoinRequest) => this.add(from, request));
+  }
+
+  /** `peer` belongs to the cluster. */
+  ask(peer: string): void {
+    const { peerCalls, clock, logger, options, address } = this.parts;
+    // Every member that is heard is asked in turn, and none of them in a hurry: adding a node waits for it to catch up.
+    if (clock.now() < this.askedAt + 2 * options.electionTimeoutMaxMs) return;
+    this.askedAt = clock.now();
+    logger.info({ peer }, 'asking to be added to the cluster');
+    peerCalls.ask(peer, 'join', address(), ({ refusal }: JoinAnswer) => {
+      if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node; it will ask again');
+    });
+  }
+
+  /** `peer` has started a cluster from the backup that this node was restored from. Others may be joining at once. */
+  askRestored(peer: string, place: Place, source: string): void {
+    const { peerCalls, clock, logger, options } = this.parts;
+    if (clock.now() < this.askedAt + options.electionTimeoutMinMs / 2) return;
+    this.askedAt = clock.now();
+    peerCalls.ask(peer, 'join', { ...place, source }, ({ refusal }: JoinAnswer) => {
+      if (refusal !== '') logger.info({ peer, refusal }, 'the restored cluster has not added this node yet');
+    });
+  }
+
+  /** A leader is known: it learns where this member is, unless it knows. */
+  announceAddress(): void {
+    const { replica, leaderCalls, clock, logger, options, address } = this.parts;
+    const member = replica.configuration.members.find(({ id }) => id === replica.id);
+    const now = address();
+    if (this.hasMoved || member === undefined) return;
+    if (member.address === now.address && member.port === now.port) return;
+    // It listens everywhere, and knows less than those who have listed it.
+    if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
+    this.hasMoved = true;
+    logger.info({ before: `${member.address}:${member.port}`, now: `${now.address}:${now.port}` }, 'has moved');
+    leaderCalls
+      .call('updateNode', { id: replica.id, ...now }, options.membershipTimeoutMs, true)
+      .catch((error: unknown) => {
+        this.hasMoved = false;
+        logger.warn({ err: error }, 'the cluster does not know yet that this node has moved; it will be told again');
+        clock.setTimer(() => this.announceAddress(), options.electionTimeoutMaxMs);
+      });
+  }
+
+  private async add({ id }: Speaker, { address, port, source }: JoinRequest): Promise<JoinAnswer> {
+    const { replica, leaderCalls, options } = this.parts;
+    try {
+      if (source === sourceOf(replica.configuration.origin)) this.parts.onRestoredPeer(id);
+      else if (replica.wasRemoved(id)) {
+        const message = `node '${id}' was removed from this cluster; run addNode('${id}') if it is to come back`;
+        throw new RaftError('RAFT_NODE_REMOVED', message);
+      }
+      await leaderCalls.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);
+      return { refusal: '' };
+    } catch (error) {
+      return { refusal: RaftError.from(error).message };
+    }
+  }
+}

@@ -1,0 +1,205 @@
+import type { Clock } from '../../contracts/clock.js';
+import type { PeerAddress } from '../../contracts/transport.js';
+import type { Identity } from '../../disk/identity.js';
+import type { HeldStart } from '../../disk/unstarted.js';
+import { memberOf } from '../../log/configuration.js';
+import type { ResolvedOptions } from '../config/options.js';
+import type { Admission } from '../identity/admission-client.js';
+import type { Driver } from '../loop/driver.js';
+import type { Emitter } from '../loop/emitter.js';
+import type { LeaderCalls } from '../loop/leader-rpc.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import { Members } from './address-book.js';
+import { isSamePlace, type Neighbours, neighboursOf, type Place } from './discovered-peers.js';
+import { Formation } from './formation.js';
+import { foundersOf } from './initial-members.js';
+import { Joining } from './join.js';
+import { OwnAddress } from './own-address.js';
+import { PeerAgreement } from './peer-agreement.js';
+import { type PeerReport, Probes } from './probes.js';
+import { RestoredStart } from './restored-start.js';
+
+export interface RendezvousParts {
+  readonly options: Omit<ResolvedOptions<never, never, never, never>, 'codec' | 'resultCodec' | 'stateMachine'>;
+  readonly identity: Identity;
+  readonly held: HeldStart | null;
+  readonly replica: Driver['replica'];
+  readonly driver: Driver;
+  readonly clock: Clock;
+  readonly emitter: Emitter;
+  readonly peerCalls: PeerCalls;
+  readonly leaderCalls: LeaderCalls;
+  readonly admission: Admission;
+  /** Whether messages to the peer arrive. */
+  isReached(id: string): boolean;
+  onRestoredPeer(id: string): void;
+  onHealthChanged(): void;
+  onRemoved(): void;
+  onFailure(error: unknown): void;
+}
+
+/** How nodes find each other and become one cluster: they found it, or join it, and know where its members are. */
+export class Rendezvous {
+  readonly formation: Formation;
+  readonly members: Members;
+  readonly probes: Probes;
+  readonly restoredStart: RestoredStart;
+  readonly agreement: PeerAgreement;
+  private readonly joining: Joining;
+  private readonly ownAddress: OwnAddress;
+  private readonly neighbours: Neighbours | null;
+  /** Members under whose name a node with other storage has started, with the incarnation that they should have. */
+  private readonly mismatches = new Map<string, string>();
+
+  constructor(private readonly parts: RendezvousParts) {
+    const { options, replica, clock, admission } = parts;
+    const { transport, logger } = options;
+    this.neighbours = neighboursOf(options, clock, {
+      isStranger: (id) => this.members.isStranger(id),
+      onChange: () => this.members.syncPeers(),
+    });
+    const accepted = (): readonly PeerAddress[] => this.formation.accepted;
+    this.members = new Members({ ...parts, transport, logger, accepted, neighbours: this.neighbours });
+    // Any member passes on the wish to join, with a registry or without.
+    const advertised = (): Place => this.neighbours?.place ?? transport.address();
+    this.joining = new Joining({ ...parts, logger, address: advertised });
+    this.ownAddress = new OwnAddress({ ...parts, advertised });
+    const probes = new Probes({
+      ...parts,
+      peers: () => this.members.peers,
+      address: () => this.ownAddress.current,
+      dialled: (id) => this.members.dialled(id),
+      held: () => this.restoredStart.report,
+      onAsked: (from, place) => this.members.heardFrom(from, place),
+      onAnswered: (id, report) => this.answered(id, report),
+    });
+    this.probes = probes;
+    this.restoredStart = new RestoredStart(parts.held, {
+      ...parts,
+      probes,
+      peers: () => (this.waitsForRegistry ? null : this.listed),
+      join: (peer, source) => this.joining.askRestored(peer, this.ownAddress.current, source),
+      onStarted: () => admission.start(),
+    });
+    this.agreement = new PeerAgreement({
+      replica,
+      options,
+      probes,
+      discovered: () => this.registered,
+      hasOtherData: (id) => this.hasOtherData(id),
+      onChange: parts.onHealthChanged,
+    });
+    this.formation = this.makeFormation(advertised);
+  }
+
+  get waitsForRegistry(): boolean {
+    return this.neighbours?.hasAnswered === false && this.parts.options.peers.length === 0;
+  }
+
+  start(): void {
+    this.neighbours?.start();
+    this.probes.poll(this.parts.clock.now());
+    this.formation.start();
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([this.neighbours?.stop(), this.formation.stop(), this.restoredStart.stop()]);
+  }
+
+  /** Called about once a heartbeat. */
+  poll(now: number): void {
+    this.probes.poll(now);
+    this.restoredStart.poll(now);
+    this.agreement.poll(now);
+  }
+
+  unreachable(id: string, reason: string): void {
+    this.probes.unreachable(id, reason);
+    this.members.unreachable(id);
+  }
+
+  leaderKnown(): void {
+    if (this.neighbours !== null) this.joining.announceAddress();
+    else this.ownAddress.leaderKnown();
+  }
+
+  /** A node with other storage has started under the name of the member that has incarnation `expected`. */
+  mismatch(id: string, expected: string): void {
+    this.mismatches.set(id, expected);
+  }
+
+  /** Whether the last node that was heard under this member's name had other storage. */
+  hasOtherData(id: string): boolean {
+    const expected = this.mismatches.get(id);
+    return expected !== undefined && expected === memberOf(this.parts.replica.configuration, id)?.incarnation;
+  }
+
+  private get registered(): readonly PeerAddress[] {
+    return this.neighbours?.nodes ?? [];
+  }
+
+  private get listed(): readonly string[] {
+    const { options, replica } = this.parts;
+    const ids = [...options.peers, ...this.registered].map(({ id }) => id);
+    return [...new Set(ids)].filter((id) => id !== replica.id).sort();
+  }
+
+  private answered(id: string, report: PeerReport | null): void {
+    const { replica, clock } = this.parts;
+    const member = memberOf(replica.configuration, id);
+    if (member !== undefined && report !== null) {
+      if ([report.incarnation, ''].includes(member.incarnation)) this.mismatches.delete(id);
+      // Only the leader's configuration is sure to be current.
+      else if (replica.leadership !== null) this.mismatch(id, member.incarnation);
+      if (report.dials !== null && report.origin === replica.configuration.origin)
+        this.ownAddress.reachedAt(report.dials);
+    }
+    this.restoredStart.poll(clock.now());
+    if (!replica.hasCluster) this.formation.proceed();
+  }
+
+  /** An entry of this node in its own `peers` that no other founder dials gives way to one that they do. */
+  private withReachedAddress(founders: readonly PeerAddress[]): readonly PeerAddress[] {
+    const { id: self } = this.parts.replica;
+    const dialled = founders.flatMap(({ id }) => this.probes.of(id).report?.dials ?? []);
+    return founders.map((peer) => {
+      const isKept = peer.id !== self || dialled.length === 0 || dialled.some((place) => isSamePlace(place, peer));
+      return isKept ? peer : { id: self, ...dialled[0]! };
+    });
+  }
+
+  private makeFormation(advertised: () => Place): Formation {
+    const { options, identity, replica, driver, clock, emitter, admission, onRemoved, onFailure } = this.parts;
+    const { transport, storage, logger, discovery, peers, autoJoin } = options;
+    const { nodeId, incarnation } = identity;
+    const everybody = (): readonly PeerAddress[] => [{ id: nodeId, ...advertised() }, ...this.registered];
+    const founders = (): readonly PeerAddress[] =>
+      this.waitsForRegistry ? [] : this.withReachedAddress(foundersOf(options, everybody));
+    return new Formation({
+      nodeId,
+      incarnation,
+      discovers: discovery !== undefined && peers.length === 0,
+      founders,
+      mayPropose: () => founders().every(({ id }) => id === nodeId || this.probes.of(id).isAnswered),
+      neighbours: () => this.registered,
+      storage,
+      transport,
+      clock,
+      logger,
+      options,
+      isFormed: () => replica.log.lastIndex > 0 || !replica.log.isWhole || identity.formerly.length > 0,
+      onFormedWithout: (peer) => {
+        admission.spokenTo(peer);
+        if (autoJoin && this.neighbours !== null) this.joining.ask(peer);
+      },
+      onFormed: (configuration, proposedHere) => {
+        emitter.emit('cluster.formed', { members: configuration.voters });
+        driver.input(() => replica.bootstrap(configuration, proposedHere, driver.time()));
+      },
+      onPromised: () => this.members.syncPeers(),
+      membersNow: () => this.members.ids,
+      onRemoved,
+      onFailure,
+    });
+  }
+}

@@ -1,0 +1,73 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { PeerAddress } from '../../contracts/transport.js';
+import { memberOf } from '../../log/configuration.js';
+import type { LeaderCalls } from '../loop/leader-rpc.js';
+import { isDialable, isLoopback, isSamePlace, type Place } from './discovered-peers.js';
+
+export interface OwnAddressParts {
+  readonly replica: Replica;
+  readonly leaderCalls: LeaderCalls;
+  readonly options: {
+    readonly peers: readonly PeerAddress[];
+    readonly logger: Logger;
+    readonly membershipTimeoutMs: number;
+  };
+  /** What the transport advertises. */
+  advertised(): Place;
+}
+
+/**
+ * Corrects this node's address in the membership after it has moved. The new address becomes durable only when a member
+ * has dialled it successfully, or when there is no other member to ask.
+ */
+export class OwnAddress {
+  private isUpdating = false;
+  private hasCheckedAlone = false;
+
+  constructor(private readonly parts: OwnAddressParts) {}
+
+  /** Where this node believes that it is reached. */
+  get current(): Place {
+    const { address, port } = this.configured ?? this.parts.advertised();
+    return { address, port };
+  }
+
+  /** A member reaches this node at `place`. */
+  reachedAt(place: Place): void {
+    if (isSamePlace(place, this.current) || isSamePlace(place, this.parts.advertised())) this.update(place);
+  }
+
+  leaderKnown(): void {
+    const { replica } = this.parts;
+    if (this.hasCheckedAlone) return;
+    this.hasCheckedAlone = true;
+    const [only, other] = replica.configuration.members;
+    if (only === undefined || other !== undefined || !isDialable(this.current.address)) return;
+    // A transport that listens everywhere advertises loopback, and knows less than whoever stored the address.
+    if (this.configured !== undefined || !isLoopback(this.current) || isLoopback(only)) this.update(this.current);
+  }
+
+  private get configured(): PeerAddress | undefined {
+    return this.parts.options.peers.find(({ id }) => id === this.parts.replica.id);
+  }
+
+  private update({ address, port }: Place): void {
+    const { replica, leaderCalls, options } = this.parts;
+    const stored = memberOf(replica.configuration, replica.id);
+    if (this.isUpdating || replica.leader === null || stored === undefined || isSamePlace(stored, { address, port }))
+      return;
+    this.isUpdating = true;
+    options.logger.info(
+      { before: `${stored.address}:${stored.port}`, now: `${address}:${port}` },
+      'updating the address of this node',
+    );
+    leaderCalls
+      .call('updateNode', { id: replica.id, address, port }, options.membershipTimeoutMs, true)
+      // The next response of a member leads here again.
+      .catch((error: unknown) => options.logger.debug({ err: error }, 'the address was not updated'))
+      .finally(() => {
+        this.isUpdating = false;
+      });
+  }
+}

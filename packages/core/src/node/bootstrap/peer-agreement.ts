@@ -1,0 +1,110 @@
+import type { ClusterWarning } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { PeerAddress } from '../../contracts/transport.js';
+import { memberOf } from '../../log/configuration.js';
+import { originOf } from '../identity/admission-server.js';
+import { isSamePlace } from './discovered-peers.js';
+import type { Probes } from './probes.js';
+
+export interface PeerAgreementParts {
+  readonly replica: Replica;
+  readonly probes: Pick<Probes, 'of'>;
+  readonly options: {
+    readonly peers: readonly PeerAddress[];
+    readonly logger: Logger;
+    readonly electionTimeoutMaxMs: number;
+  };
+  discovered(): readonly PeerAddress[];
+  /** Whether a node with other storage runs under the name of this member. */
+  hasOtherData(id: string): boolean;
+  onChange(): void;
+}
+
+/** How the built-in transports say that a peer has another cluster id. */
+const otherClusterId = /is in cluster |cluster \S+ is at this address|belongs to another cluster/;
+
+/** Nodes that join or leave disagree for a moment. In maximal election timeouts. */
+const grace = 2;
+
+/** Compares the configured and discovered peers with the stored membership, and reports where they disagree. */
+export class PeerAgreement {
+  warnings: readonly ClusterWarning[] = [];
+  /** Since when each finding has held, by its message. */
+  private since = new Map<string, number>();
+
+  constructor(private readonly parts: PeerAgreementParts) {}
+
+  poll(now: number): void {
+    const { options, onChange } = this.parts;
+    const findings = this.findings();
+    if (findings.length === 0 && this.since.size === 0) return;
+    this.since = new Map(findings.map(({ message }) => [message, this.since.get(message) ?? now]));
+    const graceMs = grace * options.electionTimeoutMaxMs;
+    const lasting = findings.filter(
+      ({ kind, message }) => kind === 'otherCluster' || now - this.since.get(message)! >= graceMs,
+    );
+    const added = lasting.filter(({ message }) => !this.warnings.some((known) => known.message === message));
+    if (added.length === 0 && lasting.length === this.warnings.length) return;
+    this.warnings = lasting;
+    for (const { peer, message, nextStep } of added) options.logger.warn({ peer }, `${message}: ${nextStep}`);
+    onChange();
+  }
+
+  private findings(): ClusterWarning[] {
+    const { replica, options, discovered } = this.parts;
+    const listed = new Map([...discovered(), ...options.peers].map((peer) => [peer.id, peer]));
+    const ids = new Set([...listed.keys(), ...replica.configuration.members.map(({ id }) => id)]);
+    return [...ids].flatMap(
+      (id) => this.ofOtherCluster(id) ?? (replica.hasCluster ? this.ofMembership(id) : null) ?? [],
+    );
+  }
+
+  private ofOtherCluster(peer: string): ClusterWarning | null {
+    const { replica, probes } = this.parts;
+    const { report, loss } = probes.of(peer);
+    const warning = { kind: 'otherCluster', peer, level: 'degraded' } as const;
+    if (loss !== null && otherClusterId.test(loss)) {
+      const nextStep = 'give all nodes the same clusterId, or correct the address in peers';
+      return { ...warning, message: `peer ${peer} belongs to another cluster, with another cluster id`, nextStep };
+    }
+    const [ours, theirs = ''] = [originOf(replica), report?.origin];
+    if (ours === '' || theirs === '' || ours === theirs) return null;
+    const call = memberOf(replica.configuration, peer) === undefined ? `addNode('${peer}')` : `replaceNode('${peer}')`;
+    const nextStep = `decide whose data to keep; to keep this cluster's, stop ${peer}, move its data directory aside, run ${call} here, and start it`;
+    return { ...warning, message: `peer ${peer} belongs to another cluster, with data of its own`, nextStep };
+  }
+
+  private ofMembership(peer: string): ClusterWarning | null {
+    const { replica, options, probes, hasOtherData } = this.parts;
+    const member = memberOf(replica.configuration, peer);
+    const configured = options.peers.find(({ id }) => id === peer);
+    if (member === undefined) {
+      if (peer === replica.id) return null;
+      const where = configured === undefined ? 'the registry' : 'peers';
+      const isGone = replica.wasRemoved(peer) && !probes.of(peer).isAnswered;
+      const message = `${peer} is listed in ${where}, but is not a member`;
+      const nextStep = `run addNode('${peer}'), or take it out of ${where}`;
+      return { kind: 'notMember', peer, level: isGone ? 'notice' : 'degraded', message, nextStep };
+    }
+    if (hasOtherData(peer)) {
+      const message = `member ${peer} was started with empty or replaced storage`;
+      const nextStep = `start it with its original data, or run replaceNode('${peer}')`;
+      return { kind: 'otherData', peer, level: 'degraded', message, nextStep };
+    }
+    if (options.peers.length === 0) return null;
+    if (configured === undefined) {
+      const nextStep = 'add it there before the next restart, so that it is found if its address changes';
+      return { kind: 'notListed', peer, level: 'notice', message: `member ${peer} is not listed in peers`, nextStep };
+    }
+    if (isSamePlace(configured, member)) return null;
+    const message = `peers lists ${peer} at ${configured.address}:${configured.port}, but its stored address is ${member.address}:${member.port}`;
+    return {
+      kind: 'otherAddress',
+      peer,
+      level: 'notice',
+      message,
+      nextStep: `correct peers, or run updateNode('${peer}')`,
+    };
+  }
+}

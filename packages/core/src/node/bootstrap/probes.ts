@@ -1,0 +1,107 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { HeldStart } from '../../disk/unstarted.js';
+import { originOf } from '../identity/admission-server.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { Place } from './discovered-peers.js';
+
+/** What a node tells anybody who asks, member or not. */
+export interface PeerReport {
+  /** The UUID of its cluster; empty when it has none, or is catching up with a new one. */
+  readonly origin: string;
+  readonly incarnation: string;
+  readonly leader: string | null;
+  /** Set while it holds back the start of a restored or recovered cluster. */
+  readonly held: Omit<HeldStart, 'firstBlock'> | null;
+  /** Where it dials the node that asked: the response has arrived, so that address works. */
+  readonly dials: Place | null;
+}
+
+export interface Probe {
+  /** The latest response; null before the first, after messages were lost, and from the first release, which gives none. */
+  readonly report: PeerReport | null;
+  /** It has responded, and no message to it was lost since. */
+  readonly isAnswered: boolean;
+  /** Why messages to it are lost; null while they arrive, as far as it is known. */
+  readonly loss: string | null;
+}
+
+export interface ProbesParts {
+  readonly replica: Replica;
+  readonly peerCalls: PeerCalls;
+  readonly clock: Clock;
+  readonly options: { readonly heartbeatIntervalMs: number; readonly electionTimeoutMinMs: number };
+  /** The other members, and the configured and discovered peers. */
+  peers(): readonly string[];
+  address(): Place;
+  dialled(id: string): Place | null;
+  held(): PeerReport['held'];
+  /** A peer is up, and says where. */
+  onAsked(from: Speaker, address: Place): void;
+  onAnswered(id: string, report: PeerReport | null): void;
+}
+
+const unknown: Probe = Object.freeze({ report: null, isAnswered: false, loss: null });
+/** In minimal election timeouts. */
+const refreshEvery = 10;
+
+/** Asks every known peer which cluster it belongs to: often while something is unsettled, else now and then. */
+export class Probes {
+  private readonly probes = new Map<string, Probe>();
+  private readonly askedAt = new Map<string, number>();
+
+  constructor(private readonly parts: ProbesParts) {
+    parts.peerCalls.on('identify', (from, address: Place): PeerReport => {
+      const { replica, held, dialled, onAsked } = parts;
+      onAsked(from, address);
+      const { leader, options } = replica;
+      return {
+        origin: originOf(replica),
+        incarnation: options.incarnation,
+        leader,
+        held: held(),
+        dials: dialled(from.id),
+      };
+    });
+  }
+
+  of(id: string): Probe {
+    return this.probes.get(id) ?? unknown;
+  }
+
+  unreachable(id: string, reason: string): void {
+    if (this.askedAt.has(id)) this.probes.set(id, { ...unknown, loss: reason });
+  }
+
+  /** Called about once a heartbeat. */
+  poll(now: number): void {
+    const { replica, options, peers, held } = this.parts;
+    const ids = peers();
+    for (const id of this.askedAt.keys()) if (!ids.includes(id)) this.forget(id);
+    const isStarting = !replica.hasCluster || held() !== null;
+    for (const id of ids) {
+      const { isAnswered, report } = this.of(id);
+      const isSettled = isAnswered && (report === null || report.origin === originOf(replica));
+      const everyMs = isStarting ? 0 : (isSettled ? refreshEvery : 1) * options.electionTimeoutMinMs;
+      if (now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) >= everyMs) this.ask(id);
+    }
+  }
+
+  /** Asks now. `then` runs when the response has arrived. */
+  ask(id: string, then?: () => void): void {
+    const { peerCalls, clock, address, onAnswered } = this.parts;
+    const answered = (report: PeerReport | null): void => {
+      this.probes.set(id, { report, isAnswered: true, loss: null });
+      onAnswered(id, report);
+      then?.();
+    };
+    this.askedAt.set(id, clock.now());
+    peerCalls.ask(id, 'identify', address(), answered, () => answered(null));
+  }
+
+  private forget(id: string): void {
+    this.askedAt.delete(id);
+    this.probes.delete(id);
+  }
+}

@@ -1,0 +1,183 @@
+import type { Replica } from '../../consensus/replica.js';
+import { majority } from '../../consensus/state/quorum.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { Storage } from '../../contracts/storage.js';
+import { unstartedKey } from '../../disk/keys.js';
+import type { HeldStart } from '../../disk/unstarted.js';
+import { sourceOf } from '../../log/origin.js';
+import { isAfter } from '../../log/terms.js';
+import type { Driver } from '../loop/driver.js';
+import type { PeerReport, Probes } from './probes.js';
+
+export interface RestoredStartParts {
+  readonly replica: Replica;
+  readonly driver: Pick<Driver, 'input' | 'time'>;
+  readonly probes: Pick<Probes, 'of'>;
+  readonly options: { readonly storage: Storage; readonly logger: Logger; readonly electionTimeoutMaxMs: number };
+  /** The configured and discovered peers; null while the registry has not answered. */
+  peers(): readonly string[] | null;
+  /** Asks a member of the cluster that was restored from `source` to add this node. */
+  join(peer: string, source: string): void;
+  onStarted(): void;
+  onFailure(error: unknown): void;
+}
+
+interface Obstacle {
+  readonly reason: string;
+  /** It does not go away by waiting. */
+  readonly isConflict: boolean;
+}
+
+/**
+ * Makes one cluster of nodes that were restored from one backup: the one with the lowest id starts it, and the others join.
+ * A node starts nothing while a peer holds another backup or recovery, since that would make two clusters.
+ */
+export class RestoredStart {
+  private held: HeldStart | null;
+  private readonly since: number;
+  /** Why the cluster has not started, in words for `why()`. */
+  private obstacle: Obstacle = { reason: 'asks its peers whether they were restored too', isConflict: false };
+  private logged = '';
+  /** An operator adds members here, so this node is the one that was meant to start. */
+  private isChosen = false;
+  private hasSeenCluster = false;
+  private starting: Promise<void> | null = null;
+
+  constructor(
+    held: HeldStart | null,
+    private readonly parts: RestoredStartParts,
+  ) {
+    this.held = held;
+    this.since = parts.replica.time.now;
+  }
+
+  /** Null once this node has started or joined the new cluster. */
+  get report(): PeerReport['held'] {
+    if (this.held?.kind === 'restored' && this.parts.replica.hasCluster) this.held = null;
+    if (this.held === null) return null;
+    const { kind, source, last } = this.held;
+    return { kind, source, last };
+  }
+
+  get why(): string | null {
+    const { report } = this;
+    if (report === null) return null;
+    return `was ${report.kind === 'restored' ? `restored from backup ${report.source}` : 'recovered'} and ${this.obstacle.reason}`;
+  }
+
+  /** While the start is held, only the cluster that was restored from the same backup is heard. */
+  ignores(id: string): boolean {
+    return this.held !== null && this.report !== null && !(this.held.kind === 'restored' && this.isSibling(id));
+  }
+
+  choose(): void {
+    this.isChosen = true;
+    this.poll(this.parts.driver.time().now);
+  }
+
+  async stop(): Promise<void> {
+    this.held = null;
+    await this.starting;
+  }
+
+  poll(now: number): void {
+    if (this.report === null || this.starting !== null) return;
+    const held = this.held!;
+    const peers = this.parts.peers();
+    const obstacle = peers === null ? this.withoutRegistry() : this.obstacleAmong(peers, held, now);
+    if (obstacle === null) {
+      this.start(held);
+      return;
+    }
+    this.obstacle = obstacle;
+    const isOverdue = now - this.since > 5 * this.parts.options.electionTimeoutMaxMs;
+    if (obstacle.reason === this.logged || !(obstacle.isConflict || isOverdue)) return;
+    this.logged = obstacle.reason;
+    this.parts.options.logger[obstacle.isConflict ? 'error' : 'warn']({}, `this node ${this.why}`);
+  }
+
+  private withoutRegistry(): Obstacle | null {
+    if (this.isChosen) return null;
+    return { reason: 'waits for the registry, to ask its peers whether they were restored too', isConflict: false };
+  }
+
+  private obstacleAmong(peers: readonly string[], held: HeldStart, now: number): Obstacle | null {
+    const { probes, options } = this.parts;
+    const found = held.kind === 'restored' ? this.againstRestore(peers, held) : this.againstRecovery(peers, held);
+    if (found !== null || this.isChosen) return found;
+    // Also those that refuse connections: nodes that are started together listen a moment apart.
+    const unheard = peers.filter((id) => !probes.of(id).isAnswered);
+    if (unheard.length === 0 || now - this.since >= options.electionTimeoutMaxMs) return null;
+    return { reason: `asks ${unheard.join(', ')} whether they were ${held.kind} too`, isConflict: false };
+  }
+
+  private againstRestore(peers: readonly string[], { source }: HeldStart): Obstacle | null {
+    const { probes, replica, join } = this.parts;
+    const reportOf = (id: string): PeerReport | null => probes.of(id).report;
+    const siblings = peers.filter((id) => this.isSibling(id));
+    const sibling = siblings.find((id) => reportOf(id)!.leader === id) ?? siblings[0];
+    this.hasSeenCluster ||= sibling !== undefined;
+    if (sibling !== undefined) join(sibling, source);
+    if (this.hasSeenCluster)
+      return { reason: 'is joining the cluster that a peer has started from it', isConflict: false };
+    const holders = peers.filter((id) => reportOf(id)?.held != null);
+    const same = holders.filter((id) => reportOf(id)!.held!.source === source);
+    const others = holders.filter((id) => !same.includes(id));
+    if (others.length > 0 && same.length + 1 < majority(peers.length + 1)) {
+      const next = 'move the data directory aside on the nodes with the wrong one, and restore the same backup on all';
+      return {
+        reason: `cannot start, because ${others.join(', ')} had another backup restored: ${next}`,
+        isConflict: true,
+      };
+    }
+    const running = peers.filter((id) => reportOf(id)?.leader != null);
+    if (running.length > 0 && !this.isChosen) {
+      const next = `to join it, move this node's data directory aside and run replaceNode('${replica.id}') there; to replace it, stop its nodes`;
+      return {
+        reason: `cannot start, because another cluster is running on ${running.join(', ')}: ${next}`,
+        isConflict: true,
+      };
+    }
+    const first = peers.find(
+      (id) => id < replica.id && (same.includes(id) || !(probes.of(id).isAnswered || this.isChosen)),
+    );
+    if (first === undefined) return null;
+    const next = `start ${first}; or, to continue from this node alone, run addNode() here for the other members`;
+    return {
+      reason: `waits for ${first}, which starts the cluster if it was restored too: ${next}`,
+      isConflict: false,
+    };
+  }
+
+  /** Of several survivors that were all recovered, the one with the most complete log starts. */
+  private againstRecovery(peers: readonly string[], { source, last }: HeldStart): Obstacle | null {
+    const { probes, replica } = this.parts;
+    const rival = peers.find((id) => {
+      const theirs = probes.of(id).report?.held;
+      if (theirs?.source !== source) return this.isSibling(id);
+      return isAfter(theirs.last, last) || (!isAfter(last, theirs.last) && id < replica.id);
+    });
+    if (rival === undefined) return null;
+    const next = `move this node's data directory aside, run addNode('${replica.id}') on ${rival}, and start it again`;
+    return {
+      reason: `cannot start, because ${rival} was recovered too and only one may be: ${next}`,
+      isConflict: true,
+    };
+  }
+
+  /** Whether the peer belongs to a cluster that was started from the same source. */
+  private isSibling(id: string): boolean {
+    const { report } = this.parts.probes.of(id);
+    return report !== null && report.held === null && sourceOf(report.origin) === this.held?.source;
+  }
+
+  private start({ firstBlock }: HeldStart): void {
+    const { options, driver, replica, onStarted, onFailure } = this.parts;
+    this.starting = options.storage.delete(unstartedKey, { sync: true }).then(() => {
+      if (this.held === null) return;
+      this.held = null;
+      if (firstBlock !== null) driver.input(() => replica.startRestored(firstBlock, driver.time()));
+      onStarted();
+    }, onFailure);
+  }
+}

@@ -1,0 +1,459 @@
+import type { RaftEventType } from '../../api/events.js';
+import type { Observer } from '../../api/observer.js';
+import type { Clock, Random } from '../../contracts/clock.js';
+import type { Discovery } from '../../contracts/discovery.js';
+import { RaftError } from '../../contracts/errors.js';
+import { type Logger, type LoggerLike, silentLogger, toLogger } from '../../contracts/logger.js';
+import type { Codec, StateMachine } from '../../contracts/state-machine.js';
+import type { Storage } from '../../contracts/storage.js';
+import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import { isAddress } from '../../log/member-checks.js';
+import { boundedLogger } from '../../util/bounded-logger.js';
+import { systemClock, systemRandom } from '../../util/system-clock.js';
+import { messageOverheadBytes } from '../limits/capabilities.js';
+import { Observers } from '../loop/observers.js';
+import { jsonCodec } from './codecs.js';
+
+/** The numbers that shape a node. Every one has a default; durations are milliseconds, sizes bytes. */
+export interface RaftTuning {
+  /** How often a leader is heard from. Default 150. */
+  readonly heartbeatIntervalMs: number;
+  /** A follower that hears no leader for a random time between min and max stands for election. Default 1000. */
+  readonly electionTimeoutMinMs: number;
+  /** Default 2000. Must exceed the minimum. */
+  readonly electionTimeoutMaxMs: number;
+  /** Ask whether an election could be won before disturbing a leader (thesis 9.6). Default true. */
+  readonly preVote: boolean;
+  /** A leader that lost contact with a quorum steps down. Default true. */
+  readonly checkQuorum: boolean;
+  /** How long vote requests are ignored after a leader's message; 0 turns it off. Default `electionTimeoutMinMs`. */
+  readonly leaderStickinessMs: number;
+  /** A leader whose storage does not complete a write for this long steps down. Default `electionTimeoutMaxMs`. */
+  readonly diskStallTimeoutMs: number;
+  /**
+   * A node whose event loop was blocked for this long says so, and stops leading as the first thing that it does when it
+   * wakes. Default `electionTimeoutMaxMs`.
+   */
+  readonly loopStallTimeoutMs: number;
+  /**
+   * How long after a quorum was heard a leader may count on being the only one. Shortened by `maxClockDrift` and by what
+   * each follower states. Default 0.9 × `electionTimeoutMinMs`.
+   */
+  readonly leaderLeaseTimeoutMs: number;
+  /** By how much the speeds of two nodes' clocks may differ; shortens leases. Default 0.01, one percent. */
+  readonly maxClockDrift: number;
+  /** Allows `consistency: 'lease'`. Leases rest on clocks, so they are asked for and not given. Default false. */
+  readonly enableLeasedReads: boolean;
+  /** `false`: linearizable reads go through the log, as writes do. Slower, and it needs no read index. Default true. */
+  readonly enableReadIndex: boolean;
+  /**
+   * A leader that is removed has its successor stand for election at once. `false`: the others notice that it is gone by
+   * their election timeout. Default true.
+   */
+  readonly stepDownOnRemove: boolean;
+  /** Nodes with a higher `priority` stand for election earlier. Default false. */
+  readonly priorityElection: boolean;
+  /** 0 to 100. Default 0. */
+  readonly priority: number;
+  /** Entries in one append. Default 4096. */
+  readonly maxAppendEntries: number;
+  /** Bytes of entries in one append; one larger command still goes, alone. Default 1 MiB. */
+  readonly maxAppendBytes: number;
+  /** Appends on their way to one follower. Default 64. */
+  readonly maxInflightAppends: number;
+  /** Bytes on their way to one follower. Default 16 MiB. */
+  readonly maxInflightBytes: number;
+  /** One append at a time. Default false. */
+  readonly disablePipeline: boolean;
+  /** Proposals are refused with `RAFT_OVERLOADED` while more than this is not committed. Default 64 MiB. */
+  readonly maxUncommittedBytes: number;
+  /** Larger commands are refused with `RAFT_COMMAND_TOO_LARGE`. Default 1 MiB. */
+  readonly maxCommandBytes: number;
+  /** Calls of `apply` that wait at one time; more are refused with `RAFT_OVERLOADED`. Default 100 000. */
+  readonly maxPendingProposals: number;
+  /** Proposals gathered for one write. Default 4096. */
+  readonly replicationBatchSize: number;
+  /** How long a leader waits for more proposals before it writes; each waits for as long at most. Default 0: not at all. */
+  readonly maxBatchDelayMs: number;
+  /** Recent entries kept in memory. Default 64 MiB. */
+  readonly logCacheBytes: number;
+  /** Entries since the last snapshot that call for a new one; 0 turns snapshots by entries and by bytes off. Default 10 000. */
+  readonly snapshotThreshold: number;
+  /**
+   * The threshold is ignored until the log since the last snapshot has so many bytes, and as many as that snapshot. At twice
+   * as many, a snapshot is taken however few entries they are. Default 64 MiB.
+   */
+  readonly snapshotMinBytes: number;
+  /** A snapshot is also taken after this long, when there is anything new; 0 turns this off. Default 30 minutes. */
+  readonly snapshotIntervalMs: number;
+  /** Bytes of one chunk of a snapshot, on disk and in a message. Default 1 MiB. */
+  readonly snapshotChunkBytes: number;
+  /** Bytes of snapshots that one follower is sent per second; 0 is no limit. Default 0. */
+  readonly snapshotBytesPerSecond: number;
+  /** Entries kept after a snapshot, so that a follower a little behind needs none. Default 10 000. */
+  readonly trailingLogs: number;
+  /** Bytes kept after a snapshot at most, also for a live follower that needs them. Default 64 MiB. */
+  readonly trailingBytes: number;
+  /**
+   * How often the entries are dropped that a snapshot had to leave for a follower that was behind. 0: no entry is ever
+   * dropped, and the log grows for ever. Default one hour.
+   */
+  readonly compactionIntervalMs: number;
+  /** A client session that is silent for this long expires, by the clock of the cluster. Default one hour. */
+  readonly sessionTtlMs: number;
+  /** Default deadline of `apply`. Default 30 000. */
+  readonly applyTimeoutMs: number;
+  /** Default deadline of reads. Default 10 000. */
+  readonly readTimeoutMs: number;
+  /** Default deadline of membership changes and transfers. Default 30 000. */
+  readonly membershipTimeoutMs: number;
+  /** Default deadline of `snapshot`. Default 300 000. */
+  readonly snapshotTimeoutMs: number;
+  /**
+   * How often the boot number is raised while the node runs: an old copy of its data is certain to be noticed when it is
+   * older than this. 0: only at each start. Default 10 minutes.
+   */
+  readonly identityRenewalMs: number;
+  /**
+   * Bytes of the log and the latest snapshot that are read again per second, to find what has become unreadable while the
+   * other members still have it. Each read counts as at least 64 KiB; 0 turns this off. Default 1 MiB.
+   */
+  readonly scrubBytesPerSecond: number;
+  /**
+   * Commands are rejected with `RAFT_STORAGE_UNAVAILABLE` while less than this is free on the disk, so that compaction and
+   * membership changes have room. At most a quarter of the disk; 0 turns it off. Default 128 MiB.
+   */
+  readonly diskReserveBytes?: number;
+  /** `false`: writes survive a crash of the process but not of the machine. Loud. Default true. */
+  readonly syncWrites: boolean;
+  /**
+   * Memory that the log, its queues and what is in flight may take. Proposals are refused with `RAFT_OVERLOADED` at nine
+   * tenths of it, and past it the node's health is `degraded`. Default 1 GiB.
+   */
+  readonly maxMemoryBytes: number;
+  /** How often the health checks run by themselves; 0: only when `healthCheck()` is called. Default 10 000. */
+  readonly healthCheckIntervalMs: number;
+  /** A health check that takes longer has failed. Default 5 000. */
+  readonly healthCheckTimeoutMs: number;
+  /** Rounds of checks that have to fail in a row before the node is `unhealthy`. Default 3. */
+  readonly unhealthyThreshold: number;
+  /** Rounds that have to pass in a row before an `unhealthy` node is well again. Default 2. */
+  readonly healthyThreshold: number;
+  /** For how long a learner must have been healthy before it gets its vote by itself. Default 10 000; 0 waits for nothing. */
+  readonly stabilizationTimeMs: number;
+  /** A learner that is further behind than this is not healthy. Default 250 entries. */
+  readonly maxTrailingEntries: number;
+  /** A learner whose answer to a heartbeat is overdue by more than this is not healthy. Default 200. */
+  readonly lastContactThresholdMs: number;
+  /**
+   * Whether the leader removes members that are dead: `failed`, and silent for `autoRemoveAfterMs`. Never more than the
+   * rest can do without. Default false.
+   */
+  readonly deadServerCleanup: boolean;
+  /** Long enough for a reboot. 0: a member is removed as soon as its status is `failed`. Default 30 minutes. */
+  readonly autoRemoveAfterMs: number;
+  /** Dead members are kept where fewer voters than this would be left. Default 3. */
+  readonly minQuorum: number;
+  /** The time that the speeds and percentiles in `stats()` are about: this long, up to twice as long. Default 15,000. */
+  readonly statsPeriodMs: number;
+  /** Writes a line for every message, at level `debug`. Default false. */
+  readonly logRaftDetails: boolean;
+}
+
+/** What a node is made of. */
+export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {
+  /** 1 to 128 of `A-Z a-z 0-9 . _ -`; unique in the cluster, the same at every start. */
+  readonly nodeId: string;
+  /** Nodes of other clusters are refused. Default `default`. */
+  readonly clusterId?: string;
+  /**
+   * The initial members, this node among them, the same list on each. After the first start the stored membership holds,
+   * and this says where to look for members that have moved. Empty: wait to be added to an existing cluster. Default empty.
+   */
+  readonly peers?: readonly PeerAddress[];
+  /**
+   * A registry in which the nodes find each other. It says where they are, never who is a member. Default: none.
+   */
+  readonly discovery?: Discovery;
+  /**
+   * With `discovery` and without `peers`: the first cluster is founded by this many nodes once they are registered, the
+   * same number on each. Default: none is founded; the node waits for a cluster to join.
+   */
+  readonly bootstrapExpect?: number;
+  /** With `discovery`: a node without data asks the cluster that it finds to add it. Default true. */
+  readonly autoJoin?: boolean;
+  readonly stateMachine: StateMachine<C, R, Q, A>;
+  readonly storage: Storage;
+  readonly transport: Transport;
+  /** Where this node's administrators' interface is reached by the others and their users: `http://host:port`. */
+  readonly adminUrl?: string;
+  /** Events that nobody is told of. Default: none. */
+  readonly silentEvents?: readonly RaftEventType[];
+  /** How commands become bytes. Default: JSON. */
+  readonly codec?: Codec<C>;
+  /** How the results of session commands become bytes, to be told again to a client that repeats one. Default: JSON. */
+  readonly resultCodec?: Codec<R>;
+  /** A pino logger, or `console`, which gets the lines from `info` up. Default: silent. */
+  readonly logger?: LoggerLike;
+  /** Hears what the node does, for metrics and traces. More can be added by `RaftNode.observe`. */
+  readonly observer?: Observer;
+  /** Default: the system's clocks. */
+  readonly clock?: Clock;
+  /** Default: `Math.random`. */
+  readonly random?: Random;
+}
+
+/** All options decided and checked. */
+export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
+  readonly nodeId: string;
+  readonly clusterId: string;
+  readonly peers: readonly PeerAddress[];
+  readonly discovery?: Discovery;
+  readonly bootstrapExpect?: number;
+  readonly autoJoin: boolean;
+  readonly silentEvents: readonly RaftEventType[];
+  readonly stateMachine: StateMachine<C, R, Q, A>;
+  readonly storage: Storage;
+  readonly transport: Transport;
+  readonly adminUrl?: string;
+  readonly codec: Codec<C>;
+  readonly resultCodec: Codec<R>;
+  /** Adds the ids of node and cluster to every line. */
+  readonly logger: Logger;
+  readonly observers: Observers;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+const MiB = 1024 * 1024;
+
+/** The defaults of all numbers. */
+export const defaultTuning: Required<RaftTuning> = Object.freeze({
+  heartbeatIntervalMs: 150,
+  electionTimeoutMinMs: 1_000,
+  electionTimeoutMaxMs: 2_000,
+  preVote: true,
+  checkQuorum: true,
+  leaderStickinessMs: 1_000,
+  diskStallTimeoutMs: 2_000,
+  loopStallTimeoutMs: 2_000,
+  leaderLeaseTimeoutMs: 900,
+  maxClockDrift: 0.01,
+  enableLeasedReads: false,
+  enableReadIndex: true,
+  stepDownOnRemove: true,
+  priorityElection: false,
+  priority: 0,
+  maxAppendEntries: 4_096,
+  maxAppendBytes: MiB,
+  maxInflightAppends: 64,
+  maxInflightBytes: 16 * MiB,
+  disablePipeline: false,
+  maxUncommittedBytes: 64 * MiB,
+  maxCommandBytes: MiB,
+  maxPendingProposals: 100_000,
+  replicationBatchSize: 4_096,
+  maxBatchDelayMs: 0,
+  logCacheBytes: 64 * MiB,
+  snapshotThreshold: 10_000,
+  snapshotMinBytes: 64 * MiB,
+  snapshotIntervalMs: 30 * 60_000,
+  snapshotChunkBytes: MiB,
+  snapshotBytesPerSecond: 0,
+  trailingLogs: 10_000,
+  trailingBytes: 64 * MiB,
+  compactionIntervalMs: 60 * 60_000,
+  sessionTtlMs: 60 * 60_000,
+  applyTimeoutMs: 30_000,
+  readTimeoutMs: 10_000,
+  membershipTimeoutMs: 30_000,
+  snapshotTimeoutMs: 5 * 60_000,
+  identityRenewalMs: 10 * 60_000,
+  scrubBytesPerSecond: MiB,
+  diskReserveBytes: 128 * MiB,
+  syncWrites: true,
+  maxMemoryBytes: 1024 * MiB,
+  healthCheckIntervalMs: 10_000,
+  healthCheckTimeoutMs: 5_000,
+  unhealthyThreshold: 3,
+  healthyThreshold: 2,
+  stabilizationTimeMs: 10_000,
+  maxTrailingEntries: 250,
+  lastContactThresholdMs: 200,
+  deadServerCleanup: false,
+  autoRemoveAfterMs: 30 * 60_000,
+  minQuorum: 3,
+  statsPeriodMs: 15_000,
+  logRaftDetails: false,
+});
+
+/** Fills in the defaults and checks everything at once; throws `RAFT_INVALID_CONFIG` with all problems. */
+export function resolveOptions<C, R, Q, A>(
+  options: RaftNodeOptions<C, R, Q, A>,
+  fatal = true,
+): ResolvedOptions<C, R, Q, A> {
+  const given = definedOnly(options);
+  const leaderStickinessMs = options.electionTimeoutMinMs ?? defaultTuning.electionTimeoutMinMs;
+  const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
+  const { nodeId, clusterId = 'default' } = given;
+  const logger = boundedLogger(
+    toLogger(given.logger ?? silentLogger).child({ nodeId, clusterId }),
+    given.clock ?? systemClock,
+  );
+  const resolved: ResolvedOptions<C, R, Q, A> = {
+    ...defaultTuning,
+    leaderStickinessMs,
+    leaderLeaseTimeoutMs: 0.9 * leaderStickinessMs,
+    diskStallTimeoutMs: electionTimeoutMaxMs,
+    loopStallTimeoutMs: electionTimeoutMaxMs,
+    logCacheBytes: Math.min(defaultTuning.logCacheBytes, Math.floor((given.maxMemoryBytes ?? Infinity) / 4)),
+    clusterId,
+    peers: [],
+    autoJoin: true,
+    silentEvents: [],
+    resultCodec: jsonCodec<R>(),
+    clock: systemClock,
+    random: systemRandom,
+    ...given,
+    codec: given.codec ?? jsonCodec<C>(),
+    logger,
+    observers: new Observers(logger, given.observer),
+  };
+  const problems = findProblems(resolved);
+  if (problems.length > 0) throw invalidOptions(problems, fatal);
+  return resolved;
+}
+
+/** `fatal` is false for a rejected update: the node keeps running with the options that it has. */
+export function invalidOptions(problems: readonly string[], fatal: boolean): RaftError {
+  const message = `the node's options are wrong: ${problems.join('; ')}`;
+  return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems }, fatal });
+}
+
+/** An option that is `undefined` is one that was not given. */
+function definedOnly<T extends object>(options: T): T {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
+}
+
+function isId(id: unknown): boolean {
+  return typeof id === 'string' && /^[A-Za-z0-9._-]{1,128}$/.test(id);
+}
+
+const mayBeZero: ReadonlySet<string> = new Set<keyof RaftTuning>([
+  'leaderStickinessMs',
+  'maxClockDrift',
+  'priority',
+  'logCacheBytes',
+  'snapshotThreshold',
+  'snapshotMinBytes',
+  'snapshotIntervalMs',
+  'identityRenewalMs',
+  'trailingLogs',
+  'trailingBytes',
+  'snapshotBytesPerSecond',
+  'scrubBytesPerSecond',
+  'compactionIntervalMs',
+  'maxBatchDelayMs',
+  'healthCheckIntervalMs',
+  'stabilizationTimeMs',
+  'autoRemoveAfterMs',
+  'minQuorum',
+  'diskReserveBytes',
+]);
+
+function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
+  const problems: string[] = [];
+  for (const name of Object.keys(defaultTuning) as (keyof RaftTuning)[]) {
+    const value: unknown = options[name];
+    if (typeof value !== typeof defaultTuning[name]) problems.push(`${name} must be a ${typeof defaultTuning[name]}`);
+    else if (typeof value === 'number' && !isSane(name, value)) problems.push(`${name} cannot be ${value}`);
+  }
+  if (!isId(options.nodeId)) {
+    problems.push(`nodeId '${options.nodeId}' must be 1 to 128 letters, digits, dots, underscores or hyphens`);
+  }
+  if (typeof options.clusterId !== 'string' || options.clusterId === '') {
+    problems.push('clusterId must be a text that is not empty');
+  }
+  for (const part of ['stateMachine', 'storage', 'transport'] as const) {
+    if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);
+  }
+  return [
+    ...problems,
+    ...tuningProblems(options),
+    ...messageProblems(options),
+    ...(Array.isArray(options.peers)
+      ? [...discoveryProblems(options), ...peerProblems(options)]
+      : ['peers must be a list of { id, address, port }']),
+  ];
+}
+
+/** A command that no message can carry would hold up everything behind it. */
+function messageProblems(
+  options: Pick<ResolvedOptions<never, never, never, never>, 'transport'> & RaftTuning,
+): string[] {
+  const most = options.transport?.maxMessageBytes;
+  if (most === undefined) return [];
+  const sizes = ['maxCommandBytes', 'maxAppendBytes', 'snapshotChunkBytes'] as const;
+  return sizes
+    .filter((name) => options[name] + messageOverheadBytes > most)
+    .map((name) => {
+      const needed = options[name] + messageOverheadBytes;
+      return `${name} ${options[name]} needs a transport with maxMessageBytes of at least ${needed}, not ${most}`;
+    });
+}
+
+function discoveryProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
+  const { discovery, bootstrapExpect, peers } = options;
+  if (bootstrapExpect === undefined) return [];
+  const problems: string[] = [];
+  if (!Number.isInteger(bootstrapExpect) || bootstrapExpect < 1) {
+    problems.push(`bootstrapExpect ${bootstrapExpect} must be a positive integer`);
+  }
+  if (discovery === undefined) problems.push('bootstrapExpect needs a discovery in which the nodes find each other');
+  if (peers.length > 0) problems.push('the founders are either listed in peers or found by bootstrapExpect, not both');
+  return problems;
+}
+
+function isSane(name: string, value: number): boolean {
+  return Number.isFinite(value) && (value > 0 || (value === 0 && mayBeZero.has(name)));
+}
+
+function tuningProblems(options: RaftTuning): string[] {
+  const { heartbeatIntervalMs, electionTimeoutMinMs, electionTimeoutMaxMs } = options;
+  const problems: string[] = [];
+  const { enableLeasedReads, leaderStickinessMs, leaderLeaseTimeoutMs, maxClockDrift } = options;
+  if (enableLeasedReads && leaderStickinessMs < leaderLeaseTimeoutMs * (1 + maxClockDrift)) {
+    problems.push('leased reads need leaderStickinessMs to be at least leaderLeaseTimeoutMs x (1 + maxClockDrift)');
+  }
+  if (options.maxMemoryBytes < 2 * (options.logCacheBytes + options.maxAppendBytes)) {
+    problems.push('maxMemoryBytes must be at least twice what logCacheBytes and maxAppendBytes are together');
+  }
+  if (options.priority > 100) problems.push(`priority ${options.priority} must be between 0 and 100`);
+  if (electionTimeoutMinMs < 2 * heartbeatIntervalMs) {
+    problems.push(`electionTimeoutMinMs ${electionTimeoutMinMs} must be at least twice heartbeatIntervalMs`);
+  }
+  if (electionTimeoutMaxMs <= electionTimeoutMinMs) {
+    problems.push(`electionTimeoutMaxMs ${electionTimeoutMaxMs} must exceed electionTimeoutMinMs`);
+  }
+  return problems;
+}
+
+function peerProblems({ nodeId, peers }: { nodeId: string; peers: readonly PeerAddress[] }): string[] {
+  if (peers.length === 0) return [];
+  const problems: string[] = [];
+  const ids = new Set(peers.map((peer) => peer.id));
+  const addresses = new Set(peers.map((peer) => `${peer.address}:${peer.port}`));
+  if (ids.size !== peers.length) problems.push('two peers have the same id');
+  if (addresses.size !== peers.length) problems.push('two peers have the same address and port');
+  if (!ids.has(nodeId)) problems.push(`peers must contain this node, '${nodeId}'`);
+  for (const peer of peers) {
+    if (!isId(peer.id)) problems.push(`peer id '${peer.id}' is not valid`);
+    if (!isAddress(peer.address)) {
+      problems.push(`address '${peer.address}' of peer '${peer.id}' must be a host name or an IP address`);
+    }
+    if (!Number.isInteger(peer.port) || peer.port < 1 || peer.port > 65_535) {
+      problems.push(`port ${peer.port} of peer '${peer.id}' must be between 1 and 65535`);
+    }
+  }
+  return problems;
+}

@@ -1,0 +1,70 @@
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Storage } from '../../contracts/storage.js';
+import { type Identity, type Life, writeIdentity } from '../../disk/identity.js';
+
+export interface PresentLifeParts {
+  readonly storage: Storage;
+  readonly clock: Clock;
+  readonly renewalMs: number;
+  /** The number is durable, and the others may be told. */
+  onRaised(): void;
+  onFailure(error: RaftError): void;
+}
+
+/** The life that this node is in, as its own disk knows it. The longer it lasts, the higher its boot number gets. */
+export class PresentLife {
+  private writing: Promise<void> = Promise.resolve();
+
+  constructor(
+    private identity: Identity & { readonly life: Life },
+    private readonly parts: PresentLifeParts,
+  ) {}
+
+  get name(): string {
+    return this.identity.life.name;
+  }
+
+  get boot(): number {
+    return this.identity.life.boot;
+  }
+
+  get previous(): Life | null {
+    return this.identity.previous;
+  }
+
+  /** The others have accepted it: `then` runs once this node will not forget that. */
+  admitted(then: () => void): void {
+    this.write({ ...this.identity, admitted: true }, () => {
+      then();
+      this.renewLater();
+    });
+  }
+
+  async stop(): Promise<void> {
+    await this.writing;
+  }
+
+  private renewLater(): void {
+    const { clock, renewalMs, onRaised } = this.parts;
+    if (renewalMs === 0) return;
+    clock.setTimer(() => {
+      const { name, boot } = this.identity.life;
+      this.write({ ...this.identity, life: { name, boot: boot + 1 } }, () => {
+        onRaised();
+        this.renewLater();
+      });
+    }, renewalMs);
+  }
+
+  private write(identity: Identity & { readonly life: Life }, then: () => void): void {
+    const { storage, onFailure } = this.parts;
+    this.writing = writeIdentity(storage, identity).then(
+      () => {
+        this.identity = identity;
+        then();
+      },
+      (error: unknown) => onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
+    );
+  }
+}

@@ -1,0 +1,103 @@
+import type { Replica } from '../../consensus/replica.js';
+import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { ConsensusMessage, MessageType } from '../../contracts/messages.js';
+import type { Storage } from '../../contracts/storage.js';
+import type { LocalIdentity, Sender } from '../../contracts/transport.js';
+import type { Identity, Life } from '../../disk/identity.js';
+import { memberOf } from '../../log/configuration.js';
+import type { RaftTuning } from '../config/options.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import { Admission } from './admission-client.js';
+import { Rulings } from './admission-server.js';
+import { Registry } from './known-boots.js';
+import { PresentLife } from './own-boot.js';
+
+export interface IdentificationParts {
+  readonly options: RaftTuning & { readonly storage: Storage; readonly logger: Logger };
+  readonly identity: Identity & { readonly life: Life };
+  readonly replica: Replica;
+  readonly peerCalls: PeerCalls;
+  readonly clock: Clock;
+  readonly capabilities: Capabilities;
+  /** This node leads, and a member has forgotten what it promised: its data go on as `incarnation`. */
+  onForgotten(id: string, incarnation: string): void;
+  onMismatch(id: string, expected: string): void;
+  onFailure(error: RaftError): void;
+}
+
+const leadersWords: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartbeatRequest', 'snapshotRequest']);
+
+/** What a node takes over, a leader's entries or another generation's term: from another cluster, it could not be taken back. */
+function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
+  return leadersWords.has(type) || !isSameEpoch(term, replica.term);
+}
+
+/** Who this node is to the others, and who they are to it: docs/internals/identity.md. */
+export class Identification {
+  readonly registry: Registry;
+  readonly admission: Admission;
+  private readonly life: PresentLife;
+
+  constructor(private readonly parts: IdentificationParts) {
+    const { options, identity, replica, peerCalls, clock, capabilities, onForgotten, onFailure } = parts;
+    const { storage, logger, heartbeatIntervalMs, identityRenewalMs, syncWrites } = options;
+    replica.admitted = false;
+    this.registry = new Registry({ storage, replica, onFailure });
+    new Rulings({
+      replica,
+      registry: this.registry,
+      peerCalls,
+      capabilities,
+      logger,
+      onForgotten,
+      onMismatch: parts.onMismatch,
+    });
+    const onRaised = (): void => this.admission.askAgain();
+    this.life = new PresentLife(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
+    this.admission = new Admission({
+      replica,
+      peerCalls,
+      clock,
+      logger,
+      life: this.life,
+      capabilities,
+      formerly: identity.formerly,
+      retryAfterMs: heartbeatIntervalMs,
+      syncWrites,
+      onRefused: onFailure,
+    });
+  }
+
+  /** What the transport states in handshakes. */
+  get stated(): LocalIdentity {
+    const { clusterId, nodeId } = this.parts.identity;
+    return { clusterId, nodeId, incarnation: this.life.name };
+  }
+
+  start(): void {
+    this.admission.start();
+  }
+
+  async stop(): Promise<void> {
+    this.admission.stop();
+    await Promise.all([this.life.stop(), this.registry.stop()]);
+  }
+
+  /** Who says something that consensus is to hear; null when it is not, or not yet. */
+  hear(from: Sender, message: ConsensusMessage): Speaker | null {
+    const { replica } = this.parts;
+    const speaker = this.registry.hear(from);
+    const isStranger = memberOf(replica.configuration, from.id) === undefined;
+    if (!this.admission.granted || isStranger) this.admission.spokenTo(from.id);
+    if (isStranger && this.admission.isForeign(from.id)) return null;
+    // A leader that removes itself leads on outside the configuration, until it has handed over (thesis 4.2.2).
+    const isFollowed = from.id === replica.leader && message.term === replica.term;
+    if (isStranger && !isFollowed && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
+    return this.admission.granted && !replica.repairing ? speaker : null;
+  }
+}

@@ -1,0 +1,105 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { Transport } from '../../contracts/transport.js';
+import type { RaftTuning } from '../config/options.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Watches } from '../loop/conditions.js';
+import type { Driver } from '../loop/driver.js';
+import type { Emitter } from '../loop/emitter.js';
+import { LeaderCalls } from '../loop/leader-rpc.js';
+import type { Observers } from '../loop/observers.js';
+import type { Calls } from '../loop/pending-calls.js';
+import type { RequestIds } from '../loop/request-ids.js';
+import { Autopilot } from '../membership/autopilot.js';
+import { Membership } from '../membership/changer.js';
+import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
+import type { IndexTimes } from '../telemetry/index-times.js';
+import { Spans } from '../telemetry/spans.js';
+import { leaderMethods } from './rpc-methods.js';
+import { LeadershipTasks } from './tasks.js';
+import { Transfers } from './transfer.js';
+
+export interface LeaderDutiesParts extends Pick<NewMembersParts, 'peers'> {
+  readonly options: RaftTuning & {
+    readonly logger: Logger;
+    readonly observers: Observers;
+    readonly transport: Transport;
+  };
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly clock: Clock;
+  readonly calls: Calls;
+  readonly ids: RequestIds;
+  readonly watches: Watches;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly emitter: Emitter;
+  /** When the leader's log reached which entry. */
+  readonly logTimes: Pick<IndexTimes, 'at'>;
+  notLeader(): RaftError;
+  /** Resolves once a majority has answered whoever leads now. */
+  confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
+}
+
+/** What a node does because it leads, and how it has whoever leads do it. */
+export class LeaderDuties {
+  readonly autopilot: Autopilot;
+  readonly transfers: Transfers;
+  /** The work of `onLeadership`. */
+  readonly tasks: LeadershipTasks;
+  readonly calls: LeaderCalls;
+  private readonly membership: Membership;
+
+  constructor(private readonly parts: LeaderDutiesParts) {
+    const { options, replica, clock, emitter } = parts;
+    this.autopilot = new Autopilot(parts);
+    this.transfers = new Transfers(parts);
+    this.membership = new Membership({ ...parts, autopilot: this.autopilot, newMembers: new NewMembers(parts) });
+    this.tasks = new LeadershipTasks({ replica, clock, logger: options.logger, onThrow: () => this.handOver() });
+    const methods = leaderMethods(this.membership, this.transfers, (_, timeoutMs) => this.barrier(timeoutMs));
+    const spans = new Spans(options.observers, emitter);
+    this.calls = new LeaderCalls({ ...parts, transport: options.transport, methods: spans.around(methods) });
+  }
+
+  /**
+   * Appends an entry that does nothing, and resolves with its index once it is committed: so is everything before it then.
+   * While nothing can be proposed, it waits.
+   */
+  async barrier(timeoutMs: number): Promise<number> {
+    const { replica, driver, watches, notLeader } = this.parts;
+    const { leadership } = replica;
+    if (leadership === null) throw notLeader();
+    let index = Number.POSITIVE_INFINITY;
+    const append = (): void => {
+      const outcome = replica.propose([{ type: EntryType.barrier, data: new Uint8Array(0) }], driver.time());
+      if (!outcome.accepted) return;
+      index = outcome.firstIndex;
+      driver.wake();
+    };
+    const isCommitted = (): boolean => {
+      if (replica.leadership !== leadership) throw new LeadershipLostError('leadership was lost during the barrier');
+      if (index === Number.POSITIVE_INFINITY) append();
+      return replica.commit >= index;
+    };
+    const late = (): RaftError =>
+      new TimeoutError('the barrier was not committed before its deadline; ask again', { retryable: true });
+    await watches.until(isCommitted, late, timeoutMs);
+    return index;
+  }
+
+  /** A member has forgotten what it promised: its data go on as `incarnation`. */
+  replaceData(id: string, incarnation: string): void {
+    this.membership.replaceData(id, incarnation, this.parts.options.electionTimeoutMaxMs);
+  }
+
+  /** The work of `onLeadership` has failed here. */
+  private handOver(): void {
+    const { driver, replica, options } = this.parts;
+    this.transfers
+      .transfer(null, options.electionTimeoutMaxMs)
+      .catch(() => driver.input(() => replica.stepDown('onLeadership failed', driver.time())));
+  }
+}

@@ -1,0 +1,68 @@
+import { RaftError } from '../../contracts/errors.js';
+import type { LeaderMethods } from '../loop/leader-rpc.js';
+import type { Membership } from '../membership/changer.js';
+import type { NewMember } from '../membership/changes.js';
+import type { Transfers } from './transfer.js';
+
+/** The arguments of each method, as they travel. */
+export interface LeaderArguments {
+  readonly addNode: { readonly member: NewMember; readonly expectedIndex?: number };
+  readonly removeNode: { readonly id: string; readonly expectedIndex?: number };
+  readonly promoteNode: { readonly id: string; readonly expectedIndex?: number };
+  readonly demoteNode: { readonly id: string; readonly expectedIndex?: number };
+  readonly updateNode: {
+    readonly id: string;
+    readonly address: string;
+    readonly port?: number;
+    readonly expectedIndex?: number;
+  };
+  readonly replaceNodes: {
+    readonly add: readonly NewMember[];
+    readonly remove: readonly string[];
+    readonly expectedIndex?: number;
+  };
+  readonly replaceNode: { readonly id: string; readonly address?: string; readonly port?: number };
+  /** A method of its own: a leader of the first release would ignore a flag, and make the change. */
+  readonly checkChange: { readonly method: MembershipMethod; readonly args: object };
+  readonly barrier: Readonly<Record<string, never>>;
+  readonly transferLeadership: { readonly target: string | null };
+}
+
+export type MembershipMethod = `${'add' | 'remove' | 'promote' | 'demote' | 'update' | 'replace'}Node` | 'replaceNodes';
+export type LeaderMethod = keyof LeaderArguments;
+
+type Handler<M extends LeaderMethod> = (args: LeaderArguments[M], timeoutMs: number) => Promise<unknown>;
+
+/** What a leader does when a member asks for it. */
+export function leaderMethods(
+  membership: Membership,
+  transfers: Transfers,
+  barrier: Handler<'barrier'>,
+): LeaderMethods {
+  const methods: { readonly [M in LeaderMethod]: Handler<M> } = {
+    addNode: ({ member, ...options }, timeoutMs) => membership.add(member, timeoutMs, options),
+    removeNode: ({ id, ...options }, timeoutMs) => membership.remove(id, timeoutMs, options),
+    promoteNode: ({ id, ...options }, timeoutMs) => membership.promote(id, timeoutMs, options),
+    demoteNode: ({ id, ...options }, timeoutMs) => membership.demote(id, timeoutMs, options),
+    updateNode: ({ id, address, port, ...options }, timeoutMs) =>
+      membership.update(id, address, port, timeoutMs, options),
+    replaceNodes: ({ add, remove, ...options }, timeoutMs) => membership.replace(add, remove, timeoutMs, options),
+    replaceNode: ({ id, address, port, ...options }, timeoutMs) =>
+      membership.reset(
+        id,
+        { ...(address !== undefined && { address }), ...(port !== undefined && { port }) },
+        timeoutMs,
+        options,
+      ),
+    checkChange: async ({ method, args }, timeoutMs) => {
+      if (!/Nodes?$/.test(method) || !Object.hasOwn(methods, method))
+        throw new RaftError('RAFT_UNSUPPORTED_VERSION', `the leader cannot check '${method}'`);
+      // The caller has paired the arguments with their method.
+      return methods[method]({ ...args, dryRun: true } as never, timeoutMs);
+    },
+    barrier,
+    transferLeadership: ({ target }, timeoutMs) => transfers.transfer(target, timeoutMs),
+  };
+  // Both sides take the types of one method from `LeaderArguments`; in between the arguments are JSON.
+  return methods as unknown as LeaderMethods;
+}

@@ -1,0 +1,150 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Logger } from '../../contracts/logger.js';
+import { hasQuorum } from '../loop/failure-detector.js';
+
+/** What a task that runs on the leader is given. */
+export interface LeadershipContext {
+  /**
+   * Aborts when the leader's lease ends: before another node can lead, as long as this process runs and clocks differ
+   * by less than `maxClockDrift`. A process that was paused learns of it late: hand `fencingToken` to whatever you write
+   * to, and have it refuse smaller ones.
+   */
+  readonly signal: AbortSignal;
+  readonly term: number;
+  /** Grows with every change of leadership. */
+  readonly fencingToken: number;
+}
+
+/** Work that exactly one node shall do. A throw makes the node hand leadership over. */
+export type LeadershipTask = (context: LeadershipContext) => Promise<void>;
+
+export interface LeadershipTasksParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  onThrow(): void;
+}
+
+/**
+ * After a failure this node leaves its tasks alone for so long, and for twice as long after the next one: what they need may be
+ * away for everybody, and leadership would go round without end.
+ */
+const firstRestMs = 1_000;
+const longestRestMs = 30_000;
+
+interface Running {
+  readonly term: number;
+  readonly since: number;
+  readonly controller: AbortController;
+}
+
+/** Runs tasks while this node leads and its lease holds. */
+export class LeadershipTasks {
+  private readonly tasks = new Set<LeadershipTask>();
+  /** Those whose last run has not come to its end: the next one waits for that. */
+  private readonly busy = new Set<LeadershipTask>();
+  private running: Running | null = null;
+  private timer: Timer | null = null;
+  private restMs = firstRestMs;
+  private restsUntil = Number.NEGATIVE_INFINITY;
+  /** Since when this node has been a leader with a quorum and without a lease; null otherwise. */
+  private blockedSince: number | null = null;
+  private hasWarned = false;
+
+  constructor(private readonly parts: LeadershipTasksParts) {}
+
+  add(task: LeadershipTask): () => void {
+    this.tasks.add(task);
+    if (this.running !== null) this.run(task, this.running);
+    else this.look();
+    return () => this.remove(task);
+  }
+
+  /** One that is running goes on to its end. */
+  remove(task: LeadershipTask): void {
+    this.tasks.delete(task);
+  }
+
+  /** Called after every turn: begins when the lease begins, and ends with leadership. */
+  look(): void {
+    if (this.tasks.size === 0 && this.running === null) return;
+    const { replica, clock } = this.parts;
+    const now = clock.now();
+    const holds = replica.leadership !== null && now < replica.tasksUntil(now);
+    this.noteBlocked(holds, now);
+    if (this.running !== null && (!holds || this.running.term !== replica.term)) this.end();
+    if (this.running === null && holds && now >= this.restsUntil) this.begin(now);
+  }
+
+  /** A leader that hears a quorum and gets no lease has followers with too little stickiness, or too slow a network. */
+  private noteBlocked(holds: boolean, now: number): void {
+    const { replica, logger } = this.parts;
+    const isBlocked = !holds && replica.leadership !== null && hasQuorum(replica, now);
+    this.blockedSince = isBlocked ? (this.blockedSince ?? now) : null;
+    if (holds) this.hasWarned = false;
+    if (this.hasWarned || now - (this.blockedSince ?? now) < replica.options.electionTimeoutMaxMs) return;
+    this.hasWarned = true;
+    const next = 'give all members the same leaderStickinessMs, and a leaderLeaseTimeoutMs above the round-trip time';
+    logger.warn({ term: replica.term }, `leader tasks do not run, because this leader has no lease: ${next}`);
+  }
+
+  stop(): void {
+    this.end();
+    this.tasks.clear();
+  }
+
+  private begin(since: number): void {
+    this.running = { term: this.parts.replica.term, since, controller: new AbortController() };
+    this.watchLease();
+    for (const task of this.tasks) this.run(task, this.running);
+  }
+
+  private end(): void {
+    this.timer?.cancel();
+    this.timer = null;
+    this.running?.controller.abort(new Error('leadership has ended'));
+    this.running = null;
+  }
+
+  private watchLease(): void {
+    const { replica, clock } = this.parts;
+    const remaining = Math.max(0, replica.tasksUntil(clock.now()) - clock.now());
+    // A cluster of one has a lease without end; look again now and then.
+    this.timer = clock.setTimer(
+      () => {
+        if (clock.now() >= replica.tasksUntil(clock.now())) this.end();
+        else this.watchLease();
+      },
+      Math.min(remaining, replica.options.electionTimeoutMinMs),
+    );
+  }
+
+  private run(task: LeadershipTask, running: Running): void {
+    if (this.busy.has(task)) return;
+    this.busy.add(task);
+    const { term, controller } = running;
+    const context = { signal: controller.signal, term, fencingToken: term };
+    new Promise<void>((resolve) => resolve(task(context)))
+      .catch((error: unknown) => this.failed(error, running))
+      .finally(() => {
+        this.busy.delete(task);
+        // The lease ended and came back while the task was still at its end.
+        const { running: now } = this;
+        if (now !== null && now !== running && this.tasks.has(task)) this.run(task, now);
+      });
+  }
+
+  private failed(error: unknown, { term, since, controller }: Running): void {
+    if (controller.signal.aborted) return;
+    const { clock, logger, onThrow } = this.parts;
+    const now = clock.now();
+    if (now - since > longestRestMs) this.restMs = firstRestMs;
+    const { restMs } = this;
+    this.restsUntil = now + restMs;
+    this.restMs = Math.min(longestRestMs, 2 * restMs);
+    logger.error({ err: error, term, restMs }, 'a leadership task has failed; handing leadership over');
+    this.end();
+    onThrow();
+  }
+}

@@ -1,0 +1,178 @@
+import type { Replica } from '../../consensus/replica.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Storage } from '../../contracts/storage.js';
+import type { Transport } from '../../contracts/transport.js';
+import { capabilitiesKey } from '../../disk/keys.js';
+import { encodeRecord, readWhole } from '../../disk/record.js';
+
+/** What each feature level adds. A level is never changed once it is released; see docs/upgrading.md. */
+export const FeatureLevel = Object.freeze({
+  /** The first release, which states no level. */
+  initial: 1,
+  /** Session entries and snapshots of version 2: evicted sessions are remembered for their whole time to live. */
+  sessionTombstones: 2,
+  /** Client sessions survive the jump of cluster time at a restore or recovery. */
+  timeJump: 2,
+});
+
+/** The highest level that this release supports. */
+export const supportedLevel: number = FeatureLevel.sessionTombstones;
+
+/** Room in a message for what comes with its data: the fields of each entry, among others. */
+export const messageOverheadBytes = 64 * 1024;
+
+interface MemberCapabilities {
+  readonly featureLevel: number;
+  /** The longest message that it receives; absent for any length. */
+  readonly maxMessageBytes?: number;
+}
+
+/** What a node says in admission requests and introductions, and in the responses to them. */
+export interface StatedCapabilities extends MemberCapabilities {
+  readonly levelInUse: number;
+}
+
+export interface StoredCapabilities {
+  readonly levelInUse: number;
+  readonly members: readonly (readonly [id: string, capabilities: MemberCapabilities])[];
+}
+
+/** The smallest message size limit among the members. */
+export interface MessageLimit {
+  /** Infinity when there is none. */
+  readonly messageBytes: number;
+  /** What is left of it for commands, entries or snapshot bytes. */
+  readonly payloadBytes: number;
+  /** The member that has this limit. */
+  readonly member: string;
+}
+
+export interface CapabilitiesParts {
+  readonly replica: Pick<Replica, 'id' | 'others' | 'limitAppends'>;
+  readonly options: {
+    readonly storage: Storage;
+    readonly transport: Pick<Transport, 'maxMessageBytes' | 'peerLimits'>;
+    readonly maxAppendBytes: number;
+  };
+  /** A higher level is in use from now on: the other members should hear of it. */
+  onLevelInUse(): void;
+  onFailure(error: unknown): void;
+}
+
+/**
+ * What every member can understand and receive. It is stored, so that a member that is down still counts after a restart.
+ *
+ * Invariant: `levelInUse` never decreases. Until a level is used, a member may go back to an older release; afterwards
+ * such a node is not admitted.
+ */
+export class Capabilities {
+  limit: MessageLimit;
+  private levelInUse: number = FeatureLevel.initial;
+  private members = new Map<string, MemberCapabilities>();
+  private writing: Promise<void> = Promise.resolve();
+  private stopped = false;
+
+  constructor(private readonly parts: CapabilitiesParts) {
+    this.limit = this.smallestLimit();
+  }
+
+  /** A corrupt record counts as none: the members state all of it again. */
+  async load(): Promise<void> {
+    const stored = await readWhole<StoredCapabilities>(this.parts.options.storage, capabilitiesKey);
+    this.levelInUse = stored?.levelInUse ?? FeatureLevel.initial;
+    this.members = new Map(stored?.members);
+    this.refresh();
+  }
+
+  async stop(): Promise<void> {
+    this.stopped = true;
+    await this.writing;
+  }
+
+  get stated(): StatedCapabilities {
+    const { maxMessageBytes } = this.parts.options.transport;
+    const limit = maxMessageBytes === undefined ? {} : { maxMessageBytes };
+    return { featureLevel: supportedLevel, levelInUse: this.levelInUse, ...limit };
+  }
+
+  /** The cluster feature level: the lowest of the members', and at least the one in use. */
+  get level(): number {
+    const levels = this.parts.replica.others().map((id) => this.levelOf(id) ?? FeatureLevel.initial);
+    return Math.max(this.levelInUse, Math.min(supportedLevel, ...levels));
+  }
+
+  /** Null until the member has stated it. */
+  levelOf(id: string): number | null {
+    return id === this.parts.replica.id ? supportedLevel : (this.members.get(id)?.featureLevel ?? null);
+  }
+
+  /** Whether a node that has stated this understands everything that the cluster has used. */
+  suffices(stated: StatedCapabilities | undefined): boolean {
+    return (stated?.featureLevel ?? FeatureLevel.initial) >= this.levelInUse;
+  }
+
+  /** Marks `level` as in use if every member supports it. False, and nothing changes, if not. */
+  use(level: number): boolean {
+    if (level <= this.levelInUse) return true;
+    if (level > this.level) return false;
+    this.levelInUse = level;
+    this.store();
+    this.parts.onLevelInUse();
+    return true;
+  }
+
+  /** Like `use`, but throws `RAFT_UNSUPPORTED_VERSION` naming the members to upgrade. */
+  require(level: number): void {
+    if (this.use(level)) return;
+    const { replica } = this.parts;
+    const members = [replica.id, ...replica.others()].filter((id) => (this.levelOf(id) ?? 0) < level);
+    const names = members.map((id) => `${id} (${this.levelOf(id) ?? 'not heard from yet'})`).join(', ');
+    const message = `this needs feature level ${level} on every member; nothing happened. Upgrade or start ${names}`;
+    throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { level, members } });
+  }
+
+  /** A member of this cluster has stated its capabilities; the first release states none. */
+  learn(id: string, stated: StatedCapabilities | undefined): void {
+    const { replica, options } = this.parts;
+    const others = replica.others();
+    if (!others.includes(id)) return;
+    const { featureLevel = FeatureLevel.initial, levelInUse = FeatureLevel.initial } = stated ?? {};
+    const maxMessageBytes = stated?.maxMessageBytes ?? options.transport.peerLimits?.(id)?.maxMessageBytes;
+    const known = this.members.get(id);
+    const isSame = known?.featureLevel === featureLevel && known.maxMessageBytes === maxMessageBytes;
+    if (isSame && levelInUse <= this.levelInUse) return;
+    this.members = new Map([...this.members].filter(([member]) => others.includes(member)));
+    this.members.set(id, { featureLevel, ...(maxMessageBytes !== undefined && { maxMessageBytes }) });
+    this.levelInUse = Math.max(this.levelInUse, levelInUse);
+    this.refresh();
+    this.store();
+  }
+
+  /** The members, or what is known of them, have changed. */
+  refresh(): void {
+    const { replica, options } = this.parts;
+    this.limit = this.smallestLimit();
+    replica.limitAppends(Math.min(options.maxAppendBytes, this.limit.payloadBytes));
+  }
+
+  private smallestLimit(): MessageLimit {
+    const { replica, options } = this.parts;
+    let member = replica.id;
+    let messageBytes = options.transport.maxMessageBytes ?? Number.POSITIVE_INFINITY;
+    for (const id of replica.others()) {
+      const theirs = this.members.get(id)?.maxMessageBytes ?? Number.POSITIVE_INFINITY;
+      if (theirs < messageBytes) [member, messageBytes] = [id, theirs];
+    }
+    return { messageBytes, payloadBytes: Math.max(1, messageBytes - messageOverheadBytes), member };
+  }
+
+  private store(): void {
+    if (this.stopped) return;
+    const { options, onFailure } = this.parts;
+    const record = encodeRecord({
+      levelInUse: this.levelInUse,
+      members: [...this.members],
+    } satisfies StoredCapabilities);
+    this.writing = options.storage.set(capabilitiesKey, record, { sync: true }).catch(onFailure);
+  }
+}

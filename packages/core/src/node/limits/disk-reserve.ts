@@ -1,0 +1,196 @@
+import type { Replica } from '../../consensus/replica.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { DiskSpace, Storage } from '../../contracts/storage.js';
+import { quorumLack, statusOf } from '../loop/failure-detector.js';
+
+export interface DiskReserveParts {
+  readonly replica: Replica;
+  readonly options: {
+    readonly storage: Storage;
+    readonly logger: Logger;
+    readonly diskReserveBytes: number;
+    readonly electionTimeoutMaxMs: number;
+  };
+  /** Whether the member has said that its own disk is below its reserve. */
+  isPeerLow(id: string): boolean;
+  /** This node's disk has fallen below its reserve, or has room again. */
+  onChange(): void;
+  /** Takes a snapshot, and drops the whole log before it. */
+  compactLog(): Promise<void>;
+  transferTo(id: string): void;
+}
+
+const pollEveryMs = 1_000;
+/** What a byte of the log is assumed to take on the disk: stores write it twice at first. */
+const amplification = 2;
+/** Reclaiming blocks the storage, so it is not repeated sooner than this. */
+const reclaimEveryMs = 10_000;
+const MiB = 1024 * 1024;
+const firstMeasureBytes = MiB / 4;
+
+/** A small disk keeps three quarters of its space usable. */
+export function reserveOf({ totalBytes }: DiskSpace, diskReserveBytes: number): number {
+  return Math.min(diskReserveBytes, Math.floor(totalBytes / 4));
+}
+
+/**
+ * Keeps writes from filling a disk, so that there is always room for elections, membership changes and compaction.
+ *
+ * A node below its reserve rejects commands. A leader below it transfers leadership. A follower below it is sent nothing
+ * while the others are a quorum; when they are not, the leader rejects commands.
+ */
+export class DiskReserve {
+  isLow = false;
+  private space: DiskSpace | null = null;
+  /** Free bytes above the reserve at the last poll, and what was written and admitted since. */
+  private headroom = Number.POSITIVE_INFINITY;
+  private written = 0;
+  private admitted = 0;
+  /** Bytes written before the last poll, and how many more bring the next poll forward. */
+  private writtenEarlier = 0;
+  private measureAfter = firstMeasureBytes;
+  private polledAt = Number.NEGATIVE_INFINITY;
+  private polling: Promise<void> | null = null;
+  /** On the leader: the voters below their reserve without which there is no quorum. */
+  private blocking: readonly string[] = [];
+  private reclaiming: Promise<void> | null = null;
+  private reclaimAt = Number.NEGATIVE_INFINITY;
+  private transferAt = Number.NEGATIVE_INFINITY;
+  private stopped = false;
+
+  constructor(private readonly parts: DiskReserveParts) {}
+
+  /** Why commands are rejected, in words for `why()`; null when they are not. */
+  get why(): string | null {
+    const next = 'free disk space there, and writes resume by themselves';
+    if (this.isLow) return `rejects writes, because ${this.described} (diskReserveBytes): ${next}`;
+    if (this.blocking.length === 0) return null;
+    return `rejects writes, because the disk of ${this.blocking.join(', ')} is below its free-space reserve: ${next}`;
+  }
+
+  /** Admits commands of this size, or returns the error for their callers. */
+  admit(bytes: number): RaftError | null {
+    if (this.space === null && this.blocking.length === 0) return null;
+    const needed = amplification * (Math.max(this.written, this.admitted) + bytes);
+    if (needed > this.headroom / 2) this.measure();
+    if (!this.isLow && this.blocking.length === 0 && needed <= this.headroom) {
+      this.admitted += bytes;
+      return null;
+    }
+    const why = this.why ?? `rejects the command, because it would use up the free-space reserve: ${this.described}`;
+    const { id } = this.parts.replica;
+    const details = {
+      reason: 'diskSpace',
+      members: this.blocking.length > 0 ? this.blocking : [id],
+      retryAfterMs: pollEveryMs,
+    };
+    return new RaftError('RAFT_STORAGE_UNAVAILABLE', `node ${id} ${why}. Nothing was written`, { details });
+  }
+
+  /** Bytes of the log have reached the disk. */
+  wrote(bytes: number): void {
+    this.written += bytes;
+    if (this.written > this.measureAfter) this.measure();
+  }
+
+  /** Called about once a heartbeat. */
+  poll(now: number): void {
+    if (now - this.polledAt >= pollEveryMs) {
+      this.polledAt = now;
+      this.measure();
+    }
+    if (this.isLow || this.headroom < this.reserve / 8) this.reclaim(now);
+    this.review(now);
+  }
+
+  /** What the leader does about disks that are low. */
+  review(now: number): void {
+    const { replica, options, isPeerLow, transferTo } = this.parts;
+    const low = replica.leadership === null ? [] : replica.others().filter(isPeerLow);
+    if (low.length === 0 && !this.isLow && this.blocking.length === 0 && replica.pausedPeers.size === 0) return;
+    const isUsable = (id: string): boolean => !low.includes(id) && statusOf(replica, id, now) === 'active';
+    const hasQuorum = quorumLack(replica.configuration, isUsable) === null;
+    this.blocking = hasQuorum ? [] : low.filter((id) => replica.isVoter(id));
+    replica.pauseReplication(new Set(low.filter((id) => !this.blocking.includes(id))));
+    if (!this.isLow || replica.leadership === null || now < this.transferAt) return;
+    if (quorumLack(replica.configuration, (id) => id !== replica.id && isUsable(id)) !== null) return;
+    this.transferAt = now + 2 * options.electionTimeoutMaxMs;
+    transferTo(replica.configuration.voters.find((id) => id !== replica.id && isUsable(id))!);
+  }
+
+  async stop(): Promise<void> {
+    this.stopped = true;
+    await this.reclaiming;
+  }
+
+  private get reserve(): number {
+    return this.space === null ? 0 : reserveOf(this.space, this.parts.options.diskReserveBytes);
+  }
+
+  private get described(): string {
+    const mebibytes = (bytes: number): string => `${(bytes / MiB).toFixed(1)} MiB`;
+    return `its disk has ${mebibytes(this.space?.freeBytes ?? 0)} free, and the reserve is ${mebibytes(this.reserve)}`;
+  }
+
+  private measure(): void {
+    const { storage } = this.parts.options;
+    if (this.polling !== null || this.stopped || storage.diskSpace === undefined) return;
+    const { written } = this;
+    this.polling = Promise.resolve()
+      .then(() => storage.diskSpace!())
+      .then((space) => this.measured(space, written))
+      // The health check reports a disk that cannot be measured.
+      .catch(() => {})
+      .finally(() => {
+        this.polling = null;
+      });
+  }
+
+  private measured(space: DiskSpace, writtenBefore: number): void {
+    const { options, replica, onChange } = this.parts;
+    if (this.stopped) return;
+    this.space = space;
+    const { reserve } = this;
+    this.headroom = reserve === 0 ? Number.POSITIVE_INFINITY : space.freeBytes - reserve;
+    this.written -= writtenBefore;
+    this.writtenEarlier += writtenBefore;
+    // A store fits its ballast to its size when it is polled, so a young store is polled whenever it has grown by half.
+    const growth = Math.max(firstMeasureBytes, this.writtenEarlier / 2);
+    this.measureAfter = Math.min(growth, this.headroom / 2 / amplification);
+    // What was admitted and is still on its way to the disk. A follower forwards commands that may never come back.
+    const onItsWay = replica.leadership === null ? 0 : Math.max(0, this.admitted - writtenBefore);
+    this.admitted = replica.writes.writing ? onItsWay : 0;
+    if (this.isLow === this.headroom < 0) return;
+    this.isLow = !this.isLow;
+    const fields = { freeBytes: space.freeBytes, reserveBytes: reserve };
+    if (this.isLow) options.logger.error(fields, `this node ${this.why}`);
+    else options.logger.info(fields, 'the disk has room again: this node accepts writes');
+    onChange();
+  }
+
+  /** Replaces a log that is worth it by a snapshot that fits, and has the storage give the space back. */
+  private reclaim(now: number): void {
+    const { replica, options, compactLog } = this.parts;
+    const { sizes, snapshot } = replica.log;
+    if (this.reclaiming !== null || this.stopped || now < this.reclaimAt) return;
+    this.reclaimAt = now + reclaimEveryMs;
+    const snapshotBytes = snapshot?.size ?? 0;
+    if (
+      sizes.bytes < Math.max(this.reserve / 8, snapshotBytes) ||
+      amplification * snapshotBytes > this.space!.freeBytes
+    )
+      return;
+    this.reclaiming = compactLog()
+      .then(() => (this.stopped ? undefined : options.storage.compact?.()))
+      .catch((error: unknown) => {
+        // A node that has just started has no state for a snapshot yet.
+        if (error instanceof RaftError && error.code === 'RAFT_NO_LEADER') this.reclaimAt = now + pollEveryMs;
+        else if (!this.stopped) options.logger.warn({ err: error }, 'compaction could not free disk space');
+      })
+      .finally(() => {
+        this.reclaiming = null;
+        this.measure();
+      });
+  }
+}

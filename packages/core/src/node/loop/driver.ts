@@ -1,0 +1,185 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';
+import type { Time } from '../../consensus/state/options.js';
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { ConsensusMessage } from '../../contracts/messages.js';
+import type { Transport } from '../../contracts/transport.js';
+import type { DurableLog, Salvage } from '../../disk/durable-log.js';
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
+
+/** What the driver hands on: everything but sending, writing and time. */
+export interface DriverHooks {
+  /** Called before each drain: proposals and reads that wait may be put in. */
+  feed(time: Time): void;
+  /** The snapshot whose bytes are on the disk, and which `write` makes the latest. */
+  installing(write: LogWrite): StoredSnapshot | null;
+  readonly salvage: Salvage;
+  /** The write is durable, after this many milliseconds. */
+  written(write: LogWrite, durationMs: number): void;
+  carryOut(effects: Effects): void;
+  event(event: ReplicaEvent): void;
+  failed(error: RaftError): void;
+}
+
+/**
+ * The loop of a node. Inputs change the replica at once; at the end of each turn of the event loop one `flush` takes
+ * what they produced and carries it out: send, write, apply. One write is in flight at a time, and what arrives
+ * meanwhile goes into the next.
+ */
+export class Driver {
+  private scheduled = false;
+  private stopped = false;
+  private timer: Timer | null = null;
+  private timerAt = Number.POSITIVE_INFINITY;
+  private writing: Promise<void> | null = null;
+
+  constructor(
+    readonly replica: Replica,
+    private readonly durable: DurableLog,
+    private readonly transport: Transport,
+    private readonly clock: Clock,
+    private readonly hooks: DriverHooks,
+  ) {}
+
+  time(): Time {
+    return { now: this.clock.now(), wall: this.clock.wallNow() };
+  }
+
+  receive(from: Speaker, message: ConsensusMessage): void {
+    this.input(() => this.replica.receive(from, message, this.time()));
+  }
+
+  /** Changes the replica now, and what follows from that happens at the end of this turn. */
+  input(change: () => void): void {
+    if (this.changed(change)) this.wake();
+  }
+
+  private changed(change: () => void): boolean {
+    if (this.stopped) return false;
+    try {
+      change();
+      return true;
+    } catch (error) {
+      this.fail(error);
+      return false;
+    }
+  }
+
+  /** What is overdue happens now: a node that was held up finds out before it answers. */
+  catchUp(): void {
+    const time = this.time();
+    if (time.now >= this.replica.deadline) this.input(() => this.replica.tick(time));
+  }
+
+  /** Has a flush at the end of this turn. */
+  readonly wake = (): void => {
+    if (this.scheduled || this.stopped) return;
+    this.scheduled = true;
+    this.clock.defer(this.flushIfDue);
+  };
+
+  /** Takes no more inputs; resolves when the write in flight has settled. */
+  async stop(): Promise<void> {
+    this.stopped = true;
+    this.timer?.cancel();
+    await this.writing;
+  }
+
+  private readonly flushIfDue = (): void => {
+    if (this.scheduled) this.flush();
+  };
+
+  private readonly flush = (): void => {
+    this.scheduled = false;
+    if (this.stopped) return;
+    try {
+      const time = this.time();
+      if (time.now >= this.replica.deadline) this.replica.tick(time);
+      this.hooks.feed(time);
+      this.carryOut(this.replica.drain());
+    } catch (error) {
+      this.fail(error);
+      return;
+    }
+    this.armTimer();
+  };
+
+  private carryOut(effects: Effects): void {
+    for (const { to, message } of effects.messages) this.transport.send(to, message);
+    this.write(effects.write, effects.messages.length > 0);
+    for (const event of effects.events) this.hooks.event(event);
+    const appliesLater = this.acknowledgesFirst(effects);
+    this.hooks.carryOut(appliesLater ? { ...effects, applyTo: 0 } : effects);
+    if (effects.again || appliesLater) this.wake();
+  }
+
+  /**
+   * With a synchronous storage, the write that a follower has just begun is done, and its acknowledgement is not to wait for
+   * the state machine: that has the next flush. One that sends puts nothing off, so a busy follower applies, too.
+   */
+  private acknowledgesFirst({ write, messages }: Effects): boolean {
+    return write !== null && messages.length === 0 && this.replica.leadership === null;
+  }
+
+  /** Messages leave first: the others' disks work at the same time as this one. */
+  private write(write: LogWrite | null, hasSent: boolean): void {
+    if (write === null) {
+      if (hasSent) this.transport.flush?.(() => {});
+      return;
+    }
+    const installing = this.hooks.installing(write);
+    const begin = (): void => {
+      if (!this.stopped) this.persist(write, installing);
+    };
+    if (hasSent && this.transport.flush !== undefined) this.transport.flush(begin);
+    else begin();
+  }
+
+  private persist(write: LogWrite, installing: StoredSnapshot | null): void {
+    const startedAt = this.clock.now();
+    this.writing = this.durable.write(write, installing, this.hooks.salvage).then(
+      () => {
+        this.writing = null;
+        const isDone = this.changed(() => {
+          this.replica.persisted(write.id, this.time());
+          this.hooks.written(write, this.clock.now() - startedAt);
+        });
+        if (!isDone) return;
+        // What waited for the disk leaves at once. A leader first reads what its followers have acknowledged meanwhile.
+        if (this.replica.leadership === null) this.flush();
+        else this.wake();
+      },
+      (error: unknown) => {
+        this.writing = null;
+        this.fail(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
+      },
+    );
+  }
+
+  /** The timer wakes the loop; the deadline itself is looked at after the messages that arrived meanwhile. */
+  private armTimer(): void {
+    const at = this.replica.deadline;
+    if (at === this.timerAt && this.timer !== null) return;
+    // A deadline that moved back needs no new timer: the old one fires, finds nothing due, and is armed again.
+    if (at > this.timerAt && this.timer !== null) return;
+    this.timer?.cancel();
+    this.timerAt = at;
+    this.timer = this.clock.setTimer(
+      () => {
+        this.timer = null;
+        this.timerAt = Number.POSITIVE_INFINITY;
+        this.wake();
+      },
+      Math.max(0, at - this.clock.now()),
+    );
+  }
+
+  private fail(error: unknown): void {
+    if (this.stopped) return;
+    this.stopped = true;
+    this.timer?.cancel();
+    this.hooks.failed(RaftError.from(error));
+  }
+}

@@ -1,0 +1,127 @@
+import type { RaftEvent, RaftEvents, RaftEventType } from '../../api/events.js';
+import type { Logger } from '../../contracts/logger.js';
+import { isPromiseLike } from '../../util/promise-like.js';
+import type { Observers } from './observers.js';
+
+type Listener = (event: RaftEvent) => unknown;
+
+/** Hears the events of one type. */
+export type EventListener<T extends RaftEventType> = (event: Extract<RaftEvent, { readonly type: T }>) => unknown;
+
+/** Calls listeners in the order in which they came. One that throws or rejects is logged and changes nothing else. */
+export class Emitter {
+  /** Each with whether it hears one event and no more. */
+  private readonly listeners = new Map<RaftEventType, Map<Listener, boolean>>();
+  private readonly streams = new Set<EventStream>();
+  private closed = false;
+
+  constructor(
+    private readonly nodeId: string,
+    private readonly clusterId: string,
+    private readonly wallNow: () => number,
+    private readonly logger: Logger,
+    private readonly observers: Pick<Observers, 'current'>,
+  ) {}
+
+  on<T extends RaftEventType>(type: T, listener: EventListener<T>, once = false): void {
+    let listeners = this.listeners.get(type);
+    if (listeners === undefined) {
+      listeners = new Map();
+      this.listeners.set(type, listeners);
+    }
+    // It is only called with events of its type.
+    const known = listener as Listener;
+    listeners.set(known, once && listeners.get(known) !== false);
+  }
+
+  off<T extends RaftEventType>(type: T, listener: EventListener<T>): void {
+    this.listeners.get(type)?.delete(listener as Listener);
+  }
+
+  emit<T extends RaftEventType>(type: T, data: RaftEvents[T]): void {
+    const listeners = this.listeners.get(type);
+    const observer = this.observers.current;
+    if (!listeners?.size && this.streams.size === 0 && observer?.happened === undefined) return;
+    const { nodeId, clusterId } = this;
+    // One member of the union: `type` and `data` belong together by the signature.
+    const event = { type, nodeId, clusterId, timestamp: this.wallNow(), data } as RaftEvent;
+    observer?.happened?.(event);
+    // A listener may add itself again.
+    for (const [listener, once] of [...(listeners ?? [])]) {
+      if (once) listeners!.delete(listener);
+      this.call(listener, event);
+    }
+    for (const stream of this.streams) stream.push(event);
+  }
+
+  /** Events from now on but those of the types in `without`, until the iterator is returned or the node closes. */
+  stream(without: readonly RaftEventType[] = []): AsyncIterableIterator<RaftEvent> {
+    const stream: EventStream = new EventStream(without, () => this.streams.delete(stream));
+    if (this.closed) stream.end();
+    else this.streams.add(stream);
+    return stream;
+  }
+
+  close(): void {
+    this.closed = true;
+    for (const stream of this.streams) stream.end();
+    this.streams.clear();
+  }
+
+  private call(listener: Listener, event: RaftEvent): void {
+    const failed = (error: unknown): void => {
+      this.logger.error({ err: error, event: event.type }, 'a listener of events failed');
+    };
+    try {
+      const done = listener(event);
+      if (isPromiseLike(done)) done.then(undefined, failed);
+    } catch (error) {
+      failed(error);
+    }
+  }
+}
+
+/** Events kept for a slow reader; the oldest are dropped past it. */
+const maxBuffered = 10_000;
+
+class EventStream implements AsyncIterableIterator<RaftEvent> {
+  private buffered: RaftEvent[] = [];
+  private waiting: ((result: IteratorResult<RaftEvent>) => void)[] = [];
+  private ended = false;
+
+  constructor(
+    private readonly without: readonly RaftEventType[],
+    private readonly onReturn: () => void,
+  ) {}
+
+  push(event: RaftEvent): void {
+    if (this.without.includes(event.type)) return;
+    const next = this.waiting.shift();
+    if (next !== undefined) next({ value: event, done: false });
+    else if (this.buffered.push(event) > maxBuffered) this.buffered.shift();
+  }
+
+  end(): void {
+    this.ended = true;
+    for (const next of this.waiting) next({ value: undefined, done: true });
+    this.waiting = [];
+  }
+
+  next(): Promise<IteratorResult<RaftEvent>> {
+    const event = this.buffered.shift();
+    if (event !== undefined) return Promise.resolve({ value: event, done: false });
+    if (this.ended) return Promise.resolve({ value: undefined, done: true });
+    return new Promise((resolve) => this.waiting.push(resolve));
+  }
+
+  return(): Promise<IteratorResult<RaftEvent>> {
+    this.onReturn();
+    this.buffered = [];
+    this.end();
+    return Promise.resolve({ value: undefined, done: true });
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+}

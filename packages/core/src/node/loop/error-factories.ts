@@ -1,0 +1,65 @@
+import {
+  type CommandRejected,
+  NoLeaderError,
+  NotLeaderError,
+  RaftError,
+  TimeoutError,
+} from '../../contracts/errors.js';
+import type { MessageLimit } from '../limits/capabilities.js';
+
+/** See `maxMemoryBytes`. */
+export const memoryIsShort = 'the log and its queues take nearly all the memory that they may have';
+
+/** Backpressure: the command was refused before it reached a log. */
+export function overloaded(why: string, retryAfterMs: number): RaftError {
+  const message = `the command was refused because ${why}; nothing happened, try again after ${retryAfterMs} ms`;
+  return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs } });
+}
+
+/** For callers who want this node to lead, and it does not. */
+export function leaderElsewhere(where: ConstructorParameters<typeof NotLeaderError>[0]): RaftError {
+  return where.leaderId === null ? new NoLeaderError() : new NotLeaderError(where);
+}
+
+/** The command was meant for another term's leader. */
+export function fenced(wanted: number, actual: number): RaftError {
+  const message = `the command was for term ${wanted}, and the leader is in term ${actual}; nothing happened`;
+  return new RaftError('RAFT_TERM_MISMATCH', message, { details: { wanted, actual } });
+}
+
+/** The state machine refused the command of the entry at `index`: a result like any other. */
+export function commandRejected(index: number, error: CommandRejected): RaftError {
+  const details = { index, reason: error.reason };
+  return new RaftError('RAFT_COMMAND_REJECTED', error.message, { cause: error, details });
+}
+
+/** The deadline passed while the command waited for its turn, or for a leader. */
+export function neverProposed(knowsLeader: boolean): RaftError {
+  if (knowsLeader) {
+    const message = 'the deadline passed before the command could be proposed; nothing happened, try again';
+    return new TimeoutError(message, { retryable: true });
+  }
+  const message = 'no leader was elected before the deadline; nothing happened. Are a majority of the nodes up?';
+  return new RaftError('RAFT_ELECTION_TIMEOUT', message);
+}
+
+/** The command was refused before any log. `where` names the node whose limit it is, when it is another one. */
+export function tooLarge(bytes: number, maxCommandBytes: number, where?: string): RaftError {
+  const whose = where === undefined ? 'maxCommandBytes' : `maxCommandBytes of the leader ${where}`;
+  const message = `the command has ${bytes} bytes, and ${whose} is ${maxCommandBytes}; split it up`;
+  return new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { bytes, maxCommandBytes } });
+}
+
+/** The command was rejected before it entered a log, because a member could not receive it. */
+export function unreceivable(bytes: number, { member, messageBytes, payloadBytes }: MessageLimit): RaftError {
+  const what = `the command has ${bytes} bytes, but member ${member} receives messages of ${messageBytes} bytes, which hold ${payloadBytes}`;
+  const next = 'Split the command, or raise the message size limit of the transport on every member';
+  return new RaftError('RAFT_COMMAND_TOO_LARGE', `${what}. ${next}`, {
+    details: { bytes, maxCommandBytes: payloadBytes, member },
+  });
+}
+
+/** A call has a wrong argument. These codes are fatal for a node's start, but here the node is unaffected. */
+export function invalidCall(code: 'RAFT_VALIDATION' | 'RAFT_INVALID_CONFIG', message: string): RaftError {
+  return new RaftError(code, message, { fatal: false });
+}

@@ -1,0 +1,70 @@
+import type { NodeStatus } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import { stalledForMs } from '../../consensus/rules/check-commit.js';
+import { majority } from '../../consensus/state/quorum.js';
+import type { Configuration } from '../../contracts/configuration.js';
+
+/**
+ * Milliseconds since this node heard from the member `id`. A leader hears everybody, counted from its election at the
+ * earliest; the others hear their leader only. Null where nothing is known.
+ */
+export function silenceOf(replica: Replica, id: string, now: number): number | null {
+  const { leadership, leader, leaderHeardAt } = replica;
+  if (leadership !== null) {
+    const progress = leadership.progress.get(id);
+    return progress === undefined ? null : Math.max(0, now - progress.lastContact);
+  }
+  return id === leader ? Math.max(0, now - leaderHeardAt) : null;
+}
+
+/** What a silence means: a member that was heard within one minimal election timeout is active. */
+export function statusAfter(silenceMs: number, electionTimeoutMinMs: number): NodeStatus {
+  if (silenceMs < electionTimeoutMinMs) return 'active';
+  if (silenceMs < 3 * electionTimeoutMinMs) return 'inactive';
+  return silenceMs < 10 * electionTimeoutMinMs ? 'suspected' : 'failed';
+}
+
+/** Of this node itself always `active`; null of members that it does not hear. */
+export function statusOf(replica: Replica, id: string, now: number): NodeStatus | null {
+  if (id === replica.id) return 'active';
+  const silence = silenceOf(replica, id, now);
+  return silence === null ? null : statusAfter(silence, replica.options.electionTimeoutMinMs);
+}
+
+export const stallAdvice = "check those members' disks, their message size limits and the network to them";
+
+/** Whether this node is a leader whose entries have not committed for an election timeout. */
+export function cannotCommit({ leadership, options }: Replica, now: number): boolean {
+  return leadership !== null && stalledForMs(leadership, now) >= options.electionTimeoutMaxMs;
+}
+
+/**
+ * On the leader: a majority of every set of voters is active, and entries commit. Elsewhere: the leader is active, which
+ * steps down otherwise.
+ */
+export function hasQuorum(replica: Replica, now: number): boolean {
+  const isActive = (id: string): boolean => statusOf(replica, id, now) === 'active';
+  if (replica.leadership === null) return replica.leader !== null && isActive(replica.leader);
+  return quorumLack(replica.configuration, isActive) === null && !cannotCommit(replica, now);
+}
+
+/** How far a set of voters is from its majority. */
+export interface QuorumLack {
+  readonly required: number;
+  readonly available: number;
+  readonly missing: readonly string[];
+}
+
+/** The set of voters of which fewer than a majority is active, during a change the new one first; null for a quorum. */
+export function quorumLack(
+  { voters, oldVoters }: Pick<Configuration, 'voters' | 'oldVoters'>,
+  isActive: (id: string) => boolean,
+): QuorumLack | null {
+  for (const set of [voters, oldVoters ?? voters]) {
+    const missing = set.filter((id) => !isActive(id));
+    const required = majority(set.length);
+    const available = set.length - missing.length;
+    if (available < required) return { required, available, missing };
+  }
+  return null;
+}

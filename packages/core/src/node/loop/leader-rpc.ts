@@ -1,0 +1,300 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import {
+  LeadershipLostError,
+  RaftError,
+  type RaftErrorJson,
+  StaleTermError,
+  TimeoutError,
+} from '../../contracts/errors.js';
+import type { CallRequest, CallResponse } from '../../contracts/messages.js';
+import type { Sender, Transport } from '../../contracts/transport.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Watches } from './conditions.js';
+import { Call, type Calls } from './pending-calls.js';
+import type { RequestIds } from './request-ids.js';
+
+/** What the leader does for any member that asks, by name. Arguments and results are JSON. */
+export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
+
+/** The other fields of a call's message. */
+const callOverheadBytes = 1_024;
+
+interface RequestBody {
+  readonly args: unknown;
+  readonly timeoutMs: number;
+  /** The asking node's: in an older one, it wanted something of a leadership that is over. */
+  readonly term: number;
+}
+
+/** Messages to the leader were lost, and the question or its answer may have been among them. */
+class Unanswered extends Error {}
+
+class LeaderCall extends Call<unknown> {
+  isAsked = false;
+  /** It is given up in a moment. */
+  isDoubtful = false;
+
+  constructor(
+    readonly leader: string,
+    /** Of that leader: one that is elected again does not know what it was asked before. */
+    readonly term: number,
+    private readonly method: string,
+    readonly repeatable: boolean,
+    resolve: (value: unknown) => void,
+    reject: (error: unknown) => void,
+  ) {
+    super(resolve, reject);
+  }
+
+  /** An entry that is committed soon; the others wait for members or elections. */
+  override get isNear(): boolean {
+    return this.method === 'barrier';
+  }
+
+  override timeoutError(): RaftError {
+    const message = `the leader ${this.leader} did not answer '${this.method}' in time; it may still do it`;
+    return new TimeoutError(message, { indeterminate: true });
+  }
+
+  override stopError(why: RaftError): RaftError {
+    const message = `${why.message}; '${this.method}' may be done all the same`;
+    return new RaftError(why.code, message, { cause: why, indeterminate: true });
+  }
+
+  override abortError(reason: unknown): unknown {
+    if (!this.isAsked) return reason;
+    const message = `'${this.method}' was aborted after the leader was asked; it may still do it`;
+    return new TimeoutError(message, { indeterminate: true, cause: reason });
+  }
+}
+
+/** One call, however often the leader is asked. */
+interface Attempts {
+  readonly method: string;
+  readonly repeatable: boolean;
+  readonly deadline: number;
+  readonly options: CallOptions | undefined;
+  /** One of them may have been carried out. */
+  mayBeDone: boolean;
+}
+
+export interface LeaderCallsParts {
+  readonly replica: Replica;
+  readonly transport: Transport;
+  readonly calls: Calls;
+  readonly watches: Watches;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly methods: LeaderMethods;
+  readonly clock: Clock;
+  readonly ids: RequestIds;
+  readonly options: { readonly electionTimeoutMinMs: number; readonly heartbeatIntervalMs: number };
+  notLeader(): RaftError;
+}
+
+/** Runs a method on the leader, wherever it is: here, or on the node that leads, also while leadership moves. */
+export class LeaderCalls {
+  private readonly asked = new Map<number, LeaderCall>();
+
+  constructor(private readonly parts: LeaderCallsParts) {}
+
+  /** `repeatable`: doing it twice is as good as once, so a leader that is lost meanwhile does not end the call. */
+  async call(
+    method: string,
+    args: unknown,
+    timeoutMs: number,
+    repeatable: boolean,
+    options?: CallOptions,
+  ): Promise<unknown> {
+    const { replica, clock } = this.parts;
+    const attempts: Attempts = { method, repeatable, deadline: clock.now() + timeoutMs, options, mayBeDone: false };
+    for (;;) {
+      const remaining = Math.max(1, attempts.deadline - clock.now());
+      const leader = await this.leader(remaining, options).catch((error: unknown) => giveUp(attempts, error));
+      const { term } = replica;
+      try {
+        return await this.ask(leader, method, args, remaining, repeatable, options);
+      } catch (error) {
+        if (error instanceof Unanswered) attempts.mayBeDone = true;
+        else await this.untilNext(attempts, leader, term, error);
+      }
+    }
+  }
+
+  /** Resolves when it is worth asking again after `error`; rejects when that is what the caller is to hear. */
+  private async untilNext(attempts: Attempts, leader: string, term: number, error: unknown): Promise<void> {
+    const { repeatable, deadline, options, mayBeDone } = attempts;
+    const left = deadline - this.parts.clock.now();
+    attempts.mayBeDone ||= error instanceof RaftError && error.indeterminate;
+    const again =
+      left <= 0
+        ? Promise.reject(error)
+        : mayBeDone && isChangeUnderWay(error)
+          ? this.pause(left, options, error)
+          : this.mayRepeat(error, repeatable)
+            ? this.laterLeader(leader, term, left, options, error)
+            : null;
+    if (again !== null) await again.catch((late: unknown) => giveUp(attempts, late));
+    else throw mayBeDone && saysNothing(error) ? uncertain(attempts.method, error) : error;
+  }
+
+  /** Another node asks for something that only the leader does. */
+  serve(from: Sender, { id, method, body }: CallRequest): void {
+    const { transport, replica, methods } = this.parts;
+    const answer = (result: string, error: string): void =>
+      transport.send(from.id, { type: 'callResponse', id, body: result, error });
+    const run = Object.hasOwn(methods, method) ? methods[method]! : undefined;
+    if (replica.leadership === null) return answer('', JSON.stringify(this.parts.notLeader()));
+    if (run === undefined) {
+      const error = new RaftError(
+        'RAFT_UNSUPPORTED_VERSION',
+        `the leader ${replica.id} does not know the call '${method}': upgrade it`,
+      );
+      return answer('', JSON.stringify(error));
+    }
+    const { args, timeoutMs, term } = JSON.parse(body) as RequestBody;
+    if (term < replica.term) {
+      const error = new StaleTermError({ currentTerm: replica.term, receivedTerm: term });
+      return answer('', JSON.stringify(error));
+    }
+    run(args, timeoutMs).then(
+      (value) => answer(JSON.stringify(value ?? null), ''),
+      (error: unknown) => answer('', JSON.stringify(RaftError.from(error))),
+    );
+  }
+
+  answered(from: Sender, { id, body, error }: CallResponse): void {
+    const call = this.asked.get(id);
+    if (call === undefined || call.leader !== from.id) return;
+    this.asked.delete(id);
+    if (error === '') this.parts.calls.resolve(call, JSON.parse(body));
+    else this.parts.calls.reject(call, RaftError.fromJSON(JSON.parse(error) as RaftErrorJson));
+  }
+
+  /** The nodes that were asked may lead no more; those that live still answer what they were at. */
+  leaderChanged(): void {
+    const lost = [...this.asked.values()];
+    if (lost.length === 0) return;
+    // For so long a node that leads no more may still answer.
+    const graceMs = this.parts.options.electionTimeoutMinMs;
+    this.parts.clock.setTimer(() => {
+      const message = 'the leader was lost while it was at work; it may have done it';
+      for (const call of lost) {
+        const { leader, term } = this.parts.replica;
+        if (call.leader === leader && call.term === term) continue;
+        this.parts.calls.reject(call, new LeadershipLostError(message));
+      }
+    }, graceMs);
+  }
+
+  /** Messages to the node were lost: those who can are asked again unless the answer comes in the next moment. */
+  unreachable(peer: string): void {
+    const isInDoubt = ({ leader, repeatable, isDoubtful }: LeaderCall): boolean =>
+      leader === peer && repeatable && !isDoubtful;
+    const doubtful = [...this.asked.values()].filter(isInDoubt);
+    if (doubtful.length === 0) return;
+    for (const call of doubtful) call.isDoubtful = true;
+    this.parts.clock.setTimer(() => {
+      for (const call of doubtful) this.parts.calls.reject(call, new Unanswered());
+    }, this.parts.options.electionTimeoutMinMs);
+  }
+
+  /** On the leader, which may be this node. */
+  private ask(
+    leader: string,
+    method: string,
+    args: unknown,
+    timeoutMs: number,
+    repeatable: boolean,
+    options?: CallOptions,
+  ): Promise<unknown> {
+    const { replica, calls, methods, transport, ids } = this.parts;
+    const { term } = replica;
+    return new Promise((resolve, reject) => {
+      const call = new LeaderCall(leader, term, method, repeatable, resolve, reject);
+      if (!calls.open(call, timeoutMs, options?.signal)) return;
+      call.isAsked = true;
+      // It gives up first: what it says then is worth more than its silence.
+      const itsTimeoutMs = Math.max(timeoutMs / 2, timeoutMs - this.parts.options.heartbeatIntervalMs);
+      if (leader === replica.id) {
+        methods[method]!(args, itsTimeoutMs).then(
+          (value) => calls.resolve(call, value),
+          (error: unknown) => calls.reject(call, error),
+        );
+        return;
+      }
+      const body = JSON.stringify({ args, timeoutMs: itsTimeoutMs, term } satisfies RequestBody);
+      const { messageBytes, member } = this.parts.capabilities.limit;
+      if (Buffer.byteLength(body) + callOverheadBytes > messageBytes) {
+        const message = `the arguments of '${method}' exceed the ${messageBytes} bytes that ${member} receives; nothing happened`;
+        calls.reject(call, new RaftError('RAFT_COMMAND_TOO_LARGE', message));
+        return;
+      }
+      for (const [id, { settled }] of this.asked) if (settled) this.asked.delete(id);
+      const id = ids.next();
+      this.asked.set(id, call);
+      transport.send(leader, { type: 'callRequest', id, method, body });
+    });
+  }
+
+  private mayRepeat(error: unknown, repeatable: boolean): boolean {
+    if (!(error instanceof RaftError)) return false;
+    if (error.code === 'RAFT_NOT_LEADER') return true;
+    return repeatable && (error.code === 'RAFT_LEADERSHIP_LOST' || error.code === 'RAFT_STALE_TERM');
+  }
+
+  private async leader(timeoutMs: number, options?: CallOptions): Promise<string> {
+    const { replica, watches } = this.parts;
+    const late = (): RaftError =>
+      new RaftError('RAFT_ELECTION_TIMEOUT', 'no leader was elected before the deadline; why() says what is missing');
+    await watches.until(() => replica.leader !== null, late, timeoutMs, options);
+    return replica.leader!;
+  }
+
+  private pause(timeoutMs: number, options: CallOptions | undefined, error: unknown): Promise<void> {
+    const { clock, watches, options: timing } = this.parts;
+    const end = clock.now() + timing.heartbeatIntervalMs;
+    return watches.until(
+      () => clock.now() >= end,
+      () => RaftError.from(error),
+      timeoutMs,
+      options,
+    );
+  }
+
+  /** Until somebody else leads than `leader` in `term`, as far as this node has heard. */
+  private laterLeader(
+    leader: string,
+    term: number,
+    timeoutMs: number,
+    options: CallOptions | undefined,
+    error: unknown,
+  ): Promise<void> {
+    const { replica, watches } = this.parts;
+    const isOther = (): boolean => replica.leader !== null && (replica.leader !== leader || replica.term !== term);
+    return watches.until(isOther, () => RaftError.from(error), timeoutMs, options);
+  }
+}
+
+/** Another change of the membership is under way: when it was asked for before, that may be the very one. */
+function isChangeUnderWay(error: unknown): boolean {
+  return error instanceof RaftError && error.code === 'RAFT_CONFIG_CHANGE_IN_PROGRESS';
+}
+
+/** Nobody could be asked any more. */
+function giveUp({ method, mayBeDone }: Attempts, error: unknown): never {
+  throw mayBeDone ? uncertain(method, error) : error;
+}
+
+const ofTheLastAttempt: ReadonlySet<string> = new Set(['RAFT_TIMEOUT', 'RAFT_ELECTION_TIMEOUT', 'RAFT_NOT_LEADER']);
+
+/** What it says is true of the last attempt, and of no other. */
+function saysNothing(error: unknown): boolean {
+  return error instanceof RaftError && ofTheLastAttempt.has(error.code);
+}
+
+function uncertain(method: string, cause: unknown): RaftError {
+  const message = `a leader was asked for '${method}', and nobody could say what became of it; look before you repeat it`;
+  return new TimeoutError(message, { indeterminate: true, cause });
+}

@@ -1,0 +1,74 @@
+import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
+import type { Logger } from '../../contracts/logger.js';
+
+/** Everything but spans: told, and nothing is expected back. */
+type Told = Exclude<keyof Observer, 'spanBegan'>;
+
+const told: readonly Told[] = [
+  'happened',
+  'written',
+  'appendSent',
+  'appendAcknowledged',
+  'committed',
+  'applied',
+  'callsAccepted',
+  'callsFinished',
+  'callsFailed',
+  'readFinished',
+  'traced',
+];
+
+/** Those who observe a node, as one. */
+export class Observers {
+  /** Has only the methods that somebody has; null while nobody observes. */
+  current: Observer | null = null;
+  private all: readonly Observer[] = [];
+
+  constructor(
+    private readonly logger: Logger,
+    first?: Observer,
+  ) {
+    if (first !== undefined) this.add(first);
+  }
+
+  /** Gives a function that ends the observation. */
+  add(observer: Observer): () => void {
+    this.set([...this.all, observer]);
+    return () => this.set(this.all.filter((one) => one !== observer));
+  }
+
+  private set(all: readonly Observer[]): void {
+    this.all = all;
+    if (all.length === 0) {
+      this.current = null;
+      return;
+    }
+    const combined: Observer = {};
+    for (const name of told) {
+      const wanting = all.filter((observer) => observer[name] !== undefined);
+      // The method and what it is told belong together by its name.
+      const tell = (what: never): void => {
+        for (const observer of wanting) this.guard(name, () => (observer[name] as (what: never) => void)(what));
+      };
+      if (wanting.length > 0) Object.assign(combined, { [name]: tell });
+    }
+    if (all.some(({ spanBegan }) => spanBegan !== undefined)) combined.spanBegan = (span) => this.begin(span);
+    this.current = combined;
+  }
+
+  private begin(span: ObservedSpan): (end: SpanEnd) => void {
+    const ends = this.all.map((observer) => this.guard('spanBegan', () => observer.spanBegan?.(span)));
+    return (end) => {
+      for (const one of ends) this.guard('spanBegan', () => one?.(end));
+    };
+  }
+
+  private guard<T>(method: keyof Observer, call: () => T): T | undefined {
+    try {
+      return call();
+    } catch (error) {
+      this.logger.error({ err: error, method }, 'an observer threw');
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+import type { Speaker } from '../../consensus/state/peer-identity.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { CallRequest, CallResponse } from '../../contracts/messages.js';
+import type { Transport } from '../../contracts/transport.js';
+import type { RequestIds } from './request-ids.js';
+
+/** Answers a question of another node. Arguments and answers are plain data. */
+type Method = (from: Speaker, args: never) => unknown;
+
+interface Question {
+  readonly peer: string;
+  readonly answered: (answer: never) => void;
+  readonly failed: (() => void) | undefined;
+}
+
+/** Questions that never got an answer are forgotten once there are as many newer ones. */
+const remembered = 1_000;
+
+/**
+ * What nodes ask each other besides consensus, whoever leads. A question is asked once and may get no answer: whoever
+ * needs one asks again.
+ */
+export class PeerCalls {
+  private readonly methods = new Map<string, Method>();
+  private readonly questions = new Map<number, Question>();
+
+  constructor(
+    private readonly transport: Pick<Transport, 'send'>,
+    private readonly ids: RequestIds,
+  ) {}
+
+  /** Has `answer` answer everybody who asks for `method`. */
+  on<Args>(method: string, answer: (from: Speaker, args: Args) => unknown): void {
+    this.methods.set(method, answer);
+  }
+
+  /** `failed` is called when the peer responds with an error, as a release does that does not know the method. */
+  ask<Answer>(
+    peer: string,
+    method: string,
+    args: unknown,
+    answered: (answer: Answer) => void,
+    failed?: () => void,
+  ): void {
+    const id = this.ids.next();
+    this.questions.set(id, { peer, answered, failed });
+    if (this.questions.size > remembered) this.questions.delete(this.questions.keys().next().value!);
+    this.transport.send(peer, { type: 'callRequest', id, method, body: JSON.stringify(args) });
+  }
+
+  /** False when the question is none of these. */
+  serve(from: Speaker, { id, method, body }: CallRequest): boolean {
+    const answer = this.methods.get(method);
+    if (answer === undefined) return false;
+    const send = (result: string, error: string): void =>
+      this.transport.send(from.id, { type: 'callResponse', id, body: result, error });
+    Promise.resolve()
+      .then(() => answer(from, JSON.parse(body) as never))
+      .then(
+        (value) => send(JSON.stringify(value ?? null), ''),
+        (error: unknown) => send('', JSON.stringify(RaftError.from(error))),
+      );
+    return true;
+  }
+
+  /** False when the answer is to none of these questions. One that failed, or makes no sense, counts as not answered. */
+  answered(from: string, { id, body, error }: CallResponse): boolean {
+    const question = this.questions.get(id);
+    if (question === undefined || question.peer !== from) return false;
+    this.questions.delete(id);
+    try {
+      if (error !== '') question.failed?.();
+      else question.answered(JSON.parse(body) as never);
+    } catch {
+      // Whoever asked goes on without it.
+    }
+    return true;
+  }
+}

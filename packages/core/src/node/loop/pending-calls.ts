@@ -1,0 +1,230 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import { type RaftError, TimeoutError } from '../../contracts/errors.js';
+import { invalidCall } from './error-factories.js';
+
+/** A promise that a caller waits for. It settles exactly once, at the latest at its deadline. */
+export abstract class Call<T> {
+  settled = false;
+  /** What it holds in memory until it settles. */
+  bytes = 0;
+  /** Links of the queue of calls with the same timeout, which keeps them in the order of their deadlines. */
+  deadline = 0;
+  previous: Call<never> | null = null;
+  next: Call<never> | null = null;
+  queue: TimeoutQueue | null = null;
+  stopListening: (() => void) | null = null;
+  /** Counted in `Calls.awaited`. */
+  isAwaited = false;
+
+  /** Its outcome does not wait for something that others may or may not do: a node that stops awaits it. */
+  get isNear(): boolean {
+    return false;
+  }
+
+  /** Calls that end together and have the same key are told the same, by one error. */
+  get errorKey(): string | object {
+    return this;
+  }
+
+  /** When the call was opened, by the monotonic clock; only known until it settles. */
+  get openedAt(): number | undefined {
+    return this.queue === null ? undefined : this.deadline - this.queue.timeoutMs;
+  }
+
+  constructor(
+    readonly resolve: (value: T) => void,
+    readonly reject: (error: unknown) => void,
+  ) {}
+
+  /** It has settled: lets go of what it holds in memory. */
+  release(): void {}
+
+  /** What to tell the caller at the deadline. */
+  abstract timeoutError(): RaftError;
+
+  /** What to tell the caller when its signal aborts. */
+  abortError(reason: unknown): unknown {
+    return reason;
+  }
+
+  /** What to tell the caller when the node stops. */
+  stopError(why: RaftError): RaftError {
+    return why;
+  }
+}
+
+type AnyCall = Call<never>;
+
+interface TimeoutQueue {
+  readonly timeoutMs: number;
+  head: AnyCall | null;
+  tail: AnyCall | null;
+  timer: Timer | null;
+}
+
+/** Calls that time out in a row before other work, heartbeats among it, gets its turn: some milliseconds. */
+const expiredPerTurn = 500;
+
+/** `errorOf` for calls that end together, once for each `errorKey`: an error costs far more than a call, and is immutable. */
+function shared(errorOf: (call: AnyCall) => unknown): (call: AnyCall) => unknown {
+  const errors = new Map<string | object, unknown>();
+  return (call) => {
+    const key = call.errorKey;
+    if (!errors.has(key)) errors.set(key, errorOf(call));
+    return errors.get(key);
+  };
+}
+
+/**
+ * All calls that are pending on a node. Opening and settling cost the same however many there are: calls with equal
+ * timeouts expire in the order in which they were opened, so each timeout needs one queue and one timer.
+ */
+export class Calls {
+  /** What all pending calls hold in memory. */
+  heldBytes = 0;
+  /** Those of them whose outcome is near, up to the last call of `awaitNoMore`. */
+  awaited = 0;
+  private isClosing = false;
+  private readonly queues = new Map<number, TimeoutQueue>();
+  private readonly signals = new Map<AbortSignal, { readonly calls: Set<AnyCall>; readonly stop: () => void }>();
+
+  constructor(
+    private readonly clock: Clock,
+    /** Hears of every call that ends with an error. */
+    private readonly onRejected?: (call: object, error: unknown) => void,
+  ) {}
+
+  /** The node is about to stop: who comes now is still served, but is not waited for. */
+  awaitNoMore(): void {
+    this.isClosing = true;
+  }
+
+  /** False when the signal had aborted already; the call is settled then. */
+  open<T>(opened: Call<T>, timeoutMs: number, signal: AbortSignal | undefined): boolean {
+    const call = opened as unknown as AnyCall;
+    if (signal !== undefined) {
+      if (signal.aborted) {
+        this.reject(call, call.abortError(signal.reason));
+        return false;
+      }
+      this.listen(call, signal);
+    }
+    call.deadline = this.clock.now() + timeoutMs;
+    this.enqueue(call, timeoutMs);
+    return true;
+  }
+
+  resolve<T>(call: Call<T>, value: T): void {
+    if (this.settle(call)) call.resolve(value);
+  }
+
+  reject<T>(call: Call<T>, error: unknown): void {
+    if (!this.settle(call)) return;
+    this.onRejected?.(call, error);
+    call.reject(error);
+  }
+
+  /** Settles everything that is still pending. */
+  rejectAll(why: RaftError): void {
+    const errorOf = shared((call) => call.stopError(why));
+    for (const queue of this.queues.values()) {
+      queue.timer?.cancel();
+      for (let call = queue.head; call !== null; call = queue.head) this.reject(call, errorOf(call));
+    }
+    this.queues.clear();
+  }
+
+  /** One listener per signal, however many calls share it. */
+  private listen(call: AnyCall, signal: AbortSignal): void {
+    let waiting = this.signals.get(signal);
+    if (waiting === undefined) {
+      const calls = new Set<AnyCall>();
+      const onAbort = (): void => {
+        const errorOf = shared((one) => one.abortError(signal.reason));
+        for (const one of calls) this.reject(one, errorOf(one));
+      };
+      signal.addEventListener('abort', onAbort, { once: true });
+      waiting = { calls, stop: () => signal.removeEventListener('abort', onAbort) };
+      this.signals.set(signal, waiting);
+    }
+    const { calls, stop } = waiting;
+    calls.add(call);
+    call.stopListening = () => {
+      calls.delete(call);
+      if (calls.size > 0) return;
+      this.signals.delete(signal);
+      stop();
+    };
+  }
+
+  private enqueue(call: AnyCall, timeoutMs: number): void {
+    let queue = this.queues.get(timeoutMs);
+    if (queue === undefined) {
+      queue = { timeoutMs, head: null, tail: null, timer: null };
+      this.queues.set(timeoutMs, queue);
+    }
+    this.heldBytes += call.bytes;
+    call.isAwaited = call.isNear && !this.isClosing;
+    if (call.isAwaited) this.awaited++;
+    call.queue = queue;
+    call.previous = queue.tail;
+    if (queue.tail === null) queue.head = call;
+    else queue.tail.next = call;
+    queue.tail = call;
+    if (queue.timer === null) this.arm(queue, timeoutMs);
+  }
+
+  private settle<T>(settled: Call<T>): boolean {
+    const call = settled as unknown as AnyCall;
+    if (call.settled) return false;
+    call.settled = true;
+    call.release();
+    call.stopListening?.();
+    const { queue, previous, next } = call;
+    if (queue !== null) {
+      this.heldBytes -= call.bytes;
+      if (call.isAwaited) this.awaited--;
+      if (previous === null) queue.head = next;
+      else previous.next = next;
+      if (next === null) queue.tail = previous;
+      else next.previous = previous;
+      call.queue = null;
+      call.previous = null;
+      call.next = null;
+      if (queue.head === null && !Number.isInteger(queue.timeoutMs)) this.drop(queue);
+    }
+    return true;
+  }
+
+  /** What was left of another timeout is hardly ever left again. */
+  private drop(queue: TimeoutQueue): void {
+    queue.timer?.cancel();
+    if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);
+  }
+
+  /** One timer at a time; it is left alone when its call settles early, and looks again when it fires. */
+  private arm(queue: TimeoutQueue, delayMs: number): void {
+    queue.timer = this.clock.setTimer(() => {
+      const now = this.clock.now();
+      const errorOf = shared((call) => call.timeoutError());
+      let left = expiredPerTurn;
+      for (let call = queue.head; call !== null && call.deadline <= now && left-- > 0; call = queue.head) {
+        this.reject(call, errorOf(call));
+      }
+      if (queue.head !== null) this.arm(queue, Math.max(0, queue.head.deadline - now));
+      else if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);
+    }, delayMs);
+  }
+}
+
+/** The timeout of a call, checked. A caller that passes on its remaining time may have none left. */
+export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
+  const timeoutMs = options?.timeoutMs ?? fallback;
+  if (!Number.isFinite(timeoutMs)) {
+    throw invalidCall('RAFT_INVALID_CONFIG', `timeoutMs ${timeoutMs} must be a finite number of milliseconds`);
+  }
+  if (timeoutMs > 0) return timeoutMs;
+  const message = `timeoutMs is ${timeoutMs}, so the deadline has passed; nothing happened. Omit it for the default`;
+  throw new TimeoutError(message, { retryable: true });
+}

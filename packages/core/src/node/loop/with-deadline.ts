@@ -1,0 +1,18 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Clock } from '../../contracts/clock.js';
+import { TimeoutError } from '../../contracts/errors.js';
+
+/** What `work` comes to, unless the caller gives up first: it goes on then, and changes nothing. */
+export function within<T>(work: Promise<T>, clock: Clock, { signal, timeoutMs }: CallOptions = {}): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const late = (): void => reject(new TimeoutError('it has not come to its end in time', { retryable: true }));
+    const timer = timeoutMs === undefined ? null : clock.setTimer(late, timeoutMs);
+    const onAbort = (): void => reject(signal!.reason);
+    signal?.addEventListener('abort', onAbort, { once: true });
+    if (signal?.aborted === true) onAbort();
+    work.then(resolve, reject).finally(() => {
+      timer?.cancel();
+      signal?.removeEventListener('abort', onAbort);
+    });
+  });
+}

@@ -1,0 +1,330 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import { type MembershipRefusal, refusalOf } from '../../consensus/rules/membership.js';
+import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import { memberOf } from '../../log/configuration.js';
+import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Watches } from '../loop/conditions.js';
+import type { Driver } from '../loop/driver.js';
+import type { Autopilot } from './autopilot.js';
+import {
+  type NewMember,
+  type Plan,
+  planAdd,
+  planDemote,
+  planPromote,
+  planRemove,
+  planReplaceData,
+  planReset,
+  planUpdate,
+} from './changes.js';
+import type { NewMembers } from './new-members.js';
+
+export interface MembershipOptions extends CallOptions {
+  /** Compare-and-set: refuse with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
+  readonly expectedIndex?: number;
+  /** Has the leader run its checks, and changes nothing. Default false. */
+  readonly dryRun?: boolean;
+}
+
+/** For changes that wait until a node has caught up. */
+export interface ReachOptions extends MembershipOptions {
+  /**
+   * Gives up with `RAFT_CATCH_UP_TIMEOUT` when the node has not been reached for this long; it stays a learner, and an
+   * added one still gets its vote when it arrives. Default: 5 000, or `timeoutMs` if that is given.
+   */
+  readonly reachTimeoutMs?: number;
+}
+
+/** What a new member shall be, and how its addition is called. */
+export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
+
+/** The change is committed, and this is the index of the configuration now in effect. */
+export interface MembershipResult {
+  readonly index: number;
+}
+
+export interface MembershipParts {
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly watches: Watches;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
+  readonly newMembers: NewMembers;
+  notLeader(): RaftError;
+  /** Resolves once a majority has answered whoever leads now. */
+  confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
+}
+
+/** Changes of the membership, on the leader. One at a time; each may be repeated without harm. */
+export class Membership {
+  constructor(private readonly parts: MembershipParts) {}
+
+  /** Adds a learner, and waits until it votes unless it is to stay one. */
+  async add(member: NewMember, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
+    const plan = planAdd(member);
+    const { driver, newMembers } = this.parts;
+    const deadline = driver.time().now + timeoutMs;
+    const left = (): number => Math.max(1, deadline - driver.time().now);
+    await newMembers.checkStorage(member.id);
+    const added = await this.change(plan, left(), options);
+    return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, left(), options);
+  }
+
+  /** Lets a member start again with empty storage, and waits until it has the vote back that it had. */
+  async reset(
+    id: string,
+    place: Partial<Pick<NewMember, 'address' | 'port'>>,
+    timeoutMs: number,
+    options?: ReachOptions,
+  ): Promise<MembershipResult> {
+    const { replica } = this.parts;
+    if (id === replica.id) {
+      const message = `'${id}' is the leader and has its data, so nothing was changed: stop it before replacing its storage`;
+      throw new RaftError('RAFT_INVALID_PEER', message);
+    }
+    const reset = await this.change(planReset(id, place), timeoutMs, options);
+    const willVote = memberOf(replica.configuration, id)?.promote === true && options?.dryRun !== true;
+    return willVote ? this.untilVoter(id, timeoutMs, options) : reset;
+  }
+
+  private async untilVoter(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
+    const { replica } = this.parts;
+    const isVoter = (): boolean => this.isSettled() && replica.configuration.voters.includes(id);
+    const next = 'it gets its vote once it has been healthy for stabilizationTimeMs';
+    await this.untilCaughtUp([id], isVoter, next, timeoutMs, options);
+    return { index: replica.log.configurationIndex };
+  }
+
+  /** Gives up early when one of `ids` has made no contact for `reachTimeoutMs`. */
+  private untilCaughtUp(
+    ids: readonly string[],
+    isDone: () => boolean,
+    next: string,
+    timeoutMs: number,
+    options?: ReachOptions,
+  ): Promise<void> {
+    const { replica, newMembers, autopilot } = this.parts;
+    const { reachTimeoutMs = Number.POSITIVE_INFINITY } = options ?? {};
+    let fineAt = replica.time.now;
+    const check = (): boolean => {
+      if (isDone()) return true;
+      const stuck = ids.find((id) => newMembers.isStuck(id));
+      if (stuck === undefined) fineAt = replica.time.now;
+      else if (replica.time.now - fineAt >= reachTimeoutMs) throw newMembers.notCaughtUp(stuck, next);
+      return false;
+    };
+    const slowest = (): string => ids.find((id) => !autopilot.hasCaughtUp(id, replica.time.now)) ?? ids[0]!;
+    return this.until(check, timeoutMs, options, () => newMembers.notCaughtUp(slowest(), next));
+  }
+
+  remove(id: string, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
+    return this.change(planRemove([id]), timeoutMs, options);
+  }
+
+  /** Waits until the learner has caught up: with its vote, everything else would have to wait for it. */
+  async promote(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
+    const { replica, autopilot } = this.parts;
+    const isReady = (): boolean =>
+      !replica.configuration.learners.includes(id) || autopilot.hasCaughtUp(id, replica.time.now);
+    const next = 'promote it when it has caught up';
+    if (options?.dryRun === true && !isReady()) throw this.parts.newMembers.notCaughtUp(id, next);
+    await this.untilCaughtUp([id], isReady, next, timeoutMs, options);
+    return this.change((configuration) => planPromote([id], replica.leadership)(configuration), timeoutMs, options);
+  }
+
+  demote(id: string, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
+    return this.change(planDemote(id), timeoutMs, options);
+  }
+
+  async update(
+    id: string,
+    address: string,
+    port: number | undefined,
+    timeoutMs: number,
+    options?: MembershipOptions,
+  ): Promise<MembershipResult> {
+    return this.change(planUpdate(id, address, port), timeoutMs, options);
+  }
+
+  /** Lets the new ones catch up as learners, then swaps them for the old ones in one joint change. */
+  async replace(
+    add: readonly NewMember[],
+    remove: readonly string[],
+    timeoutMs: number,
+    options?: ReachOptions,
+  ): Promise<MembershipResult> {
+    for (const member of add) checkMember(member);
+    const both = add.find(({ id }) => remove.includes(id));
+    if (both !== undefined) {
+      const message = `'${both.id}' is to be added and to be removed`;
+      const next = `to put an empty node in its place, use replaceNode('${both.id}')`;
+      throw new RaftError('RAFT_INVALID_PEER', `${message}: ${next}`);
+    }
+    if (options?.dryRun === true) return this.checkReplacement(add, remove, timeoutMs, options);
+    for (const { id } of add) await this.parts.newMembers.checkStorage(id);
+    const { signal } = options ?? {};
+    let expectedIndex = options?.expectedIndex;
+    /** Nobody else has changed anything since the last step. */
+    const asItWas = (): MembershipOptions => ({
+      ...(signal !== undefined && { signal }),
+      ...(expectedIndex !== undefined && { expectedIndex }),
+    });
+    for (const member of add) {
+      const { index } = await this.change(planAdd({ ...member, learner: true }), timeoutMs, asItWas());
+      if (expectedIndex !== undefined) expectedIndex = index;
+    }
+    const joining = add.filter(({ learner }) => learner !== true).map(({ id }) => id);
+    const { autopilot, replica } = this.parts;
+    const isReady = (id: string): boolean =>
+      replica.configuration.voters.includes(id) || autopilot.isStable(id, replica.time.now);
+    const caughtUp = (): boolean => joining.every(isReady);
+    await this.untilCaughtUp(joining, caughtUp, 'nothing was removed', timeoutMs, options);
+    return this.change(
+      (configuration) => {
+        const grown = planPromote(joining, replica.leadership)(configuration);
+        const base = grown === null ? configuration : { ...configuration, ...grown };
+        return planRemove(remove)(base) ?? grown;
+      },
+      timeoutMs,
+      asItWas(),
+    );
+  }
+
+  /** The new members are not running yet, so only their addition can be checked, and that a voter is left. */
+  private checkReplacement(
+    add: readonly NewMember[],
+    remove: readonly string[],
+    timeoutMs: number,
+    options: MembershipOptions,
+  ): Promise<MembershipResult> {
+    const plans = add.map((member) => planAdd({ ...member, learner: true }));
+    if (add.every(({ learner }) => learner === true)) plans.push(planRemove(remove));
+    const all: Plan = (current) => {
+      let next = current;
+      for (const plan of plans) next = Object.assign({}, next, plan(next));
+      return next;
+    };
+    return this.change(all, timeoutMs, options);
+  }
+
+  /** A member has forgotten what it promised. It asks until it is let in anew, so a change that fails is tried again. */
+  replaceData(id: string, incarnation: string, timeoutMs: number): void {
+    if (!this.isSettled()) return;
+    this.change(planReplaceData(id, incarnation), timeoutMs).catch(() => {});
+  }
+
+  /** No change is under way. */
+  private isSettled(): boolean {
+    const { configuration, log, commit } = this.parts.replica;
+    return configuration.oldVoters === null && log.configurationIndex <= commit;
+  }
+
+  private async change(plan: Plan, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
+    const { replica, driver } = this.parts;
+    await this.untilReady(timeoutMs, options);
+    const expected = options?.expectedIndex;
+    const actual = replica.log.configurationIndex;
+    if (expected !== undefined && expected !== actual) {
+      const message = `the configuration has index ${actual}, not ${expected}: look at it again and repeat the change`;
+      throw new RaftError('RAFT_CONFIG_MISMATCH', message, { details: { expected, actual } });
+    }
+    if (!this.isSettled()) throw refusal('inProgress');
+    const target = plan(replica.configuration);
+    if (target === null) {
+      await this.stillLeads(timeoutMs, options);
+      return { index: actual };
+    }
+    checkConfigurationSize(replica.configuration, target, this.parts.capabilities.limit);
+    const isDry = options?.dryRun === true;
+    let refused: MembershipRefusal | null = isDry ? refusalOf(replica, replica.leadership!, target) : null;
+    if (isDry && refused === null) return { index: actual };
+    let index = 0;
+    if (!isDry)
+      driver.input(() => {
+        const outcome = replica.changeMembership(target, driver.time());
+        if (outcome.accepted) index = outcome.index;
+        else refused = outcome.reason;
+      });
+    if (refused !== null) throw refused === 'notLeader' ? this.parts.notLeader() : refusal(refused);
+    // The caller may switch a removed node off at once: a leader has handed over by then.
+    const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);
+    await this.until(
+      () => this.isSettled() && replica.committedConfigurationIndex >= index && !isLeaving(),
+      timeoutMs,
+      options,
+      () => {
+        const message = 'the change was appended and is not complete yet; it may still be';
+        return new TimeoutError(message, { indeterminate: true });
+      },
+    );
+    return { index: replica.log.configurationIndex };
+  }
+
+  /** That nothing has to change is only true if no newer leader has changed it. */
+  private async stillLeads(timeoutMs: number, options?: CallOptions): Promise<void> {
+    const { replica, confirmLeader } = this.parts;
+    const { leadership } = replica;
+    await confirmLeader(timeoutMs, options);
+    if (replica.leadership !== leadership) throw leadershipLost();
+  }
+
+  /** A new leader first commits an entry of its own term. */
+  private untilReady(timeoutMs: number, options?: CallOptions): Promise<void> {
+    const { replica } = this.parts;
+    const isReady = (): boolean => replica.leadership !== null && replica.commit >= replica.leadership.firstIndex;
+    return this.until(isReady, timeoutMs, options, () => {
+      return new TimeoutError('the leader could not commit anything; nothing was changed', {
+        retryable: true,
+      });
+    });
+  }
+
+  /** Waits while this node leads in the term in which the waiting began. */
+  private until(
+    check: () => boolean,
+    timeoutMs: number,
+    options: CallOptions | undefined,
+    late: () => RaftError,
+  ): Promise<void> {
+    const { replica, watches } = this.parts;
+    if (replica.leadership === null) return Promise.reject(this.parts.notLeader());
+    const { leadership } = replica;
+    const look = (): boolean => {
+      if (replica.leadership === leadership) return check();
+      // A leader that has removed itself goes with the commit of the change, and then the change is done.
+      if (replica.wasRemoved(replica.id) && check()) return true;
+      throw leadershipLost();
+    };
+    return watches.until(look, late, timeoutMs, options);
+  }
+}
+
+function leadershipLost(): RaftError {
+  return new LeadershipLostError(
+    'leadership was lost during the change; its successor completes or undoes it, ask again',
+  );
+}
+
+function refusal(reason: Exclude<MembershipRefusal, 'notLeader'>): RaftError {
+  switch (reason) {
+    case 'notReady':
+    case 'inProgress':
+      return new RaftError('RAFT_CONFIG_CHANGE_IN_PROGRESS', 'another change is under way; try again when it is done');
+    case 'transferring':
+      return new RaftError('RAFT_TRANSFER_IN_PROGRESS', 'leadership is being transferred; try again when it is done');
+    case 'noVoters':
+      return new RaftError(
+        'RAFT_UNSAFE_MEMBERSHIP',
+        'the change would leave nobody to vote; a cluster needs one voter',
+      );
+    case 'losesQuorum': {
+      const message = 'fewer than a majority of the new voters can be reached, so nothing could be committed any more';
+      return new RaftError(
+        'RAFT_UNSAFE_MEMBERSHIP',
+        `${message}. Bring them back first, or remove the dead ones instead`,
+      );
+    }
+  }
+}

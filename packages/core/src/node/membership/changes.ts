@@ -1,0 +1,163 @@
+import type { MembershipTarget } from '../../consensus/rules/membership.js';
+import type { Leadership } from '../../consensus/state/leader-state.js';
+import type { Configuration, Member } from '../../contracts/configuration.js';
+import { RaftError } from '../../contracts/errors.js';
+import { memberOf } from '../../log/configuration.js';
+import { checkDialable, checkMember } from '../../log/member-checks.js';
+
+/** Where a new member is reached, and what it shall be. */
+export interface NewMember {
+  readonly id: string;
+  readonly address: string;
+  readonly port: number;
+  /** Stays a learner until it is promoted. Default: it votes as soon as it has caught up. */
+  readonly learner?: boolean;
+  readonly metadata?: Readonly<Record<string, string>>;
+}
+
+/** What a request makes of a configuration; null when it is so already. */
+export type Plan = (configuration: Configuration) => MembershipTarget | null;
+
+/** A new member begins as a learner, so that the quorum never waits for one that has nothing yet (thesis 4.2.1). */
+export function planAdd(added: NewMember): Plan {
+  checkMember(added);
+  return (configuration) => {
+    const existing = memberOf(configuration, added.id);
+    if (existing !== undefined) {
+      if (existing.address === added.address && existing.port === added.port)
+        return wanted(configuration, existing, added);
+      const where = `${existing.address}:${existing.port}`;
+      const message = `node '${added.id}' is a member at ${where} already; to change its address, use updateNode('${added.id}')`;
+      throw new RaftError('RAFT_PEER_EXISTS', message);
+    }
+    checkDialable(added.id, added.address);
+    return withLearner(configuration, newMember(added));
+  };
+}
+
+export function planRemove(ids: readonly string[]): Plan {
+  return (configuration) => {
+    const { members, voters, learners } = configuration;
+    if (!members.some(({ id }) => ids.includes(id))) return null;
+    const stays = (id: string): boolean => !ids.includes(id);
+    return {
+      members: members.filter(({ id }) => stays(id)),
+      voters: voters.filter(stays),
+      learners: learners.filter(stays),
+    };
+  };
+}
+
+/** From now on only the data that have caught up are this member: whatever else was heard under its name is not. */
+export function planPromote(ids: readonly string[], leadership: Pick<Leadership, 'dataOf'> | null): Plan {
+  return (configuration) => {
+    for (const id of ids) requireMember(configuration, id);
+    const { members, voters, learners } = configuration;
+    const added = ids.filter((id) => !voters.includes(id));
+    if (added.length === 0) return null;
+    return {
+      members: members.map((member) => (added.includes(member.id) ? promoted(member, leadership) : member)),
+      voters: [...voters, ...added],
+      learners: learners.filter((id) => !ids.includes(id)),
+    };
+  };
+}
+
+/** The member goes on with other data: without a vote until it has caught up, if it had one. */
+export function planReplaceData(id: string, incarnation: string): Plan {
+  return (configuration) => {
+    const { incarnation: former } = requireMember(configuration, id);
+    if (former === incarnation) return null;
+    const { members, voters, learners } = configuration;
+    const promote = voters.includes(id) ? { promote: true } : {};
+    return {
+      members: members.map((member) => (member.id === id ? { ...member, incarnation, ...promote } : member)),
+      voters: voters.filter((voter) => voter !== id),
+      learners: [...new Set([...learners, id])],
+    };
+  };
+}
+
+/** The member starts again with empty storage: a learner of any incarnation, which gets its vote back if it had one. */
+export function planReset(id: string, place: Partial<Pick<NewMember, 'address' | 'port'>>): Plan {
+  return (configuration) => {
+    const before = requireMember(configuration, id);
+    const { address = before.address, port = before.port } = place;
+    checkMember({ id, address, port });
+    if (address !== before.address) checkDialable(id, address);
+    const target = planReplaceData(id, '')(configuration) ?? configuration;
+    const isSame = target === configuration && address === before.address && port === before.port;
+    if (isSame) return null;
+    const { members, voters, learners } = target;
+    return {
+      members: members.map((member) => (member.id === id ? { ...member, address, port } : member)),
+      voters,
+      learners,
+    };
+  };
+}
+
+export function planDemote(id: string): Plan {
+  return (configuration) => {
+    const { promote } = requireMember(configuration, id);
+    const { members, voters, learners } = configuration;
+    if (learners.includes(id)) return promote === true ? markedAs(configuration, id, false) : null;
+    return { members, voters: voters.filter((voter) => voter !== id), learners: [...learners, id] };
+  };
+}
+
+export function planUpdate(id: string, address: string, givenPort: number | undefined): Plan {
+  return (configuration) => {
+    const { address: oldAddress, port: oldPort } = requireMember(configuration, id);
+    const port = givenPort ?? oldPort;
+    checkMember({ id, address, port });
+    if (oldAddress === address && oldPort === port) return null;
+    checkDialable(id, address);
+    const { members, voters, learners } = configuration;
+    return {
+      members: members.map((member) => (member.id === id ? { ...member, address, port } : member)),
+      voters,
+      learners,
+    };
+  };
+}
+
+/** What an existing member is to be: a learner gets its vote once it has caught up, or no longer does. */
+function wanted(
+  configuration: Configuration,
+  existing: Member,
+  { learner = false }: NewMember,
+): MembershipTarget | null {
+  const isPromised = existing.promote === true;
+  if (configuration.voters.includes(existing.id) || isPromised === !learner) return null;
+  return markedAs(configuration, existing.id, !learner);
+}
+
+function markedAs({ members, voters, learners }: Configuration, id: string, promote: boolean): MembershipTarget {
+  const marked = members.map((member) => {
+    const { promote: _, ...rest } = member;
+    if (member.id !== id) return member;
+    return promote ? { ...rest, promote } : rest;
+  });
+  return { members: marked, voters, learners };
+}
+
+function withLearner({ members, voters, learners }: Configuration, added: Member): MembershipTarget {
+  return { members: [...members, added], voters, learners: [...learners, added.id] };
+}
+
+function newMember({ id, address, port, learner = false, metadata }: NewMember): Member {
+  const member = { id, address, port, incarnation: '', ...(learner ? {} : { promote: true }) };
+  return metadata === undefined ? member : { ...member, metadata };
+}
+
+function promoted({ promote: _, ...member }: Member, leadership: Pick<Leadership, 'dataOf'> | null): Member {
+  return { ...member, incarnation: leadership?.dataOf(member.id) ?? member.incarnation };
+}
+
+function requireMember(configuration: Configuration, id: string): Member {
+  const member = memberOf(configuration, id);
+  if (member !== undefined) return member;
+  const known = configuration.members.map((candidate) => candidate.id).join(', ');
+  throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${id}' is not a member; the members are ${known}`);
+}

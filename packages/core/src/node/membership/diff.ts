@@ -1,0 +1,35 @@
+import type { MembershipAction } from '../../api/events.js';
+import type { Configuration, Member } from '../../contracts/configuration.js';
+import { memberOf } from '../../log/configuration.js';
+
+export interface MembershipChange {
+  readonly action: MembershipAction;
+  readonly member: Member;
+}
+
+/** What has happened to whom between two configurations, neither of them in the middle of a change. */
+export function membershipChanges(before: Configuration, after: Configuration): readonly MembershipChange[] {
+  const changes: MembershipChange[] = [];
+  for (const member of before.members) {
+    if (memberOf(after, member.id) === undefined) changes.push({ action: 'removed', member });
+  }
+  for (const member of after.members) {
+    const action = actionOn(member, before, after);
+    if (action !== null) changes.push({ action, member });
+  }
+  return changes;
+}
+
+function actionOn(member: Member, before: Configuration, after: Configuration): MembershipAction | null {
+  const { id } = member;
+  const previous = memberOf(before, id);
+  if (previous === undefined) return 'added';
+  if (before.voters.includes(id) !== after.voters.includes(id)) {
+    return after.voters.includes(id) ? 'promoted' : 'demoted';
+  }
+  const isSame =
+    previous.address === member.address &&
+    previous.port === member.port &&
+    JSON.stringify(previous.metadata) === JSON.stringify(member.metadata);
+  return isSame ? null : 'updated';
+}

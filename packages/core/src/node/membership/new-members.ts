@@ -1,0 +1,73 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import { memberOf } from '../../log/configuration.js';
+import type { Probe, Probes } from '../bootstrap/probes.js';
+import { originOf } from '../identity/admission-server.js';
+
+export interface NewMembersParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  peers(): { readonly probes: Pick<Probes, 'of' | 'ask'>; hasOtherData(id: string): boolean };
+}
+
+/** What the leader knows about why a node that is being added does not catch up. */
+export class NewMembers {
+  constructor(private readonly parts: NewMembersParts) {}
+
+  /** Throws when the node that runs under this member's name has lost the member's data: adding it again cannot help. */
+  async checkStorage(id: string): Promise<void> {
+    const { replica, clock, peers } = this.parts;
+    if (id === replica.id || (memberOf(replica.configuration, id)?.incarnation ?? '') === '') return;
+    await new Promise<void>((resolve) => {
+      const timer = clock.setTimer(resolve, 2 * replica.options.heartbeatIntervalMs);
+      peers().probes.ask(id, () => {
+        timer.cancel();
+        resolve();
+      });
+    });
+    if (!peers().hasOtherData(id)) return;
+    const what = `node '${id}' is a member already, but was started with empty or replaced storage`;
+    const next = `Start it with its original data, or reset the member with replaceNode('${id}')`;
+    throw new RaftError('RAFT_IDENTITY_CONFLICT', `${what}. ${next}`, { details: { nodeId: id }, fatal: false });
+  }
+
+  /** Whether waiting is of no use until somebody acts: the node is not reached, or belongs to another cluster. */
+  isStuck(id: string): boolean {
+    return !this.isReached(id) || this.isForeign(this.parts.peers().probes.of(id));
+  }
+
+  /** `next` is what happens once it has caught up. */
+  notCaughtUp(id: string, next: string): RaftError {
+    const { replica, peers } = this.parts;
+    const lag = replica.log.lastIndex - (replica.leadership?.progress.get(id)?.match ?? 0);
+    const member = memberOf(replica.configuration, id);
+    const probe = peers().probes.of(id);
+    const reached = this.isReached(id);
+    let message = `node '${id}' is a learner, ${lag} entries behind; ${next}`;
+    if (this.isForeign(probe)) {
+      message = `node '${id}' has the data of another cluster: stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
+    } else if (!reached) {
+      const what = `node '${id}' cannot be reached at ${member?.address}:${member?.port} (${probe.loss ?? 'no response'})`;
+      message = `${what}: start it, or correct the address with updateNode('${id}'). It stays a learner; ${next}`;
+    }
+    return new RaftError('RAFT_CATCH_UP_TIMEOUT', message, { details: { lag, reached, nodeId: id } });
+  }
+
+  private isReached(id: string): boolean {
+    const { replica, clock, peers } = this.parts;
+    const progress = replica.leadership?.progress.get(id);
+    const isRecent =
+      progress !== undefined && clock.now() - progress.lastContact < replica.options.electionTimeoutMaxMs;
+    return peers().probes.of(id).isAnswered || (isRecent && progress.life !== '');
+  }
+
+  private isForeign({ report }: Probe): boolean {
+    // A learner that is catching up with a restored cluster has the UUID of its predecessor for a moment.
+    return (
+      report !== null &&
+      report.leader !== this.parts.replica.id &&
+      ![originOf(this.parts.replica), ''].includes(report.origin)
+    );
+  }
+}

@@ -1,0 +1,81 @@
+import type { QuorumStatus } from '../../api/events.js';
+import type { ClusterInfo, NodeInfo } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Role } from '../../consensus/state/effects.js';
+import { majority } from '../../consensus/state/quorum.js';
+import type { Member } from '../../contracts/configuration.js';
+import { FeatureLevel } from '../limits/capabilities.js';
+import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
+import type { Runtime } from '../runtime/runtime.js';
+
+type Described = Pick<
+  Runtime<unknown, unknown, unknown, unknown>,
+  'replica' | 'applied' | 'driver' | 'vitals' | 'capabilities' | 'rendezvous'
+>;
+
+/** The members and how they do, as this node sees them. */
+export function clusterInfo(id: string, runtime: Described | null): ClusterInfo {
+  const replica = runtime?.replica;
+  const configuration = replica?.configuration;
+  const voters = configuration?.voters.length ?? 0;
+  const quorumSize = voters === 0 ? 0 : majority(voters);
+  const now = runtime?.driver.time().now ?? 0;
+  const nodes = configuration?.members.map((member) => nodeInfo(member, runtime!, now)) ?? [];
+  const active = nodes.filter(({ status }) => status === 'active');
+  const warnings = runtime?.rendezvous.agreement.warnings ?? [];
+  const leads = (replica?.leadership ?? null) !== null;
+  return {
+    id,
+    leader: replica?.leader ?? null,
+    term: replica?.term ?? 0,
+    nodes,
+    totalNodes: nodes.length,
+    activeNodes: leads ? active.length : null,
+    healthyNodes: leads ? active.filter((node) => configuration!.voters.includes(node.id)).length : null,
+    clusterSize: voters,
+    hasQuorum: replica !== undefined && hasQuorum(replica, now),
+    quorumSize,
+    failureTolerance: voters - quorumSize,
+    commitIndex: replica?.commit ?? 0,
+    lastApplied: runtime?.applied.current ?? 0,
+    configurationIndex: replica?.log.configurationIndex ?? 0,
+    featureLevel: runtime?.capabilities.level ?? FeatureLevel.initial,
+    ...(warnings.length > 0 && { warnings }),
+    inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
+  };
+}
+
+function nodeInfo(member: Member, { replica, vitals, capabilities }: Described, now: number): NodeInfo {
+  const { id } = member;
+  const isSelf = id === replica.id;
+  const { version, adminUrl } = isSelf ? vitals.introduction() : (vitals.peers.introductionOf(id) ?? unknownPeer);
+  const progress = replica.leadership?.progress.get(id);
+  const matchIndex = isSelf ? replica.writes.durableIndex : (progress?.match ?? null);
+  const known = replica.leadership !== null ? matchIndex : null;
+  return {
+    ...member,
+    role: roleOf(member, replica),
+    suffrage: replica.isVoter(id) ? 'voter' : 'learner',
+    status: statusOf(replica, id, now),
+    matchIndex,
+    lag: known === null ? null : Math.max(0, replica.log.lastIndex - known),
+    lagMs: known === null ? null : vitals.logTimes.since(known, now),
+    lastContactMs: silenceOf(replica, id, now),
+    version,
+    featureLevel: capabilities.levelOf(id),
+    adminUrl,
+  };
+}
+
+/** Only a leader hears everybody: the others count whom they reach. */
+export function quorumStatus({ totalNodes, healthyNodes, quorumSize }: ClusterInfo, reached: number): QuorumStatus {
+  return { totalNodes, healthyNodes: healthyNodes ?? reached, required: quorumSize };
+}
+
+const unknownPeer = { version: null, adminUrl: null };
+
+function roleOf({ id }: Member, replica: Replica): Role {
+  if (id === replica.id) return replica.publicRole;
+  if (id === replica.leader) return 'leader';
+  return replica.isVoter(id) ? 'follower' : 'learner';
+}

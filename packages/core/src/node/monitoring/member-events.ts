@@ -1,0 +1,62 @@
+import type { QuorumStatus } from '../../api/events.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { Emitter } from '../loop/emitter.js';
+import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
+
+export interface MemberWatchParts {
+  readonly replica: Replica;
+  readonly emitter: Emitter;
+  readonly logger: Logger;
+  quorumStatus(): QuorumStatus;
+}
+
+/** Tells when members fail and come back, and when the quorum does. */
+export class MemberWatch {
+  private readonly failed = new Set<string>();
+  private hadQuorum = false;
+  private quorumSeenAt = Number.NEGATIVE_INFINITY;
+
+  constructor(private readonly parts: MemberWatchParts) {}
+
+  look(now: number): void {
+    this.lookAtQuorum(now);
+    if (this.parts.replica.leadership !== null) this.lookAtMembers(now);
+  }
+
+  /**
+   * A leader knows who is silent. The others only miss their leader, which happens at every election: they wait until one
+   * should be over.
+   */
+  private lookAtQuorum(now: number): void {
+    const { replica, emitter, logger, quorumStatus } = this.parts;
+    const has = hasQuorum(replica, now);
+    if (has) this.quorumSeenAt = now;
+    if (has === this.hadQuorum) return;
+    const patienceMs = replica.leadership === null ? replica.options.electionTimeoutMaxMs : 0;
+    if (!has && now - this.quorumSeenAt < patienceMs) return;
+    this.hadQuorum = has;
+    const status = quorumStatus();
+    if (has) emitter.emit('cluster.quorum.achieved', status);
+    else {
+      logger.error({ ...status }, 'the quorum is lost: nothing can be committed until enough members are back');
+      emitter.emit('cluster.quorum.lost', status);
+    }
+  }
+
+  private lookAtMembers(now: number): void {
+    const { replica, emitter, logger } = this.parts;
+    for (const id of replica.others()) {
+      const status = statusOf(replica, id, now);
+      if (status === 'failed' && !this.failed.has(id)) {
+        this.failed.add(id);
+        const silentMs = Math.round(silenceOf(replica, id, now)!);
+        logger.warn({ peer: id, silentMs }, 'a member has failed');
+        emitter.emit('node.failed', { nodeId: id, error: `it has been silent for ${silentMs} ms` });
+      } else if (status === 'active' && this.failed.delete(id)) {
+        logger.info({ peer: id }, 'a member is back');
+        emitter.emit('node.recovered', { nodeId: id });
+      }
+    }
+  }
+}

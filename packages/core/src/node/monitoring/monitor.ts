@@ -1,0 +1,143 @@
+import type { QuorumStatus } from '../../api/events.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { Logger } from '../../contracts/logger.js';
+import { coreVersion } from '../../util/version.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { DiskReserve } from '../limits/disk-reserve.js';
+import type { Emitter } from '../loop/emitter.js';
+import type { Memory } from '../loop/memory-budget.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import { Histogram } from '../telemetry/histogram.js';
+import { IndexTimes } from '../telemetry/index-times.js';
+import { Rates, type Sample } from '../telemetry/rates.js';
+import { MemberWatch } from './member-events.js';
+import { type Introduction, Peers } from './peer-monitor.js';
+import { Stalls } from './stalls.js';
+import { Pulse } from './ticker.js';
+
+export interface VitalsParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly emitter: Emitter;
+  readonly peerCalls: PeerCalls;
+  readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
+  readonly disk: Pick<DiskReserve, 'isLow' | 'review'>;
+  readonly options: {
+    readonly logger: Logger;
+    readonly heartbeatIntervalMs: number;
+    readonly statsPeriodMs: number;
+    readonly adminUrl?: string;
+  };
+  /** From the call of `apply` to its result, of calls on this node. */
+  readonly applyLatency: Histogram;
+  readonly memory: Memory;
+  /** Commands applied since the start, and how many of them failed. */
+  applied(): Omit<Sample, 'at'>;
+  quorumStatus(): QuorumStatus;
+  /** Called as often as the node looks at itself. */
+  onBeat(now: number): void;
+}
+
+/** What a running node measures of itself and notices about the others. */
+export class Vitals {
+  /** From handing a write to the storage to its completion. */
+  readonly syncLatency = new Histogram();
+  /** How late timers fire. */
+  readonly loopDelay = new Histogram();
+  readonly applyLatency: Histogram;
+  readonly memory: Memory;
+  readonly peers: Peers;
+  readonly stalls: Stalls;
+  /** When this node's log, and its commit index, reached which entry. */
+  readonly logTimes = new IndexTimes();
+  readonly commitTimes = new IndexTimes();
+  private readonly rates: Rates;
+  private readonly memberWatch: MemberWatch;
+  private readonly pulse: Pulse;
+  private readonly startedAt: number;
+  private rotatedAt: number;
+
+  constructor(private readonly parts: VitalsParts) {
+    const { replica, clock, emitter, peerCalls, options, quorumStatus } = parts;
+    const { logger } = options;
+    this.applyLatency = parts.applyLatency;
+    this.memory = parts.memory;
+    this.startedAt = clock.wallNow();
+    this.rotatedAt = clock.now();
+    this.rates = new Rates(this.sample(), options);
+    this.stalls = new Stalls({ replica, emitter, logger });
+    this.memberWatch = new MemberWatch({ replica, emitter, logger, quorumStatus });
+    this.peers = new Peers({
+      clock,
+      peerCalls,
+      self: () => this.introduction(),
+      members: () => replica.others(),
+      onIntroduced: (id, { capabilities }) => {
+        parts.capabilities.learn(id, capabilities);
+        parts.disk.review(clock.now());
+      },
+    });
+    this.pulse = new Pulse(
+      clock,
+      () => options.heartbeatIntervalMs,
+      (now, lateMs) => this.beat(now, lateMs),
+    );
+  }
+
+  /** Commands applied here per second, of late. */
+  get operationsPerSecond(): number {
+    return this.rates.perSecond(this.sample());
+  }
+
+  /** The share of the commands of the last minute that failed. */
+  get errorRate(): number {
+    return this.rates.errorShare(this.sample());
+  }
+
+  start(): void {
+    this.pulse.start();
+  }
+
+  stop(): void {
+    this.pulse.stop();
+  }
+
+  private beat(now: number, lateMs: number): void {
+    const { replica } = this.parts;
+    if (now - this.rotatedAt >= this.parts.options.statsPeriodMs) this.rotate(now);
+    this.loopDelay.record(Math.max(0, lateMs));
+    this.rates.look(this.sample());
+    this.logTimes.look(replica.log.lastIndex, now);
+    this.commitTimes.look(replica.commit, now);
+    this.memory.look();
+    this.stalls.look(now, lateMs);
+    // Who stood still has heard nobody, which says nothing about them.
+    if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberWatch.look(now);
+    this.peers.look(now);
+    this.parts.onBeat(now);
+  }
+
+  private rotate(now: number): void {
+    this.rotatedAt = now;
+    for (const histogram of [this.applyLatency, this.syncLatency, this.loopDelay]) histogram.rotate();
+  }
+
+  private sample(): Sample {
+    return { at: this.parts.clock.now(), ...this.parts.applied() };
+  }
+
+  /** This node, as it introduces itself to the others. */
+  introduction(): Introduction {
+    const { clock, options } = this.parts;
+    const { adminUrl = null } = options;
+    const times = { now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
+    return {
+      version: coreVersion(),
+      adminUrl,
+      capabilities: this.parts.capabilities.stated,
+      isDiskLow: this.parts.disk.isLow,
+      ...times,
+    };
+  }
+}

@@ -1,0 +1,128 @@
+import type { Clock } from '../../contracts/clock.js';
+import type { StatedCapabilities } from '../limits/capabilities.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import { type ClockReading, ClockSkew } from './clock-skew.js';
+
+/** What a node tells the others about itself, because only it knows. */
+export interface Introduction extends ClockReading {
+  /** Of `@raft/core`. */
+  readonly version: string;
+  /** Where its administrators' interface is reached. */
+  readonly adminUrl: string | null;
+  readonly capabilities?: StatedCapabilities;
+  /** Its disk is below the free-space reserve. */
+  readonly isDiskLow?: boolean;
+}
+
+/** A peer that is new, or does not answer, is asked this often; one that is known, every ten seconds. */
+const askEveryMs = 1_000;
+const refreshEveryMs = 10_000;
+
+interface Peer {
+  introduction: Introduction | null;
+  /** Why messages to it are lost, and since when; null while they arrive. */
+  lost: { readonly reason: string; readonly since: number } | null;
+  askedAt: number;
+  answeredAt: number;
+  readonly skew: ClockSkew;
+}
+
+export interface PeersParts {
+  readonly clock: Clock;
+  readonly peerCalls: PeerCalls;
+  /** This node, as it introduces itself now. */
+  self(): Introduction;
+  /** The other members. */
+  members(): readonly string[];
+  onIntroduced(id: string, introduction: Introduction): void;
+}
+
+/** What this node knows of the others apart from consensus: who can be reached, what runs there, and how its clocks go. */
+export class Peers {
+  private readonly peers = new Map<string, Peer>();
+
+  constructor(private readonly parts: PeersParts) {
+    const { peerCalls, members, self } = parts;
+    peerCalls.on('introduce', (from, introduction: Introduction) => {
+      if (members().includes(from.id)) this.introduced(from.id, introduction);
+      return self();
+    });
+  }
+
+  introductionOf(id: string): Introduction | null {
+    return this.peers.get(id)?.introduction ?? null;
+  }
+
+  /** It has answered, and nothing was lost since. */
+  isReached(id: string): boolean {
+    const peer = this.peers.get(id);
+    return peer !== undefined && peer.lost === null && peer.answeredAt > Number.NEGATIVE_INFINITY;
+  }
+
+  /** Why messages to the member are lost, and since when; null while they arrive, as far as it is known. */
+  lossOf(id: string): { readonly reason: string; readonly since: number } | null {
+    return this.peers.get(id)?.lost ?? null;
+  }
+
+  skewOf(id: string): ClockSkew | null {
+    const peer = this.peers.get(id);
+    return peer === undefined || peer.answeredAt === Number.NEGATIVE_INFINITY ? null : peer.skew;
+  }
+
+  reachable(id: string): void {
+    this.of(id).lost = null;
+  }
+
+  unreachable(id: string, reason: string): void {
+    const peer = this.of(id);
+    peer.lost = { reason, since: peer.lost?.since ?? this.parts.clock.now() };
+  }
+
+  /** Asks those who have not introduced themselves lately, and those to whom messages were lost. */
+  look(now: number): void {
+    const members = this.parts.members();
+    for (const id of this.peers.keys()) if (!members.includes(id)) this.peers.delete(id);
+    for (const id of members) {
+      const peer = this.of(id);
+      const isFresh = peer.lost === null && now - peer.answeredAt < refreshEveryMs;
+      if (!isFresh && now - peer.askedAt >= askEveryMs) this.ask(id, peer, now);
+    }
+  }
+
+  /** This node has news for every member. */
+  introduceAgain(): void {
+    for (const id of this.parts.members()) this.ask(id, this.of(id), this.parts.clock.now());
+  }
+
+  private introduced(id: string, introduction: Introduction): void {
+    this.of(id).introduction = introduction;
+    this.parts.onIntroduced(id, introduction);
+  }
+
+  private ask(id: string, peer: Peer, askedAt: number): void {
+    const { peerCalls, clock, self } = this.parts;
+    peer.askedAt = askedAt;
+    peerCalls.ask(id, 'introduce', self(), (introduction: Introduction) => {
+      this.introduced(id, introduction);
+      peer.answeredAt = clock.now();
+      peer.lost = null;
+      peer.skew.compare(introduction, self(), peer.answeredAt - askedAt);
+    });
+  }
+
+  private of(id: string): Peer {
+    let peer = this.peers.get(id);
+    if (peer === undefined) {
+      const never = Number.NEGATIVE_INFINITY;
+      peer = {
+        introduction: null,
+        lost: null,
+        askedAt: never,
+        answeredAt: never,
+        skew: new ClockSkew(),
+      };
+      this.peers.set(id, peer);
+    }
+    return peer;
+  }
+}

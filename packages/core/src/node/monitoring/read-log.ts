@@ -1,0 +1,56 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { LogEntry } from '../../contracts/entry-block.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Storage } from '../../contracts/storage.js';
+import type { DurableLog } from '../../disk/durable-log.js';
+import { corruptRecord } from '../../disk/record.js';
+import { invalidCall } from '../loop/error-factories.js';
+
+export interface ReadLogOptions {
+  /** The first index. Default: so that the last entries are seen. */
+  readonly from?: number;
+  /** How many entries at most, 1 to 10,000. Default 100. */
+  readonly limit?: number;
+}
+
+const maxLimit = 10_000;
+const maxBytes = 4 * 1024 * 1024;
+
+export interface ReadLogParts {
+  readonly replica: Pick<Replica, 'log' | 'writes'>;
+  readonly durable: DurableLog;
+  readonly storage: Storage;
+}
+
+/** Entries from the disk, as they are there. A missing record is an error, never a shorter result. */
+export async function readLog(
+  { replica: { log, writes }, durable, storage }: ReadLogParts,
+  { from, limit = 100 }: ReadLogOptions,
+): Promise<readonly LogEntry[]> {
+  if (!Number.isInteger(limit) || limit < 1 || limit > maxLimit) {
+    throw invalidCall('RAFT_VALIDATION', `limit ${limit} must be a whole number from 1 to ${maxLimit}`);
+  }
+  const first = from ?? Math.max(log.firstIndex, log.lastIndex - limit + 1);
+  if (!Number.isInteger(first) || first < 1) {
+    throw invalidCall('RAFT_VALIDATION', `from ${first} must be the index of an entry, a whole number from 1`);
+  }
+  const entries: LogEntry[] = [];
+  for (let next = first, bytes = 0; entries.length < limit && bytes < maxBytes; next = first + entries.length) {
+    if (next < log.firstIndex) throw compacted(next, log.firstIndex);
+    const term = next <= writes.durableIndex ? log.termAt(next) : undefined;
+    if (term === undefined) break;
+    const blocks = await durable.read(next, limit - entries.length, maxBytes - bytes);
+    // Unless it was truncated or compacted during the read.
+    if (blocks.length === 0 && log.matches(next, term)) throw corruptRecord(storage, `log entry ${next}`);
+    for (const block of blocks) {
+      for (const entry of block.entries()) entries.push(entry);
+      bytes += block.byteLength;
+    }
+  }
+  return entries;
+}
+
+function compacted(index: number, firstIndex: number): RaftError {
+  const message = `entry ${index} was replaced by a snapshot; the log of this node begins at ${firstIndex}`;
+  return new RaftError('RAFT_COMPACTED', message, { details: { firstIndex } });
+}

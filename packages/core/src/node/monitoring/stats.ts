@@ -1,0 +1,92 @@
+import type { NodeStatus, Stats } from '../../api/types.js';
+import type { Runtime } from '../runtime/runtime.js';
+import { clusterInfo } from './cluster-info.js';
+
+type Shared = 'replica' | 'applied' | 'elections' | 'driver' | 'vitals' | 'capabilities' | 'rendezvous';
+
+interface AnyRuntime extends Pick<Runtime<unknown, unknown, unknown, unknown>, Shared> {
+  readonly snapshots: { readonly total: number };
+  readonly proposals: { readonly pending: number };
+  readonly sessions: { readonly size: number };
+  readonly applier: { readonly appliedCommands: number; readonly rejectedCommands: number };
+}
+
+type Lifecycle = Pick<Stats, 'nodeId' | 'clusterId' | 'state' | 'syncWrites' | 'startedAt' | 'uptimeMs'>;
+
+/** The figures of a node; after its end, those that it ended with. */
+export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats {
+  const live = liveOnly(lifecycle, runtime);
+  const { clusterSize, healthyNodes, hasQuorum, leader } = clusterInfo(lifecycle.clusterId, live);
+  return {
+    ...lifecycle,
+    status: statusOf(lifecycle, hasQuorum),
+    role: live?.replica.publicRole ?? 'follower',
+    leaderId: leader,
+    clusterSize,
+    healthyNodes,
+    hasQuorum,
+    ...consensusStats(runtime),
+    ...operationStats(runtime),
+    ...latencyStats(runtime),
+  };
+}
+
+/** What a node that has ended last believed of the others is nobody's business. */
+function liveOnly({ state }: Lifecycle, runtime: AnyRuntime | null): AnyRuntime | null {
+  return state === 'running' || state === 'stopping' ? runtime : null;
+}
+
+function statusOf({ state }: Lifecycle, hasQuorum: boolean): NodeStatus {
+  if (state === 'failed') return 'failed';
+  if (state !== 'running') return 'inactive';
+  return hasQuorum ? 'active' : 'suspected';
+}
+
+function consensusStats(runtime: AnyRuntime | null) {
+  const replica = runtime?.replica;
+  const log = replica?.log;
+  const snapshot = log?.snapshot;
+  return {
+    term: replica?.term ?? 0,
+    commitIndex: replica?.commit ?? 0,
+    ...(replica && replica.leaderCommit > replica.commit && { leaderCommitIndex: replica.leaderCommit }),
+    lastApplied: runtime?.applied.current ?? 0,
+    lastLogIndex: log?.lastIndex ?? 0,
+    lastLogTerm: log?.lastTerm ?? 0,
+    firstLogIndex: log?.firstIndex ?? 0,
+    logEntries: log === undefined ? 0 : log.lastIndex - log.start.index,
+    logSize: log?.sizes.bytes ?? 0,
+    snapshotIndex: snapshot?.index ?? 0,
+    snapshotTerm: snapshot?.term ?? 0,
+    snapshotsTotal: runtime?.snapshots.total ?? 0,
+    lastSnapshotAt: snapshot?.created ?? null,
+    leaderElections: runtime?.elections.won ?? 0,
+    electionsFailed: runtime?.elections.failed ?? 0,
+  } as const;
+}
+
+function operationStats(runtime: AnyRuntime | null) {
+  return {
+    appliedOps: runtime?.applier.appliedCommands ?? 0,
+    failedOps: runtime?.applier.rejectedCommands ?? 0,
+    operationsPerSecond: runtime?.vitals.operationsPerSecond ?? 0,
+    errorRate: runtime?.vitals.errorRate ?? 0,
+    sessions: runtime?.sessions.size ?? 0,
+    inflightProposals: runtime?.proposals.pending ?? 0,
+    uncommittedBytes: runtime?.replica.leadership?.uncommittedBytes ?? 0,
+    memoryBytes: runtime?.vitals.memory.bytes ?? 0,
+  };
+}
+
+function latencyStats(runtime: AnyRuntime | null) {
+  const { applyLatency, syncLatency, loopDelay } = runtime?.vitals ?? {};
+  return {
+    avgApplyLatencyMs: applyLatency?.mean ?? 0,
+    applyLatencyP50Ms: applyLatency?.percentile(0.5) ?? 0,
+    applyLatencyP95Ms: applyLatency?.percentile(0.95) ?? 0,
+    applyLatencyP99Ms: applyLatency?.percentile(0.99) ?? 0,
+    storageSyncP50Ms: syncLatency?.percentile(0.5) ?? 0,
+    storageSyncP99Ms: syncLatency?.percentile(0.99) ?? 0,
+    loopDelayP99Ms: loopDelay?.percentile(0.99) ?? 0,
+  };
+}

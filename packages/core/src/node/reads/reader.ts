@@ -1,0 +1,246 @@
+import type { CallOptions, ReadOptions, ReadResult } from '../../api/types.js';
+import type { Timer } from '../../contracts/clock.js';
+import { NoLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import { isPromiseLike } from '../../util/promise-like.js';
+import type { ResolvedOptions } from '../config/options.js';
+import { invalidCall } from '../loop/error-factories.js';
+import { Call } from '../loop/pending-calls.js';
+import type { Runtime } from '../runtime/runtime.js';
+import type { IndexWaiter } from './read-index.js';
+
+const defaultStalenessMs = 5_000;
+
+/** Who answers once the state is fresh enough: the state machine, or nobody, for callers who look at the state themselves. */
+export interface Answering<Q, A> {
+  query(query: Q): A | Promise<A>;
+}
+
+/** What a read needs of its node. */
+export type ReadSource = Pick<
+  Runtime<never, never, never, never>,
+  'calls' | 'reads' | 'applied' | 'replica' | 'leaseUntil' | 'notLeader' | 'timers'
+>;
+
+type Rules = Pick<
+  ResolvedOptions<never, never, never, never>,
+  'clock' | 'logger' | 'enableLeasedReads' | 'enableReadIndex' | 'electionTimeoutMinMs'
+>;
+
+/**
+ * One `read` on its way: an index is found that makes it fresh enough, that index is applied here, and the state machine is
+ * asked. There are as many of them as callers, so all of it happens in this one object and the caller's promise.
+ */
+export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
+  /** What it waits for at the moment. */
+  stage: 'index' | 'applied' | 'answer' = 'applied';
+  /** The answer counts only if the lease still holds when it is there. */
+  isLeased = false;
+  /** Set while an asynchronous query runs: called when the read ends before it. */
+  onAbandoned: (() => void) | null = null;
+
+  constructor(
+    private readonly consistencies: Consistencies,
+    readonly query: Q,
+    readonly machine: Answering<Q, A>,
+    readonly options: ReadOptions,
+    resolve: (result: ReadResult<A>) => void,
+    reject: (error: unknown) => void,
+  ) {
+    super(resolve, reject);
+  }
+
+  override get isNear(): boolean {
+    return true;
+  }
+
+  override get errorKey(): string {
+    return `read ${this.stage} ${this.options.consistency} ${this.options.maxStalenessMs}`;
+  }
+
+  override release(): void {
+    this.onAbandoned?.();
+  }
+
+  reached(index: number): void {
+    if (this.stage === 'index') this.consistencies.whenApplied(this, index);
+    else this.consistencies.ask(this);
+  }
+
+  override timeoutError(): RaftError {
+    return this.consistencies.late(this);
+  }
+}
+
+/** How fresh the state machine has to be before it is asked, for each level of consistency. */
+export class Consistencies {
+  constructor(
+    private readonly source: ReadSource,
+    private readonly rules: Rules,
+    /** An entry that is applied here reflects everything before it, as a read index does. */
+    private readonly barrier: (options: CallOptions) => Promise<number>,
+  ) {}
+
+  /** Settles the call with what the state machine answers once it is fresh enough. */
+  read<Q, A>(call: ReadCall<Q, A>, timeoutMs: number): void {
+    const { consistency = 'linearizable', signal } = call.options;
+    if (!this.source.calls.open(call, timeoutMs, signal)) return;
+    switch (consistency) {
+      case 'local':
+        return this.whenApplied(call, 0);
+      case 'linearizable':
+        return this.confirm(call);
+      case 'bounded':
+        return this.isFresh(call.options) ? this.whenApplied(call, 0) : this.confirm(call);
+      case 'lease':
+        return this.leased(call);
+      default: {
+        const error = invalidCall('RAFT_INVALID_CONFIG', `consistency '${String(consistency)}' is not known`);
+        return this.source.calls.reject(call, error);
+      }
+    }
+  }
+
+  /** Asks for an index that reflects every write acknowledged before now. */
+  private confirm<Q, A>(call: ReadCall<Q, A>): void {
+    const { calls, reads } = this.source;
+    call.stage = 'index';
+    if (this.rules.enableReadIndex) {
+      reads.add(call);
+      return;
+    }
+    const { signal } = call.options;
+    const askedAt = this.rules.clock.now();
+    const timeoutMs = Math.max(1, call.deadline - askedAt);
+    this.barrier(signal === undefined ? { timeoutMs } : { timeoutMs, signal }).then(
+      (index) => {
+        reads.confirmed(index, askedAt);
+        if (!call.settled) call.reached(index);
+      },
+      (error: unknown) => calls.reject(call, error),
+    );
+  }
+
+  /** Goes on once `index`, and the one that the caller has named, are applied here. */
+  whenApplied<Q, A>(call: ReadCall<Q, A>, index: number): void {
+    call.stage = 'applied';
+    this.source.applied.add(Math.max(index, call.options.minIndex ?? 0), call);
+  }
+
+  ask<Q, A>(call: ReadCall<Q, A>): void {
+    const { calls, applied } = this.source;
+    const index = applied.current;
+    call.stage = 'answer';
+    try {
+      const value = call.machine.query(call.query);
+      if (!isPromiseLike(value)) this.answered(call, value, index);
+      else this.awaitAnswer(call, value, index);
+    } catch (error) {
+      calls.reject(call, error);
+    }
+  }
+
+  /**
+   * Nothing is applied while the query runs. One that outlives its read gets an election timeout more: its result is
+   * discarded, and a query that hangs must not stop the node.
+   */
+  private awaitAnswer<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
+    const { applied, calls, timers } = this.source;
+    const endQuery = applied.beginQuery();
+    let grace: Timer | null = null;
+    call.onAbandoned = () => {
+      grace = timers.setTimer(() => {
+        this.rules.logger.warn({ index }, 'a query of the state machine outlived its read; applies continue beside it');
+        endQuery();
+      }, this.rules.electionTimeoutMinMs);
+    };
+    if (call.settled) call.onAbandoned();
+    const finish = (): void => {
+      call.onAbandoned = null;
+      grace?.cancel();
+      endQuery();
+    };
+    Promise.resolve(answer).then(
+      (result) => {
+        finish();
+        this.answered(call, result, index);
+      },
+      (error: unknown) => {
+        finish();
+        calls.reject(call, error);
+      },
+    );
+  }
+
+  /** The lease is looked at again after the state was read: a pause in between may have outlived it. */
+  private answered<Q, A>(call: ReadCall<Q, A>, value: A, index: number): void {
+    if (!call.isLeased || this.leaseHolds) {
+      this.source.calls.resolve(call, { value, index });
+      return;
+    }
+    call.isLeased = false;
+    if (!call.settled) this.confirm(call);
+  }
+
+  private get leaseHolds(): boolean {
+    return this.rules.clock.now() < this.source.leaseUntil;
+  }
+
+  private leased<Q, A>(call: ReadCall<Q, A>): void {
+    const { calls, replica } = this.source;
+    if (!this.rules.enableLeasedReads) {
+      const message = 'leased reads are off on this node; set enableLeasedReads, or ask for a linearizable read';
+      calls.reject(call, invalidCall('RAFT_INVALID_CONFIG', message));
+    } else if (replica.leadership === null) {
+      calls.reject(call, replica.leader === null ? new NoLeaderError() : this.source.notLeader());
+    } else if (this.leaseHolds) {
+      call.isLeased = true;
+      this.whenApplied(call, replica.commit);
+    } else this.confirm(call);
+  }
+
+  /**
+   * What the leader confirmed a moment ago bounds how old the state can be: whatever is applied up to that index is no
+   * older than the question was.
+   */
+  private isFresh({ maxStalenessMs = defaultStalenessMs }: ReadOptions): boolean {
+    const { reads, applied } = this.source;
+    const { newest } = reads;
+    return (
+      newest !== null && this.rules.clock.now() - newest.askedAt <= maxStalenessMs && newest.index <= applied.current
+    );
+  }
+
+  late<Q, A>({ stage, options }: ReadCall<Q, A>): RaftError {
+    const { leader } = this.source.replica;
+    const cause = lateBecause(stage, leader);
+    const { consistency, maxStalenessMs = defaultStalenessMs } = options;
+    if (consistency !== 'bounded' || stage === 'answer') return cause;
+    const message = `this node could not show in time that its state is at most ${maxStalenessMs} ms old`;
+    return new RaftError('RAFT_STALE_READ', `${message}; ask another node or allow more`, { cause });
+  }
+}
+
+function lateBecause(stage: ReadCall<never, never>['stage'], leader: string | null): RaftError {
+  switch (stage) {
+    case 'index':
+      return indexIsLate(leader);
+    case 'applied':
+      return lateRead(
+        'the entries that the read has to see were not applied here before its deadline; this node is behind',
+      );
+    case 'answer':
+      return lateRead('the state machine did not answer before the deadline of the read');
+  }
+}
+
+/** A read changes nothing, so it can always be repeated. */
+export function lateRead(message: string): RaftError {
+  return new TimeoutError(message, { retryable: true });
+}
+
+/** Why there is no read index yet. */
+export function indexIsLate(leader: string | null): RaftError {
+  if (leader !== null) return lateRead(`the leader ${leader} did not confirm the read before its deadline; try again`);
+  const message = 'no leader was found before the deadline of the read. Are a majority of the nodes up?';
+  return new RaftError('RAFT_ELECTION_TIMEOUT', message);
+}

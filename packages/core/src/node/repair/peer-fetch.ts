@@ -1,0 +1,80 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import { EntryBlock } from '../../contracts/entry-block.js';
+import type { DurableLog } from '../../disk/durable-log.js';
+import type { LogPosition } from '../../log/terms.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+
+/** Bytes of entries in one answer; one larger block still goes, alone. */
+const answerBytes = 256 * 1024;
+
+/** The entries between two positions. A log that holds the second one holds the same entries before it (§5.3). */
+interface Question {
+  readonly after: LogPosition;
+  readonly upTo: LogPosition;
+}
+
+/** `unanswered`: all others are silent. `missing`: nobody who answers has them. */
+export type NoEntries = 'unanswered' | 'missing';
+
+export interface OthersEntriesParts {
+  readonly replica: Replica;
+  readonly durable: DurableLog;
+  readonly peerCalls: PeerCalls;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly clock: Clock;
+  /** The others may take an election timeout to answer. */
+  readonly options: { readonly electionTimeoutMinMs: number };
+}
+
+/** Has the members give each other entries that one of them has lost, whoever leads. */
+export class OthersEntries {
+  constructor(private readonly parts: OthersEntriesParts) {
+    parts.peerCalls.on('entries', (_, question: Question) => this.answer(question));
+  }
+
+  /** The first entries after `after`, at least one, from a log that goes on to `upTo`. */
+  ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
+    const { replica, peerCalls, clock, options } = this.parts;
+    return new Promise((resolve) => {
+      const peers = replica.others();
+      let why: NoEntries = peers.length > 0 ? 'unanswered' : 'missing';
+      const timer = clock.setTimer(() => resolve(why), options.electionTimeoutMinMs);
+      for (const peer of peers) {
+        peerCalls.ask(peer, 'entries', { after, upTo }, (answer: readonly string[]) => {
+          const blocks = answer.map((text) => EntryBlock.decode(Buffer.from(text, 'base64')));
+          why = 'missing';
+          if (blocks[0]?.firstIndex !== after.index + 1) return;
+          timer.cancel();
+          resolve(blocks);
+        });
+      }
+    });
+  }
+
+  private async answer({ after, upTo }: Question): Promise<readonly string[]> {
+    const { log } = this.parts.replica;
+    const isHere = (): boolean => log.matches(after.index, after.term) && log.matches(upTo.index, upTo.term);
+    if (!isHere()) return [];
+    // Base64 takes a third more.
+    const maxBytes = 0.75 * this.parts.capabilities.limit.payloadBytes;
+    const read = await this.parts.durable.read(
+      after.index + 1,
+      upTo.index - after.index,
+      Math.min(answerBytes, maxBytes),
+    );
+    if ((read[0]?.byteLength ?? 0) > maxBytes) return [];
+    const blocks = cutAt(read, upTo.index);
+    // The log may have changed meanwhile, and the disk follows it a little later.
+    const isCurrent = isHere() && blocks.every(({ firstIndex, term }) => log.matches(firstIndex, term));
+    return isCurrent ? blocks.map(({ bytes }) => bytes.toString('base64')) : [];
+  }
+}
+
+/** The entries of `blocks` up to `last`. */
+export function cutAt(blocks: readonly EntryBlock[], last: number): EntryBlock[] {
+  return blocks
+    .filter(({ firstIndex }) => firstIndex <= last)
+    .map((block) => block.slice(block.firstIndex, Math.min(block.lastIndex, last)));
+}

@@ -1,0 +1,52 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Driver } from '../loop/driver.js';
+import type { OthersEntries } from './peer-fetch.js';
+
+export interface LostEntriesParts {
+  readonly replica: Replica;
+  readonly driver: Pick<Driver, 'input'>;
+  readonly clock: Clock;
+  readonly options: { readonly heartbeatIntervalMs: number };
+  onFailure(error: unknown): void;
+}
+
+/**
+ * A node whose log was damaged does not vote. Where the others cannot elect a leader without it, it gets back what it had
+ * from any member whose log holds the last entry that its own had.
+ */
+export class LostEntries {
+  private timer: Timer | null = null;
+  private stopped = false;
+
+  constructor(
+    private readonly parts: LostEntriesParts,
+    private readonly others: OthersEntries,
+  ) {}
+
+  start(): void {
+    const { replica, clock, options, onFailure } = this.parts;
+    if (this.stopped || replica.log.isWhole) return;
+    this.timer = clock.setTimer(() => {
+      this.regain().then(() => this.start(), onFailure);
+    }, options.heartbeatIntervalMs);
+  }
+
+  /** Nobody waits for answers that are still to come: they change nothing any more. */
+  stop(): void {
+    this.stopped = true;
+    this.timer?.cancel();
+  }
+
+  private async regain(): Promise<void> {
+    const { replica, driver } = this.parts;
+    const { log } = replica;
+    // A leader sends what is missing by itself.
+    while (!log.isWhole && replica.leader === null) {
+      const end = { index: log.lastIndex, term: log.lastTerm };
+      const blocks = await this.others.ask(end, log.promised!);
+      if (typeof blocks === 'string') return;
+      driver.input(() => replica.regain(end, blocks));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import type { Random } from '../../contracts/clock.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { BatchOp, Storage } from '../../contracts/storage.js';
+import type { PeerAddress } from '../../contracts/transport.js';
+import { checkIdentity, drawName, type Identity, type Life, nextLife, writeIdentity } from '../../disk/identity.js';
+import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
+import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
+import { corruptRecord, setRecord } from '../../disk/record.js';
+import { memberOf } from '../../log/configuration.js';
+import { nothingPromised } from '../bootstrap/formation-ballots.js';
+
+export interface OpenDataOptions {
+  readonly clusterId: string;
+  readonly nodeId: string;
+  readonly peers: readonly PeerAddress[];
+  readonly storage: Storage;
+  readonly random: Random;
+  readonly logger: Logger;
+}
+
+/**
+ * Reads the node's data and begins another life with them. Damaged data are kept, and made good by the other members;
+ * where there are none, the start fails with `RAFT_STORAGE_CORRUPT` and nothing is changed.
+ */
+export async function openData(
+  options: OpenDataOptions,
+  parts: Omit<StoredStateParts, 'storage'>,
+): Promise<{ readonly identity: Identity & { readonly life: Life }; readonly state: StoredState }> {
+  const { storage, logger } = options;
+  const state = await new StoredStateReader({ ...parts, storage }).read();
+  const { log, damaged, forgot } = state;
+  if (state.identity !== null) checkIdentity(state.identity, options);
+  if (!log.isWhole || forgot) {
+    if (isAlone(state, options)) throw corruptRecord(storage, damaged[0] ?? `log entry ${log.lastIndex + 1}`);
+    const last = log.lastIndex;
+    logger.error(
+      { damaged, last, forgot },
+      'the storage is damaged: this node does not vote until the other members have repaired it',
+    );
+  }
+  const known = forgot || state.identity === null ? newIdentity(state, options) : state.identity;
+  const identity = nextLife(known, options.random);
+  await writeIdentity(storage, identity, opsFor(state));
+  // The new incarnation is durable, so the store need not remember the loss any longer.
+  if (parts.lostWrites) await storage.acceptLoss?.();
+  return { identity, state };
+}
+
+/** There is nobody from whom the data could be had again. */
+function isAlone({ members }: StoredState, { nodeId, peers }: OpenDataOptions): boolean {
+  const known = members.length > 0 ? members : peers;
+  return known.length > 0 && known.every(({ id }) => id === nodeId);
+}
+
+function newIdentity({ identity, log, forgot }: StoredState, options: OpenDataOptions): Identity {
+  const { clusterId, nodeId, random } = options;
+  // Also where nothing says which data they were: data that have forgotten something found no cluster.
+  const former = identity?.incarnation ?? memberOf(log.configuration, nodeId)?.incarnation ?? 'unknown';
+  const formerly = forgot ? [...(identity?.formerly ?? []), former] : [];
+  const incarnation = drawName(random, 4);
+  return { clusterId, nodeId, incarnation, formerly, life: null, admitted: false, previous: null };
+}
+
+/** The records that every later start expects, and where the log ended before it was damaged. */
+function opsFor({ identity, hardState, log, forgot }: StoredState): BatchOp[] {
+  if (identity !== null && !forgot) return log.promised === null ? [] : [setRecord(promiseKey, log.promised)];
+  return [
+    setRecord(hardStateKey, hardState),
+    setRecord(logTailKey, { index: log.lastIndex, term: log.lastTerm }),
+    setRecord(formationKey, nothingPromised),
+    { type: 'delete', key: promiseKey },
+  ];
+}

@@ -1,0 +1,134 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { ReplicaEvent } from '../../consensus/state/effects.js';
+import type { Logger } from '../../contracts/logger.js';
+import { memberOf } from '../../log/configuration.js';
+import { replaceAdvice } from '../../util/advice.js';
+import type { Rendezvous } from '../bootstrap/manager.js';
+import type { Admission } from '../identity/admission-client.js';
+import type { LeaderDuties } from '../leadership/leader-service.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Emitter } from '../loop/emitter.js';
+import { stallAdvice } from '../loop/failure-detector.js';
+import type { Stalls } from '../monitoring/stalls.js';
+import type { Snapshots } from '../snapshots/manager.js';
+import type { Proposals } from '../writes/proposer.js';
+
+/** Elections of this node since the start. */
+export interface ElectionCounters {
+  won: number;
+  failed: number;
+}
+
+export interface ReplicaEventsParts {
+  readonly replica: Replica;
+  readonly emitter: Emitter;
+  readonly logger: Logger;
+  readonly elections: ElectionCounters;
+  readonly proposals: Pick<Proposals<unknown>, 'leaderChanged'>;
+  readonly duties: Pick<LeaderDuties, 'calls' | 'transfers'>;
+  readonly rendezvous: Rendezvous;
+  readonly admission: Admission;
+  readonly snapshots: Snapshots;
+  readonly stalls: Stalls;
+  onHealthChanged(): void;
+  readonly capabilities: Pick<Capabilities, 'refresh'>;
+}
+
+type Handlers = { readonly [T in ReplicaEvent['type']]: (event: Extract<ReplicaEvent, { readonly type: T }>) => void };
+
+/** What the node does, says and logs about what has happened in consensus. */
+export class ReplicaEvents {
+  private readonly handlers: Handlers;
+
+  constructor(private readonly parts: ReplicaEventsParts) {
+    const { replica, emitter, logger, elections, admission, stalls } = parts;
+    const { formation, members } = parts.rendezvous;
+    this.handlers = {
+      role: (event) => this.roleChanged(event),
+      leader: (event) => this.leaderChanged(event),
+      elected: ({ type: _, ...election }) => {
+        elections.won++;
+        emitter.emit('leader.elected', { leaderId: replica.id, ...election });
+      },
+      electionTimeout: () => {
+        if (!this.isJustAdded) formation.askMembership(replica.configuration);
+        admission.askAgain();
+      },
+      electionFailed: () => {
+        elections.failed++;
+      },
+      diskStalled: ({ sinceMs }) => stalls.storage(sinceMs),
+      loopStalled: ({ lateMs }) => stalls.loop(replica.time.now, lateMs),
+      commitStalled: ({ type: _, ...stall }) =>
+        logger.error(
+          stall,
+          `stepping down: entries do not commit although a quorum answers heartbeats; ${stallAdvice}`,
+        ),
+      truncated: ({ from, to }) => {
+        logger.info({ from, to }, 'uncommitted entries were replaced by the leader');
+        emitter.emit('log.truncated', { from, to });
+      },
+      configuration: () => {
+        members.syncPeers();
+        parts.capabilities.refresh();
+      },
+      configurationCommitted: ({ index }) => members.committedAt(index),
+      transferFailed: ({ target, reason }) => {
+        logger.warn({ target, reason }, 'leadership was not transferred');
+        parts.duties.transfers.failed(target, reason);
+      },
+      foreignLog: ({ peer, index }) => {
+        logger.error(
+          { peer, index },
+          `a member has entries that this cluster never had, and is ignored. ${replaceAdvice(peer)}`,
+        );
+      },
+      identityConflict: ({ peer, expected, actual }) =>
+        logger.warn({ peer, expected, actual }, 'a node with other data uses the name of a member; ignored'),
+    };
+  }
+
+  /**
+   * By a change that is not in this log yet, or that others may not have heard of, from a leader that was here a moment ago.
+   * Whoever stays away for longer is asked about all the same: the node may have been removed again.
+   */
+  private get isJustAdded(): boolean {
+    const { configuration, log, commit, id, time, leaderHeardAt, options } = this.parts.replica;
+    if (time.now - leaderHeardAt > 10 * options.electionTimeoutMaxMs) return false;
+    const at = log.configurationIndex;
+    const before = memberOf(log.configurationAt(at - 1).configuration, id);
+    if (memberOf(configuration, id) !== undefined) return at > Math.max(1, commit) && before === undefined;
+    // What was removed under its name may have been other data.
+    const { incarnation = '' } = before ?? {};
+    return configuration.removed?.includes(id) !== true || (incarnation !== '' && incarnation !== options.incarnation);
+  }
+
+  handle(event: ReplicaEvent): void {
+    // Each handler takes the event of its own key, which the compiler cannot see across the lookup.
+    (this.handlers[event.type] as (event: ReplicaEvent) => void)(event);
+  }
+
+  private roleChanged({ from, to, term, reason }: Extract<ReplicaEvent, { readonly type: 'role' }>): void {
+    const { emitter, logger, snapshots } = this.parts;
+    logger.info({ from, to, term, reason }, 'role changed');
+    emitter.emit('role.changed', { from, to, term, reason });
+    if (to !== 'learner') emitter.emit(`role.${to}`, { term });
+    if (from !== 'leader') return;
+    snapshots.stopSending();
+    emitter.emit('leader.stepdown', { reason });
+  }
+
+  private leaderChanged({ leader, term }: Extract<ReplicaEvent, { readonly type: 'leader' }>): void {
+    const { replica, emitter, logger, proposals, duties, rendezvous } = this.parts;
+    if (leader !== null) rendezvous.formation.heardLeader();
+    proposals.leaderChanged(leader, term);
+    duties.calls.leaderChanged();
+    if (leader !== null) rendezvous.leaderKnown();
+    if (leader !== null) this.parts.onHealthChanged();
+    if (leader === null) emitter.emit('leader.lost', { term });
+    if (leader === null || leader === replica.id) return;
+    logger.info({ leader, term }, 'following');
+    const unknown = { votesReceived: null, votesTotal: null, electionDurationMs: null };
+    emitter.emit('leader.elected', { leaderId: leader, term, ...unknown });
+  }
+}

@@ -1,0 +1,279 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Effects, LogWrite } from '../../consensus/state/effects.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { Transport } from '../../contracts/transport.js';
+import { isDamage } from '../../disk/record.js';
+import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { Applier } from '../apply/applier.js';
+import type { RaftTuning } from '../config/options.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Driver } from '../loop/driver.js';
+import type { Emitter } from '../loop/emitter.js';
+import { compactionTarget, wantsSnapshot } from './policy.js';
+import { receivedKey, SnapshotReceiver } from './receiver.js';
+import { SnapshotReaders } from './ref-counts.js';
+import { SnapshotSender } from './sender.js';
+import { Snapshotter } from './snapshotter.js';
+
+export interface SnapshotsParts {
+  readonly options: RaftTuning & { readonly logger: Logger; readonly transport: Transport };
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore' | 'restoreFrom'>;
+  readonly store: SnapshotStore;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly clock: Clock;
+  readonly emitter: Emitter;
+  /** The snapshot that was found at the start. */
+  readonly latest: StoredSnapshot | null;
+  /** Wall-clock time of the oldest entry that was found at the start; null when there was none. */
+  readonly oldestEntryAt: number | null;
+  /** Something new should be applied, so that another snapshot can be taken. */
+  onStale(): void;
+  onFailure(error: unknown): void;
+}
+
+/** A snapshot that fails costs as much as one that succeeds, and mostly the next one fails too. */
+const retryAfterMs = 10_000;
+
+/** Which snapshot is the latest, and everything that makes, sends, receives and replaces one. */
+export class Snapshots {
+  readonly snapshotter: Snapshotter;
+  /** Taken or installed since the start. */
+  total = 0;
+  private readonly sender: SnapshotSender;
+  private readonly receiver: SnapshotReceiver;
+  private latest: StoredSnapshot | null;
+  /** Those before a snapshot that is being installed: until it is durable, one of them is what a restart finds. */
+  private replaced: StoredSnapshot[] = [];
+  private readonly readers: SnapshotReaders;
+  /** Who waits for a snapshot to take the place of a damaged one; null while the latest is not known to be damaged. */
+  private renewing: (() => void)[] | null = null;
+  private lastAt: number;
+  /** After a failure, none is begun by itself before this. */
+  private retryAt = Number.NEGATIVE_INFINITY;
+  private removing: Promise<void> = Promise.resolve();
+
+  constructor(private readonly parts: SnapshotsParts) {
+    const { options, replica, driver, applier, store, clock, emitter, onFailure } = parts;
+    const { logger, transport } = options;
+    const latest = (): StoredSnapshot | null => this.latest;
+    this.latest = parts.latest;
+    // By the wall clock, so that a node that restarts often still takes its periodic snapshot.
+    this.lastAt =
+      clock.now() -
+      Math.max(0, clock.wallNow() - (parts.latest?.metadata.created ?? parts.oldestEntryAt ?? clock.wallNow()));
+    this.readers = new SnapshotReaders({
+      latest,
+      remove: (snapshot) => {
+        if (!this.replaced.includes(snapshot)) this.discard(snapshot);
+      },
+    });
+    this.sender = new SnapshotSender({
+      replica,
+      store,
+      readers: this.readers,
+      capabilities: parts.capabilities,
+      transport,
+      clock,
+      logger,
+      options,
+      onFailed: (peer) => driver.input(() => replica.snapshotFailed(peer, driver.time())),
+      onDamaged: (peer) => this.renew(() => driver.input(() => replica.snapshotFailed(peer, driver.time()))),
+      onFailure,
+    });
+    this.receiver = new SnapshotReceiver({
+      store,
+      logger,
+      onStored: (from, index, offset) =>
+        driver.input(() => replica.snapshotChunkStored(from, index, offset, driver.time())),
+      onComplete: (from, snapshot) => this.received(from, snapshot),
+      onFailure,
+    });
+    this.snapshotter = new Snapshotter({
+      applier,
+      store,
+      replica,
+      clock,
+      options,
+      latest,
+      isInUse: (snapshot) => this.readers.has(snapshot),
+      onStarted: (index) => emitter.emit('snapshot.started', { index }),
+      onCompleted: (snapshot, durationMs) => this.taken(snapshot, durationMs),
+      onFailed: (error) => {
+        logger.error({ err: error }, 'a snapshot failed');
+        this.retryAt = clock.now() + retryAfterMs;
+        emitter.emit('snapshot.failed', { error: error.message });
+      },
+    });
+    // A restart may have interrupted a compaction.
+    const soonMs = parts.latest === null ? Number.POSITIVE_INFINITY : 5 * options.electionTimeoutMaxMs;
+    this.compactLater(Math.min(options.compactionIntervalMs, soonMs));
+  }
+
+  /** What consensus wants of snapshots after a turn. */
+  carryOut({ snapshotAnswers, snapshotsWanted, chunks }: Effects): void {
+    for (const { from, response } of snapshotAnswers) this.sender.answered(from, response);
+    for (const peer of snapshotsWanted) this.sender.start(peer, this.latest!);
+    for (const chunk of chunks) this.receiver.receive(chunk);
+    this.receiver.committed(this.parts.replica.commit);
+  }
+
+  /** A snapshot with everything up to `index`, in the form that `encode` gives it, however long it takes to be read. */
+  async *export(
+    index: number,
+    encode: (snapshot: SnapshotMetadata, stream: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>,
+  ): AsyncGenerator<Uint8Array> {
+    while ((this.latest?.metadata.index ?? 0) < index) await this.snapshotter.take();
+    const snapshot = this.latest!;
+    this.readers.add(snapshot);
+    try {
+      yield* encode(snapshot.metadata, this.parts.store.stream(snapshot));
+    } finally {
+      this.readers.leave(snapshot);
+    }
+  }
+
+  /** Reads the bytes of the latest snapshot at `offset`, and gives their number; 0 at its end. */
+  async inspect(offset: number): Promise<number> {
+    const snapshot = this.latest;
+    if (snapshot === null || offset >= snapshot.metadata.size) return 0;
+    this.readers.add(snapshot);
+    try {
+      return (await this.parts.store.readFrom(snapshot, offset)).length;
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      this.renew();
+      return 0;
+    } finally {
+      this.readers.leave(snapshot);
+    }
+  }
+
+  /** The latest snapshot is damaged: another takes its place as soon as there is anything new. */
+  private renew(then?: () => void): void {
+    const { logger } = this.parts.options;
+    logger.error({ index: this.latest?.metadata.index }, 'the latest snapshot is damaged; another one is taken');
+    this.renewing ??= [];
+    if (then !== undefined) this.renewing.push(then);
+    this.parts.onStale();
+  }
+
+  private renewed(): void {
+    const waiting = this.renewing ?? [];
+    this.renewing = null;
+    for (const then of waiting) then();
+  }
+
+  /** Leadership is over, and with it every transfer. */
+  stopSending(): void {
+    this.sender.stopAll();
+  }
+
+  async stop(): Promise<void> {
+    this.sender.stopAll();
+    this.parts.store.stop();
+    await Promise.all([this.receiver.stop(), this.snapshotter.stop(), this.removing]);
+  }
+
+  /** The snapshot whose bytes are on the disk, and which `write` makes the latest. */
+  installing({ install }: LogWrite): StoredSnapshot | null {
+    if (install === null) return null;
+    if (this.latest !== null) this.replaced.push(this.latest);
+    this.latest = { key: receivedKey(install), metadata: install };
+    this.renewed();
+    return this.latest;
+  }
+
+  /** The write that made a received snapshot the latest is durable: the state machine gets its state. */
+  installed({ install }: LogWrite): void {
+    if (install !== null && this.latest?.metadata === install) this.parts.applier.restoreFrom(this.latest);
+  }
+
+  /** The state machine has the state of an installed snapshot. */
+  restored({ index, term }: SnapshotMetadata): void {
+    const { clock, emitter, driver, replica } = this.parts;
+    this.total++;
+    this.lastAt = clock.now();
+    emitter.emit('snapshot.restored', { index, term });
+    // Another one may be on its way to the disk already.
+    if (index !== this.latest?.metadata.index) return;
+    driver.input(() => replica.restored());
+    for (const snapshot of this.replaced) if (!this.readers.has(snapshot)) this.discard(snapshot);
+    this.replaced = [];
+  }
+
+  /**
+   * Also when nothing is applied at the moment: what is due is taken, and what is damaged is replaced. Those who need it may be
+   * the ones that nothing can be committed without.
+   */
+  considerAgain(applied: number): void {
+    const isWanted = this.isDue || this.renewing !== null;
+    if (isWanted && applied > (this.latest?.metadata.index ?? 0)) this.consider(applied);
+  }
+
+  private get isDue(): boolean {
+    const { options, clock } = this.parts;
+    return options.snapshotIntervalMs > 0 && clock.now() - this.lastAt >= options.snapshotIntervalMs;
+  }
+
+  /** Takes a snapshot when the log has grown enough, or when the last one is old enough. */
+  consider(applied: number): void {
+    const { options, clock, replica } = this.parts;
+    if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options)) return;
+    if (this.snapshotter.busy || clock.now() < this.retryAt) return;
+    // A failure was reported by the snapshotter.
+    this.snapshotter.take().catch(() => {});
+  }
+
+  /** Drops now and then what a snapshot had to leave for somebody who was behind. */
+  private compactLater(delayMs: number): void {
+    const { options, clock, driver, replica } = this.parts;
+    if (options.compactionIntervalMs === 0) return;
+    clock.setTimer(() => {
+      const index = replica.log.snapshot?.index ?? 0;
+      driver.input(() => replica.compact(this.unwanted(index)));
+      this.compactLater(options.compactionIntervalMs);
+    }, delayMs);
+  }
+
+  /** Up to where the log may go behind a snapshot at `index`. */
+  private unwanted(index: number): number {
+    const { options, clock, replica } = this.parts;
+    if (options.compactionIntervalMs === 0) return 0;
+    return compactionTarget(replica, index, options, clock.now() - options.electionTimeoutMaxMs);
+  }
+
+  private received(from: string, snapshot: SnapshotMetadata): void {
+    const { driver, replica, applier } = this.parts;
+    driver.input(() => {
+      if (replica.installSnapshot(from, snapshot, driver.time())) applier.holdForRestore();
+      else this.discard({ key: receivedKey(snapshot), metadata: snapshot });
+    });
+  }
+
+  private discard({ key, metadata }: StoredSnapshot): void {
+    const { store, onFailure } = this.parts;
+    this.removing = this.removing.then(() => store.remove(key, metadata.size)).catch(onFailure);
+  }
+
+  private taken(snapshot: StoredSnapshot, durationMs: number): void {
+    const { metadata } = snapshot;
+    const { driver, replica, clock, emitter } = this.parts;
+    if (metadata.index <= (this.latest?.metadata.index ?? 0)) {
+      // Another node's has overtaken it.
+      if (replica.installing === null) this.discard(snapshot);
+      else this.replaced.push(snapshot);
+      return;
+    }
+    this.latest = snapshot;
+    this.renewed();
+    this.lastAt = clock.now();
+    this.total++;
+    driver.input(() => replica.snapshotTaken(metadata, this.unwanted(metadata.index)));
+    const { index, term, size: bytes } = metadata;
+    emitter.emit('snapshot.completed', { index, term, bytes, durationMs });
+  }
+}

@@ -1,0 +1,31 @@
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
+
+export interface SnapshotReadersParts {
+  latest(): StoredSnapshot | null;
+  remove(snapshot: StoredSnapshot): void;
+}
+
+/** Who reads the bytes of which snapshot. Those of one that was replaced meanwhile stay until the last reader has gone. */
+export class SnapshotReaders {
+  private readonly readers = new Map<StoredSnapshot, number>();
+
+  constructor(private readonly parts: SnapshotReadersParts) {}
+
+  has(snapshot: StoredSnapshot): boolean {
+    return this.readers.has(snapshot);
+  }
+
+  add(snapshot: StoredSnapshot): void {
+    this.readers.set(snapshot, (this.readers.get(snapshot) ?? 0) + 1);
+  }
+
+  leave(snapshot: StoredSnapshot): void {
+    const left = this.readers.get(snapshot)! - 1;
+    if (left > 0) {
+      this.readers.set(snapshot, left);
+      return;
+    }
+    this.readers.delete(snapshot);
+    if (snapshot !== this.parts.latest()) this.parts.remove(snapshot);
+  }
+}

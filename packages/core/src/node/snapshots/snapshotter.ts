@@ -1,0 +1,140 @@
+import { crc32 } from 'node:zlib';
+import type { SnapshotResult } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import { NoLeaderError, RaftError, type RaftErrorCode, TimeoutError } from '../../contracts/errors.js';
+import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { SnapshotKey } from '../../disk/keys.js';
+import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import { chunksOf } from '../../util/chunks.js';
+import type { Applier, Capture } from '../apply/applier.js';
+import { Call } from '../loop/pending-calls.js';
+
+/** Asked for too early or too late: the caller hears so, and nothing has failed. */
+const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_STOPPED']);
+
+/** A caller that waits for a snapshot. */
+export class SnapshotCall extends Call<SnapshotResult> {
+  override timeoutError(): RaftError {
+    const message = 'the snapshot is not finished yet; it goes on, and calling again waits for it';
+    return new TimeoutError(message, { retryable: true });
+  }
+}
+
+export interface SnapshotterParts {
+  readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture'>;
+  readonly store: SnapshotStore;
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly options: { readonly snapshotChunkBytes: number; readonly syncWrites: boolean };
+  latest(): StoredSnapshot | null;
+  /** Whether the bytes of the snapshot are still needed after it was replaced. */
+  isInUse(snapshot: StoredSnapshot): boolean;
+  onStarted(index: number): void;
+  onCompleted(snapshot: StoredSnapshot, durationMs: number): void;
+  onFailed(error: RaftError): void;
+}
+
+/** Writes the state machine's state to the disk, chunk by chunk, while applies go on. One at a time. */
+export class Snapshotter {
+  private running: Promise<SnapshotResult> | null = null;
+  private stopped = false;
+
+  constructor(private readonly parts: SnapshotterParts) {}
+
+  get busy(): boolean {
+    return this.running !== null;
+  }
+
+  /** Takes a snapshot, or joins the one that is being taken. Nothing new gives the existing one. */
+  take(): Promise<SnapshotResult> {
+    this.running ??= this.write()
+      .catch((error: unknown) => {
+        if (error instanceof RaftError && untimely.has(error.code)) throw error;
+        const message = `the snapshot failed: ${error instanceof Error ? error.message : String(error)}`;
+        const failure = new RaftError('RAFT_SNAPSHOT_FAILED', `${message}; nothing was lost`, { cause: error });
+        this.parts.onFailed(failure);
+        throw failure;
+      })
+      .finally(() => {
+        this.running = null;
+      });
+    return this.running;
+  }
+
+  async stop(): Promise<void> {
+    this.stopped = true;
+    await this.running?.catch(() => {});
+  }
+
+  private async write(): Promise<SnapshotResult> {
+    const { applier, store, replica, clock, latest, onStarted, onCompleted, options, isInUse } = this.parts;
+    const startedAt = clock.now();
+    const capture = await applier.capture((index) => index > (latest()?.metadata.index ?? 0));
+    if (capture === null) {
+      const existing = latest();
+      if (existing === null) {
+        throw new NoLeaderError(
+          'there is no state to save yet: no entry of a leader was applied here; repeat it later',
+        );
+      }
+      return resultOf(existing.metadata, 0);
+    }
+    onStarted(capture.index);
+    const key: SnapshotKey = { origin: 'own', index: capture.index, term: capture.term };
+    const { size, checksum } = await this.writeChunks(key, capture);
+    const newest = replica.log.snapshot;
+    if (newest !== null && newest.index >= capture.index) {
+      // Another node's newer snapshot has replaced the log meanwhile, and what it knew of the time of this one.
+      await store.remove(key, size);
+      return resultOf(newest, 0);
+    }
+    const previous = latest();
+    const snapshot = { key, metadata: this.metadata(capture, size, checksum) };
+    try {
+      await store.publish(snapshot, options.syncWrites);
+    } catch (error) {
+      // Where nothing was written, nothing leads to its bytes.
+      if (error instanceof RaftError && error.code === 'RAFT_STORAGE_UNAVAILABLE') await store.remove(key, size);
+      throw error;
+    }
+    const durationMs = clock.now() - startedAt;
+    onCompleted(snapshot, durationMs);
+    // Only now, when nobody can begin to send it any more: a transfer that has begun removes it at its end.
+    if (previous !== null && !isInUse(previous)) await store.remove(previous.key, previous.metadata.size);
+    return resultOf(snapshot.metadata, durationMs);
+  }
+
+  /** The configuration is the one at the snapshot's index: committed, whatever has been appended since. */
+  private metadata({ index, term, clusterTime }: Capture, size: number, checksum: number): SnapshotMetadata {
+    const { configuration, index: configurationIndex } = this.parts.replica.log.configurationAt(index);
+    const created = this.parts.clock.wallNow();
+    return { index, term, configuration, configurationIndex, clusterTime, size, checksum, created };
+  }
+
+  private async writeChunks(key: SnapshotKey, { stream, close }: Capture): Promise<{ size: number; checksum: number }> {
+    const { store, options } = this.parts;
+    let size = 0;
+    let checksum = 0;
+    try {
+      // What an attempt that failed has left.
+      await store.remove(key, 0);
+      for await (const chunk of chunksOf(stream, options.snapshotChunkBytes)) {
+        if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
+        await store.putChunk(key, size, chunk);
+        checksum = crc32(chunk, checksum);
+        size += chunk.length;
+      }
+    } catch (error) {
+      close().catch(() => {});
+      // Where this fails too, the next start does it.
+      if (!this.stopped) await store.remove(key, size).catch(() => {});
+      throw error;
+    }
+    return { size, checksum };
+  }
+}
+
+function resultOf({ index, term, size }: SnapshotMetadata, durationMs: number): SnapshotResult {
+  return { index, term, bytes: size, durationMs };
+}

@@ -1,0 +1,96 @@
+import type { Effects, LogWrite, OutgoingMessage } from '../../consensus/state/effects.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { EntryBlock } from '../../contracts/entry-block.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { Message } from '../../contracts/messages.js';
+import type { RaftLog } from '../../log/raft-log.js';
+import type { Observers } from '../loop/observers.js';
+import { Flights } from './append-timings.js';
+import { TracedEntries } from './traced-entries.js';
+
+export interface ObservingParts {
+  readonly observers: Observers;
+  readonly clock: Clock;
+  readonly log: RaftLog;
+  readonly options: { readonly logger: Logger; readonly logRaftDetails: boolean };
+}
+
+/** Tells the observers what the parts of a node do. While there are none, each of these is a look at a field. */
+export class Observing {
+  readonly traced: TracedEntries;
+  private readonly flights = new Flights();
+  private applyingSince = 0;
+
+  constructor(private readonly parts: ObservingParts) {
+    const { observers, clock, log, options } = parts;
+    this.traced = new TracedEntries({ observers, clock, log, logger: options.logger });
+  }
+
+  /** What has just been sent, and handed to the storage. */
+  carriedOut({ messages, write }: Effects): void {
+    if (write !== null) this.traced.appended(write.blocks);
+    const { observers, options } = this.parts;
+    if (messages.length === 0 || (observers.current === null && !options.logRaftDetails)) return;
+    for (const message of messages) this.sent(message);
+  }
+
+  received(peer: string, message: Message): void {
+    const { observers, options, clock } = this.parts;
+    if (options.logRaftDetails) options.logger.debug({ peer, ...detailsOf(message) }, `received ${message.type}`);
+    const { current } = observers;
+    if (current === null || message.type !== 'appendResponse' || !message.accepted) return;
+    const flight = this.flights.acknowledged(peer, message.index);
+    if (flight === null) return;
+    const roundTripMs = clock.now() - flight.sentAt;
+    current.appendAcknowledged?.({ peer, index: message.index, roundTripMs });
+    this.traced.replicated(peer, flight.firstIndex, message.index, roundTripMs);
+  }
+
+  written({ blocks }: LogWrite, durationMs: number): void {
+    let bytes = 0;
+    let entries = 0;
+    for (const block of blocks) {
+      bytes += block.byteLength;
+      entries += block.count;
+    }
+    this.traced.appending(blocks, durationMs);
+    this.parts.observers.current?.written?.({ durationMs, bytes, entries });
+  }
+
+  committed(from: number, to: number): void {
+    this.traced.committed(from, to);
+    this.parts.observers.current?.committed?.({ from, to });
+  }
+
+  /** The state machine is about to get entries of `block`. */
+  applying(block: EntryBlock): void {
+    if (block.traced || this.parts.observers.current !== null) this.applyingSince = this.parts.clock.now();
+  }
+
+  applied(block: EntryBlock, from: number, to: number): void {
+    const { observers, clock } = this.parts;
+    if (!block.traced && observers.current === null) return;
+    const durationMs = clock.now() - this.applyingSince;
+    this.traced.applied(block, from, to, durationMs);
+    observers.current?.applied?.({ from, to, durationMs });
+  }
+
+  private sent({ to: peer, message }: OutgoingMessage): void {
+    const { observers, options, clock } = this.parts;
+    if (options.logRaftDetails) options.logger.debug({ peer, ...detailsOf(message) }, `sent ${message.type}`);
+    if (observers.current === null || message.type !== 'appendRequest' || message.blocks.length === 0) return;
+    const { blocks } = message;
+    const lastIndex = blocks.at(-1)!.lastIndex;
+    this.flights.sent(peer, { firstIndex: blocks[0]!.firstIndex, lastIndex, sentAt: clock.now() });
+    let bytes = 0;
+    for (const block of blocks) bytes += block.byteLength;
+    observers.current.appendSent?.({ peer, bytes, entries: lastIndex - blocks[0]!.firstIndex + 1 });
+  }
+}
+
+/** The fields of a message that are short. */
+function detailsOf(message: Message): Readonly<Record<string, unknown>> {
+  const isShort = (value: unknown): boolean =>
+    typeof value !== 'object' && !(typeof value === 'string' && value.length > 100);
+  return Object.fromEntries(Object.entries(message).filter(([name, value]) => name !== 'type' && isShort(value)));
+}

@@ -1,0 +1,52 @@
+import type { FailedCalls } from '../../api/observer.js';
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Observers } from '../loop/observers.js';
+import { Histogram } from './histogram.js';
+import type { Handover, TracedEntries } from './traced-entries.js';
+
+/** What becomes of this node's calls of `apply`, told in batches. */
+export class CallFigures {
+  /** From the call to its result, told once for each write: by the call that waited longest. */
+  readonly latency = new Histogram();
+  /** Of this turn of the event loop. */
+  private failures = new Map<FailedCalls['reason'], number>();
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly observers: Observers,
+    private readonly traced: Pick<TracedEntries, 'forwarded'>,
+  ) {}
+
+  accepted(commands: number): void {
+    this.observers.current?.callsAccepted?.({ commands });
+  }
+
+  /** Another node has appended them: asked at `sentAt`, answered now. */
+  forwarded(
+    calls: readonly { readonly trace: string }[],
+    { sentAt, ...handover }: Omit<Handover, 'durationMs'> & { readonly sentAt: number },
+  ): void {
+    if (!calls.some(({ trace }) => trace !== '')) return;
+    this.traced.forwarded(calls, { ...handover, durationMs: this.clock.now() - sentAt });
+  }
+
+  finished(commands: number, openedAt: number): void {
+    const durationMs = this.clock.now() - openedAt;
+    this.latency.record(durationMs, commands);
+    this.observers.current?.callsFinished?.({ commands, durationMs });
+  }
+
+  failed(error: unknown): void {
+    if (this.observers.current?.callsFailed === undefined) return;
+    const reason = error instanceof RaftError ? error.code : 'aborted';
+    if (this.failures.size === 0) this.clock.defer(() => this.tellFailures());
+    this.failures.set(reason, (this.failures.get(reason) ?? 0) + 1);
+  }
+
+  private tellFailures(): void {
+    const { failures } = this;
+    this.failures = new Map();
+    for (const [reason, commands] of failures) this.observers.current?.callsFailed?.({ reason, commands });
+  }
+}

@@ -1,0 +1,21 @@
+import type { FinishedRead } from '../../api/observer.js';
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Observers } from '../loop/observers.js';
+
+/** The same answer; whoever observes reads hears of it when it is there. */
+export function observedRead<A>(
+  answer: Promise<A>,
+  consistency: FinishedRead['consistency'],
+  { observers, clock }: { readonly observers: Observers; readonly clock: Clock },
+): Promise<A> {
+  if (observers.current?.readFinished === undefined) return answer;
+  const askedAt = clock.now();
+  const finished = (error: FinishedRead['error']): void =>
+    observers.current?.readFinished?.({ consistency, durationMs: clock.now() - askedAt, error });
+  answer.then(
+    () => finished(null),
+    (error: unknown) => finished(error instanceof RaftError ? error.code : 'other'),
+  );
+  return answer;
+}

@@ -1,0 +1,52 @@
+import type { ObservedSpan, SpanAttributes, SpanEnd } from '../../api/observer.js';
+import type { Emitter } from '../loop/emitter.js';
+import type { LeaderMethods } from '../loop/leader-rpc.js';
+import type { Observers } from '../loop/observers.js';
+
+/** Elections, snapshots and changes of the membership, from their beginning to their end. */
+export class Spans {
+  /** There is one election and one snapshot at a time. */
+  private readonly open = new Map<ObservedSpan['name'], (end: SpanEnd) => void>();
+
+  constructor(
+    private readonly observers: Observers,
+    emitter: Emitter,
+  ) {
+    emitter.on('role.changed', ({ data: { from, to, term, reason } }) => {
+      if (from === 'candidate') this.end('election', { won: to === 'leader', reason });
+      if (to === 'candidate') this.begin('election', { term, reason });
+    });
+    emitter.on('snapshot.started', ({ data: { index } }) => this.begin('snapshot', { index }));
+    emitter.on('snapshot.completed', ({ data: { bytes } }) => this.end('snapshot', { bytes }));
+    emitter.on('snapshot.failed', ({ data: { error } }) => this.end('snapshot', {}, error));
+  }
+
+  /** The methods that change who takes part or who leads, each with a span of its own. */
+  around(methods: LeaderMethods): LeaderMethods {
+    const wrapped = Object.entries(methods).map(([method, run]): [string, typeof run] => [
+      method,
+      (args, timeoutMs) => {
+        const end = this.observers.current?.spanBegan?.({ name: 'membership', attributes: { method } });
+        const done = run(args, timeoutMs);
+        if (end === undefined) return done;
+        done.then(
+          () => end({ attributes: {}, error: null }),
+          (error: unknown) => end({ attributes: {}, error: error instanceof Error ? error.message : String(error) }),
+        );
+        return done;
+      },
+    ]);
+    const { barrier } = methods;
+    return { ...Object.fromEntries(wrapped), ...(barrier && { barrier }) };
+  }
+
+  private begin(name: ObservedSpan['name'], attributes: SpanAttributes): void {
+    const end = this.observers.current?.spanBegan?.({ name, attributes });
+    if (end !== undefined) this.open.set(name, end);
+  }
+
+  private end(name: ObservedSpan['name'], attributes: SpanAttributes, error: string | null = null): void {
+    this.open.get(name)?.({ attributes, error });
+    this.open.delete(name);
+  }
+}

@@ -1,0 +1,29 @@
+import { RaftError } from '../../contracts/errors.js';
+
+/** What a caller has said about a command, to find it again on every node. */
+export interface CommandContext {
+  /** W3C `traceparent`, or empty. */
+  readonly trace: string;
+  /** The caller's own name for what it does, or empty. */
+  readonly requestId: string;
+}
+
+const pattern = /^[\x21-\x7e]{0,126}$/;
+
+/** Both as they travel with the command, in one field of the entry: with a space between when there is a request id. */
+export function traceField({ trace = '', requestId = '' }: Partial<CommandContext> = {}): string {
+  if (trace === '' && requestId === '') return '';
+  if (!pattern.test(trace)) throw invalid('trace');
+  if (!pattern.test(requestId)) throw invalid('requestId');
+  return requestId === '' ? trace : `${trace} ${requestId}`;
+}
+
+export function readTraceField(field: string): CommandContext {
+  const space = field.indexOf(' ');
+  if (space === -1) return { trace: field, requestId: '' };
+  return { trace: field.slice(0, space), requestId: field.slice(space + 1) };
+}
+
+function invalid(name: string): RaftError {
+  return new RaftError('RAFT_INVALID_COMMAND', `${name} must be at most 126 printable ASCII characters without spaces`);
+}

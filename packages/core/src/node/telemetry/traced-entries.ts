@@ -1,0 +1,110 @@
+import type { TracedStep } from '../../api/observer.js';
+import type { Clock } from '../../contracts/clock.js';
+import type { EntryBlock, LogEntry } from '../../contracts/entry-block.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { RaftLog } from '../../log/raft-log.js';
+import type { Observers } from '../loop/observers.js';
+import { readTraceField } from './trace-field.js';
+
+export interface TracedEntriesParts {
+  readonly observers: Observers;
+  readonly logger: Logger;
+  readonly clock: Clock;
+  readonly log: RaftLog;
+}
+
+/** What all commands of a batch have in common. */
+type Timing = Pick<TracedStep, 'step' | 'peer' | 'durationMs'>;
+type Traced = Pick<LogEntry, 'index' | 'term' | 'trace'>;
+
+/** Commands that another node has put into its log. */
+export interface Handover {
+  readonly leader: string;
+  readonly firstIndex: number;
+  readonly term: number;
+  /** From the question to the answer. */
+  readonly durationMs: number;
+}
+
+const lines = {
+  forward: 'command forwarded',
+  append: 'command written',
+  replicate: 'command replicated',
+  commit: 'command committed',
+  apply: 'command applied',
+} as const;
+
+/** Follows the commands that were given a trace or a request id. Blocks without one cost a look at a flag. */
+export class TracedEntries {
+  /** The last entry of the newest block that has any. */
+  private newest = 0;
+
+  constructor(private readonly parts: TracedEntriesParts) {}
+
+  /** These blocks are in the log. */
+  appended(blocks: readonly EntryBlock[]): void {
+    for (const block of blocks) if (block.traced) this.newest = block.lastIndex;
+  }
+
+  /** The leader has taken these commands of this node's callers, at indexes that begin with `firstIndex`. */
+  forwarded(commands: readonly { readonly trace: string }[], { leader, firstIndex, term, durationMs }: Handover): void {
+    const entries = commands.map(({ trace }, i) => ({ index: firstIndex + i, term, trace }));
+    this.tell(entries, { step: 'forward', peer: leader, durationMs });
+  }
+
+  appending(blocks: readonly EntryBlock[], durationMs: number): void {
+    if (!blocks.some(({ traced }) => traced)) return;
+    const entries = blocks.flatMap((block) => tracedOf(block, block.firstIndex, block.lastIndex));
+    this.tell(entries, { step: 'append', peer: null, durationMs });
+  }
+
+  replicated(peer: string, from: number, to: number, durationMs: number): void {
+    if (from > this.newest) return;
+    this.tell(this.between(from, to).flat(), { step: 'replicate', peer, durationMs });
+  }
+
+  committed(from: number, to: number): void {
+    if (from > this.newest) return;
+    const wallNow = this.parts.clock.wallNow();
+    for (const entries of this.between(from, to)) {
+      const durationMs = Math.max(0, wallNow - (entries[0]?.wallTime ?? wallNow));
+      this.tell(entries, { step: 'commit', peer: null, durationMs });
+    }
+  }
+
+  applied(block: EntryBlock, from: number, to: number, durationMs: number): void {
+    if (!block.traced) return;
+    this.tell(tracedOf(block, from, to), { step: 'apply', peer: null, durationMs });
+  }
+
+  private tell(entries: readonly Traced[], timing: Timing): void {
+    const { observers, logger, clock } = this.parts;
+    const startedAt = clock.wallNow() - timing.durationMs;
+    const steps: TracedStep[] = [];
+    for (const { index, term, trace: field } of entries) {
+      if (field === '') continue;
+      const { trace, requestId } = readTraceField(field);
+      const [, traceId, spanId] = trace.split('-');
+      logger.debug({ requestId, traceId, spanId, index, term, peer: timing.peer }, lines[timing.step]);
+      steps.push({ ...timing, trace, requestId, index, term, startedAt });
+    }
+    if (steps.length > 0) observers.current?.traced?.(steps);
+  }
+
+  /** The traced entries from `from` to `to`, by their blocks. */
+  private between(from: number, to: number): LogEntry[][] {
+    const found: LogEntry[][] = [];
+    let index = from;
+    while (index <= Math.min(to, this.newest)) {
+      const block = this.parts.log.cache.holding(index);
+      if (block === undefined) break;
+      found.push(tracedOf(block, index, Math.min(to, block.lastIndex)));
+      index = block.lastIndex + 1;
+    }
+    return found;
+  }
+}
+
+function tracedOf(block: EntryBlock, from: number, to: number): LogEntry[] {
+  return block.traced ? block.entries(from, to).filter(({ trace }) => trace !== '') : [];
+}

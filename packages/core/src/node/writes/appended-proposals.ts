@@ -1,0 +1,124 @@
+import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
+import type { Calls } from '../loop/pending-calls.js';
+import type { CallFigures } from '../telemetry/proposal-metrics.js';
+import { type ApplyCall, Rejection, unsettled } from './proposal.js';
+
+/** At consecutive indexes of one term. */
+export interface Batch<R> {
+  readonly firstIndex: number;
+  readonly term: number;
+  readonly calls: readonly ApplyCall<R>[];
+  /** When the calls are given up because the leader that took them is gone; Infinity while it leads. */
+  giveUpAt: number;
+}
+
+function lastIndexOf<R>({ firstIndex, calls }: Batch<R>): number {
+  return firstIndex + calls.length - 1;
+}
+
+function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
+  return one.term < other.term || (one.term === other.term && one.firstIndex < other.firstIndex);
+}
+
+/**
+ * Calls whose commands are in somebody's log: what is applied at their index *and* term settles them. A node that lags has
+ * very many of them, and only looks at those whose turn it is.
+ */
+export class LoggedCalls<R> {
+  /** By term, then by index: those that what is applied next concerns are always the first. */
+  private all: Batch<R>[] = [];
+
+  constructor(
+    private readonly calls: Calls,
+    private readonly figures: CallFigures,
+    /** The command of this call did not happen, or nobody can tell. */
+    private readonly lose: (call: ApplyCall<R>, error: RaftError) => void,
+  ) {}
+
+  get batches(): readonly Batch<R>[] {
+    return this.all;
+  }
+
+  add(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
+    const batch = { firstIndex, term, calls, giveUpAt: Number.POSITIVE_INFINITY };
+    let at = this.all.length;
+    // Answers of a leader may have overtaken each other.
+    while (at > 0 && isBefore(batch, this.all[at - 1]!)) at--;
+    this.all.splice(at, 0, batch);
+  }
+
+  /** Lets go of the batches that nobody waits for any more. */
+  sweep(): void {
+    this.all = this.all.filter(({ calls }) => calls.some(({ settled }) => !settled));
+  }
+
+  /** Lets go of the batches whose time has come, and returns their calls. */
+  giveUp(now: number): readonly ApplyCall<R>[] {
+    const isOver = ({ giveUpAt }: Batch<R>): boolean => giveUpAt <= now;
+    const over = this.all.filter(isOver);
+    if (over.length > 0) this.all = this.all.filter((batch) => !isOver(batch));
+    return over.flatMap(({ calls }) => calls);
+  }
+
+  /** Whether the entries from `first` to `last`, all of `term`, settle any of them. */
+  concerns(first: number, last: number, term: number): boolean {
+    const next = this.all[0];
+    if (next === undefined || next.term > term) return false;
+    return next.term < term || (next.firstIndex <= last && lastIndexOf(next) >= first);
+  }
+
+  /** The entries from `first` on, all of `term`, are applied with these results. */
+  applied(first: number, term: number, results: readonly (R | Rejection)[]): void {
+    const last = first + results.length - 1;
+    let done = 0;
+    for (; done < this.all.length; done++) {
+      const batch = this.all[done]!;
+      if (batch.term > term || (batch.term === term && batch.firstIndex > last)) break;
+      // Terms only grow along the log: after this term, nothing of an older one can still come.
+      if (batch.term < term) this.overwritten(batch, term);
+      else this.settle(batch, first, results);
+      if (batch.term === term && lastIndexOf(batch) > last) break;
+    }
+    if (done > 0) this.all.splice(0, done);
+  }
+
+  private settle({ firstIndex, term, calls }: Batch<R>, first: number, results: readonly (R | Rejection)[]): void {
+    const from = Math.max(first, firstIndex);
+    const to = Math.min(first + results.length, firstIndex + calls.length) - 1;
+    const openedAt = calls[from - firstIndex]?.openedAt;
+    if (openedAt !== undefined && to >= from) this.figures.finished(to - from + 1, openedAt);
+    for (let index = from; index <= to; index++) {
+      const call = calls[index - firstIndex]!;
+      const result = results[index - first]!;
+      if (result instanceof Rejection) this.calls.reject(call, result.error);
+      else this.calls.resolve(call, { value: result, index, term });
+    }
+  }
+
+  /** Those of its calls that were not settled: entries of still older terms may have taken their places. */
+  private overwritten({ term, calls }: Batch<R>, by: number): void {
+    const error = overwritten(term, by);
+    for (const call of calls) if (!call.settled) this.lose(call, error);
+  }
+
+  /** A snapshot took the place of the entries up to `index`: what became of them cannot be told. */
+  skipped(index: number): void {
+    const error = unsettled(LeadershipLostError, 'a snapshot replaced the entry before its result was known');
+    const rest: Batch<R>[] = [];
+    for (const batch of this.all) {
+      const count = Math.max(0, index + 1 - batch.firstIndex);
+      for (const call of batch.calls.slice(0, count)) this.lose(call, error);
+      // Lost once, they are not to be lost again with the others.
+      if (count === 0) rest.push(batch);
+      else if (count < batch.calls.length)
+        rest.push({ ...batch, firstIndex: index + 1, calls: batch.calls.slice(count) });
+    }
+    this.all = rest;
+  }
+}
+
+function overwritten(proposedIn: number, committedIn: number): RaftError {
+  const what = `the command of term ${proposedIn} was replaced by an entry of term ${committedIn}`;
+  const message = `${what}: it did not happen and never will, try again`;
+  return new LeadershipLostError(message, { indeterminate: false, retryable: true });
+}

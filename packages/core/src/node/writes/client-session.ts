@@ -1,0 +1,122 @@
+import type { ApplyOptions, ApplyResult } from '../../api/types.js';
+import type { Random } from '../../contracts/clock.js';
+import { isIndeterminate, RaftError } from '../../contracts/errors.js';
+import { sequenceLimit } from '../../log/session-entry.js';
+import { neverProposed, overloaded } from '../loop/error-factories.js';
+import { timeoutOf } from '../loop/pending-calls.js';
+import { Window } from './sequence-window.js';
+import { checkedId, type SessionCalls } from './session-proposer.js';
+
+export interface SessionOptions {
+  /** Goes on with the session of this id, or opens it: see `ClientSession.id`. Default: a new one. */
+  readonly id?: string;
+}
+
+/**
+ * Has each command applied exactly once: it is repeated until its deadline, whoever leads meanwhile, and a repetition
+ * gets the first answer. Commands may be under way at the same time; to keep their order, await each.
+ *
+ * It is opened by its first command. One that is silent for `sessionTtlMs` expires: `RAFT_SESSION_EXPIRED`. When another
+ * `ClientSession` goes on under the same id, this one ends: `RAFT_SESSION_CONFLICT`.
+ */
+export class ClientSession<C, R> {
+  /** Unique, and good for going on in another process or through another node. */
+  readonly id: string;
+  private readonly holder: number;
+  private window: Window | null = null;
+  private opening: Promise<void> | null = null;
+  /** Why it could not be opened. */
+  private refusal: unknown = null;
+  /** Commands that wait for it to open. */
+  private waiting = 0;
+  private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
+
+  constructor(
+    private readonly calls: SessionCalls<C, R>,
+    { id }: SessionOptions,
+  ) {
+    const { random } = calls.parts.options;
+    this.id = id === undefined ? drawId(random) : checkedId(id);
+    this.holder = 1 + Math.floor(random() * (sequenceLimit - 1));
+  }
+
+  /**
+   * Resolves like `RaftNode.apply`. An indeterminate error has the command's `sequence` in its details: under this number
+   * `RaftNode.apply` can ask for it again.
+   */
+  async apply(command: C, options: ApplyOptions = {}): Promise<ApplyResult<R>> {
+    if (this.window !== null) return this.applyIn(this.window, command, options);
+    const { applyTimeoutMs, clock, maxPendingProposals, heartbeatIntervalMs } = this.calls.parts.options;
+    const timeoutMs = timeoutOf(options, applyTimeoutMs);
+    const deadline = clock.now() + timeoutMs;
+    if (this.waiting >= maxPendingProposals) {
+      throw overloaded(`${this.waiting} commands wait for their session to open`, heartbeatIntervalMs);
+    }
+    this.waiting++;
+    try {
+      await this.opened(timeoutMs, options);
+    } finally {
+      this.waiting--;
+    }
+    return this.applyIn(this.window!, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
+  }
+
+  private async applyIn(window: Window, command: C, options: ApplyOptions): Promise<ApplyResult<R>> {
+    const { id, holder } = this;
+    const sequence = window.take();
+    const { acknowledged } = window;
+    try {
+      const result = await this.calls.apply(command, { id, holder, sequence, acknowledged }, options);
+      window.ended(sequence, true);
+      return result;
+    } catch (error) {
+      window.ended(sequence, !isIndeterminate(error));
+      throw isIndeterminate(error) ? withNumber(RaftError.from(error), id, sequence) : error;
+    }
+  }
+
+  /** Everybody who comes before it is open shares one opening, and waits until a deadline of their own. */
+  private opened(timeoutMs: number, options: ApplyOptions): Promise<void> {
+    const { watches, driver } = this.calls.parts.running();
+    if (this.opening === null) this.refusal = null;
+    const isOpen = (): boolean => {
+      if (this.window !== null) return true;
+      if (this.refusal !== null) throw this.refusal;
+      this.opening ??= this.open().then(driver.wake);
+      return false;
+    };
+    return watches.until(isOpen, this.late, timeoutMs, options);
+  }
+
+  /** Never rejects: those who wait find out by looking, and try again while they have time. */
+  private async open(): Promise<void> {
+    try {
+      this.window = new Window(await this.calls.open(this.id, this.holder));
+    } catch (error) {
+      if (!isLate(error)) this.refusal = error;
+    }
+    this.opening = null;
+  }
+}
+
+function isLate(error: unknown): boolean {
+  const { code } = RaftError.from(error);
+  return code === 'RAFT_TIMEOUT' || code === 'RAFT_ELECTION_TIMEOUT';
+}
+
+function withNumber(error: RaftError, session: string, sequence: number): RaftError {
+  const { code, message, details } = error;
+  return new RaftError(code, message, {
+    cause: error,
+    details: { ...details, session, sequence },
+    indeterminate: true,
+  });
+}
+
+function drawId(random: Random): string {
+  const word = (): string =>
+    Math.floor(random() * 2 ** 52)
+      .toString(36)
+      .padStart(11, '0');
+  return word() + word();
+}

@@ -1,0 +1,64 @@
+import type { Replica } from '../../consensus/replica.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { ProposeRequest } from '../../contracts/messages.js';
+import type { Sender, Transport } from '../../contracts/transport.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { DiskReserve } from '../limits/disk-reserve.js';
+import type { Driver } from '../loop/driver.js';
+import { fenced, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
+import type { Memory } from '../loop/memory-budget.js';
+import { commandBytes } from './commands.js';
+
+export interface ForwardedProposalsParts {
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly transport: Transport;
+  readonly options: { readonly heartbeatIntervalMs: number; readonly maxCommandBytes: number };
+  readonly memory: Pick<Memory, 'admits'>;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly disk: Pick<DiskReserve, 'admit'>;
+  notLeader(): RaftError;
+}
+
+/** Commands of another node's callers: appended as a whole, or refused as a whole. */
+export class ForwardedProposals {
+  constructor(private readonly parts: ForwardedProposalsParts) {}
+
+  receive(from: Sender, request: ProposeRequest): void {
+    const { driver, transport } = this.parts;
+    driver.input(() => {
+      const { id } = request;
+      const outcome = this.propose(request);
+      const answer =
+        outcome instanceof RaftError
+          ? { term: 0, firstIndex: 0, error: JSON.stringify(outcome) }
+          : { ...outcome, error: '' };
+      transport.send(from.id, { type: 'proposeResponse', id, ...answer });
+    });
+  }
+
+  private propose({
+    term,
+    commands,
+  }: ProposeRequest): RaftError | { readonly term: number; readonly firstIndex: number } {
+    const { replica, driver, notLeader, options, memory, capabilities } = this.parts;
+    if (replica.leadership === null) return notLeader();
+    if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
+    const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
+    if (!memory.admits(bytes)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);
+    const proposals = commands.map(({ data, trace, session }) => {
+      return { type: session ? EntryType.session : EntryType.normal, data, trace };
+    });
+    const largest = proposals.reduce((most, proposal) => Math.max(most, commandBytes(proposal)), 0);
+    if (largest > options.maxCommandBytes) return tooLarge(largest, options.maxCommandBytes);
+    if (largest > capabilities.limit.payloadBytes) return unreceivable(largest, capabilities.limit);
+    const noRoom = this.parts.disk.admit(bytes);
+    if (noRoom !== null) return noRoom;
+    const outcome = replica.propose(proposals, driver.time());
+    if (outcome.accepted) return { term: outcome.term, firstIndex: outcome.firstIndex };
+    return outcome.reason === 'overloaded'
+      ? overloaded('too many bytes are not committed yet', options.heartbeatIntervalMs)
+      : notLeader();
+  }
+}

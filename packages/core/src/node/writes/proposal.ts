@@ -1,0 +1,84 @@
+import type { ApplyResult } from '../../api/types.js';
+import { EntryType, type Proposal } from '../../contracts/entry-block.js';
+import { type LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import { neverProposed } from '../loop/error-factories.js';
+import { Call } from '../loop/pending-calls.js';
+
+/** One `apply` on its way: a call and a proposal in one, so that an entry costs no object of its own. */
+export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
+  /** `normal`, or `session` for a command that is done once however often it is proposed. */
+  type: EntryType = EntryType.normal;
+  /** Handed to a leader: from here on the command may commit. */
+  proposed = false;
+  /** What became of an earlier proposal of it is not known: it may still commit, whatever becomes of this one. */
+  uncertain = false;
+
+  constructor(
+    /** Empty once the call has settled: lists that still have the call do not hold its bytes. */
+    public data: Uint8Array,
+    readonly trace: string,
+    readonly fence: number | undefined,
+    readonly mayForward: boolean,
+    private readonly knowsLeader: () => boolean,
+    resolve: (result: ApplyResult<R>) => void,
+    reject: (error: unknown) => void,
+  ) {
+    super(resolve, reject);
+    this.bytes = data.length;
+  }
+
+  override get isNear(): boolean {
+    return true;
+  }
+
+  override get errorKey(): string {
+    return this.proposed ? 'proposed command' : 'waiting command';
+  }
+
+  override release(): void {
+    this.data = nothing;
+  }
+
+  /** It may be proposed again when it was lost: that cannot do it twice, and nothing says who has to lead. */
+  get repeatable(): boolean {
+    return this.type === EntryType.session && this.mayForward && this.fence === undefined;
+  }
+
+  override timeoutError(): RaftError {
+    if (this.proposed) return unsettled(TimeoutError, 'the deadline passed before the command was applied here');
+    return neverProposed(this.knowsLeader());
+  }
+
+  override abortError(reason: unknown): unknown {
+    if (!this.proposed) return reason;
+    return unsettled(TimeoutError, 'the call was aborted after its command was proposed', reason);
+  }
+
+  override stopError(why: RaftError): RaftError {
+    if (!this.proposed) return why;
+    // What has ended the node may have been this very command.
+    const { code, details } = why.cause instanceof RaftError ? why.cause : why;
+    return new RaftError(code, `${why.message}; the command may still commit`, {
+      cause: why,
+      details,
+      indeterminate: true,
+    });
+  }
+}
+
+const nothing = new Uint8Array(0);
+
+/** What became of a command cannot be told. */
+export function unsettled(
+  kind: typeof TimeoutError | typeof LeadershipLostError,
+  what: string,
+  cause?: unknown,
+): RaftError {
+  const message = `${what}; it may still commit. Look at the state before repeating it, or use a session`;
+  return new kind(message, { cause, indeterminate: true });
+}
+
+/** The state machine refused a command. */
+export class Rejection {
+  constructor(readonly error: RaftError) {}
+}

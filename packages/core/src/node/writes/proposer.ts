@@ -1,0 +1,363 @@
+import type { ApplyOptions } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Time } from '../../consensus/state/options.js';
+import type { Clock } from '../../contracts/clock.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
+import type { ProposeResponse } from '../../contracts/messages.js';
+import type { Transport } from '../../contracts/transport.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { DiskReserve } from '../limits/disk-reserve.js';
+import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
+import type { Memory } from '../loop/memory-budget.js';
+import type { Calls } from '../loop/pending-calls.js';
+import type { RequestIds } from '../loop/request-ids.js';
+import type { CallFigures } from '../telemetry/proposal-metrics.js';
+import { type Batch, LoggedCalls } from './appended-proposals.js';
+import { commandBytes } from './commands.js';
+import { type ApplyCall, type Rejection, unsettled } from './proposal.js';
+import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
+import { StagingBuffer } from './staging-buffer.js';
+
+interface Forwarded<R> {
+  readonly leader: string;
+  /** All or none of them repeatable. */
+  readonly calls: readonly ApplyCall<R>[];
+  /** The term of that leader. */
+  readonly term: number;
+  readonly sentAt: number;
+  /** As in `Batch`: when an answer is no longer waited for. */
+  giveUpAt: number;
+}
+
+/** Commands in one message at most: the bound of the wire protocol. */
+const maxForwarded = 65_536;
+
+function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
+  return giveUpAt === Number.POSITIVE_INFINITY;
+}
+
+function isRepeatable<R>({ calls }: Forwarded<R>): boolean {
+  return calls[0]!.repeatable;
+}
+
+/** What a command takes in a message, with the fields around it. */
+function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
+  return data.length + trace.length + 16;
+}
+
+export interface ProposalLimits extends QueueLimits {
+  readonly maxPendingProposals: number;
+  readonly maxCommandBytes: number;
+  /** Commands of more than this are forwarded in several messages. */
+  readonly maxAppendBytes: number;
+  readonly heartbeatIntervalMs: number;
+  readonly electionTimeoutMaxMs: number;
+}
+
+/**
+ * The commands of this node's callers: queued, proposed here or forwarded to the leader, and settled by what is applied
+ * at their index *and* term.
+ */
+export class Proposals<R> {
+  /** Invariant: a staged command is read only while its call is in the queue, or after it was forwarded and so pinned. */
+  readonly staging = new StagingBuffer();
+  private readonly queue: ProposalQueue<R>;
+  private readonly logged: LoggedCalls<R>;
+  private readonly forwarded = new Map<number, Forwarded<R>>();
+  /** After a refusal, the leader is not asked again before this. */
+  private holdUntil = 0;
+  /** Calls that left the queue for a log, counted again when they seem to be too many. */
+  private underWay = 0;
+  /** When calls that have settled are next let go. */
+  private sweepAt = 0;
+
+  constructor(
+    private readonly calls: Calls,
+    private readonly clock: Clock,
+    private readonly transport: Transport,
+    private readonly limits: ProposalLimits,
+    private readonly wake: () => void,
+    private readonly ids: RequestIds,
+    private readonly figures: CallFigures,
+    private readonly memory: Pick<Memory, 'admits'>,
+    private readonly capabilities: Pick<Capabilities, 'limit'>,
+    private readonly disk: Pick<DiskReserve, 'admit'>,
+  ) {
+    this.queue = new ProposalQueue(calls, clock, limits, wake);
+    this.logged = new LoggedCalls(calls, figures, (call, error) => this.lose(call, error));
+  }
+
+  /** What left the queue: appended here, or handed to another node. */
+  private get taken(): readonly (Batch<R> | Forwarded<R>)[] {
+    return [...this.logged.batches, ...this.forwarded.values()];
+  }
+
+  /** Calls that have not settled. */
+  get pending(): number {
+    const lists = [this.queue.all, ...this.taken.map(({ calls }) => calls)];
+    return lists.reduce((sum, calls) => sum + calls.filter((call) => !call.settled).length, 0);
+  }
+
+  add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number): void {
+    const refusal = this.refusal(call);
+    if (refusal !== null) {
+      this.calls.reject(call, overloaded(refusal, this.limits.heartbeatIntervalMs));
+      return;
+    }
+    const noRoom = this.disk.admit(call.bytes);
+    if (noRoom !== null) {
+      this.calls.reject(call, noRoom);
+      return;
+    }
+    if (!this.calls.open(call, timeoutMs, options?.signal)) return;
+    this.queue.add(call);
+    this.wake();
+  }
+
+  /** Why there is no room for another call; null when there is. */
+  private refusal(call: ApplyCall<R>): string | null {
+    if (this.isFull) return `${this.limits.maxPendingProposals} commands of this node are under way`;
+    return this.memory.admits(call.bytes) ? null : memoryIsShort;
+  }
+
+  /** Whether as many commands as may be wait for a leader, or for what becomes of them. */
+  private get isFull(): boolean {
+    const { maxPendingProposals } = this.limits;
+    if (this.queue.all.length + this.underWay < maxPendingProposals) return false;
+    this.sweep();
+    this.underWay = 0;
+    for (const { calls } of this.taken) this.underWay += calls.length;
+    return this.queue.all.length + this.underWay >= maxPendingProposals;
+  }
+
+  /** Lets go of calls that have settled by their deadline, however far their commands have come. */
+  private sweep(): void {
+    const now = this.clock.now();
+    if (now < this.sweepAt) return;
+    this.sweepAt = now + this.limits.heartbeatIntervalMs;
+    this.queue.sweep();
+    this.logged.sweep();
+    for (const [id, { calls }] of this.forwarded) if (calls.every(({ settled }) => settled)) this.forwarded.delete(id);
+  }
+
+  /** Proposes or forwards what waits; while a write is in flight, the next batch gathers. */
+  feed(replica: Replica, time: Time, leaderAddress: (id: string) => string | null): void {
+    if (this.queue.all.length === 0) return;
+    if (replica.leadership !== null) {
+      if (replica.writes.writing || this.queue.gathers(time.now)) return;
+      this.propose(replica, this.take(replica.term, true), time);
+      if (this.queue.all.length === 0) this.staging.rewind();
+      return;
+    }
+    const { id: nodeId, leader } = replica;
+    this.queue.refuseLocal(() => {
+      const address = leader === null ? null : leaderAddress(leader);
+      return leaderElsewhere({ nodeId, leaderId: leader, leaderAddress: address });
+    });
+    if (leader === null || time.now < this.holdUntil) return;
+    this.forward(leader, replica.term, this.take(replica.term, false));
+    // No write of this node ends to send the next batch.
+    if (this.queue.all.length > 0) this.wake();
+  }
+
+  private take(term: number, leads: boolean): readonly ApplyCall<R>[] {
+    let calls: readonly ApplyCall<R>[];
+    // Nothing follows from an empty batch, so that those behind it would wait for something else to happen.
+    do calls = this.receivable(this.queue.take(term, leads));
+    while (calls.length === 0 && this.queue.all.length > 0);
+    this.underWay += calls.length;
+    return calls;
+  }
+
+  /** A command that one member cannot receive would hold up everything behind it there. */
+  private receivable(calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
+    const { limit } = this.capabilities;
+    if (limit.payloadBytes >= this.limits.maxCommandBytes) return calls;
+    return this.fitting(calls, limit.payloadBytes, (bytes) => unreceivable(bytes, limit));
+  }
+
+  private propose(replica: Replica, calls: readonly ApplyCall<R>[], time: Time): void {
+    if (calls.length === 0) return;
+    const outcome = replica.propose(calls, time);
+    if (!outcome.accepted && outcome.reason === 'transferring') {
+      // Leadership is moving: they go to whoever has it then.
+      this.requeue(calls);
+      return;
+    }
+    if (!outcome.accepted) {
+      this.refuse(calls, overloaded('too many bytes are not committed yet', this.limits.heartbeatIntervalMs));
+      return;
+    }
+    this.track(outcome.firstIndex, outcome.term, calls);
+  }
+
+  private track(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
+    for (const call of calls) call.proposed = true;
+    this.figures.accepted(calls.length);
+    this.logged.add(firstIndex, term, calls);
+  }
+
+  private forward(leader: string, term: number, calls: readonly ApplyCall<R>[]): void {
+    this.staging.pin();
+    const maxBytes = Math.min(this.limits.maxAppendBytes, this.capabilities.limit.payloadBytes);
+    let from = 0;
+    while (from < calls.length) {
+      const { fence, type } = calls[from]!;
+      let to = from + 1;
+      let bytes = carriedBytes(calls[from]!);
+      while (to < calls.length && calls[to]!.fence === fence && calls[to]!.type === type) {
+        bytes += carriedBytes(calls[to]!);
+        if (bytes > maxBytes || to - from === maxForwarded) break;
+        to++;
+      }
+      const group = calls.slice(from, to);
+      const id = this.ids.next();
+      for (const call of group) call.proposed = true;
+      const sentAt = this.clock.now();
+      const forwarded = { leader, calls: group, term, sentAt, giveUpAt: Number.POSITIVE_INFINITY };
+      this.forwarded.set(id, forwarded);
+      // The question or the answer may get lost without a sign.
+      if (isRepeatable(forwarded)) this.giveUpLater([forwarded], this.limits.electionTimeoutMaxMs);
+      const commands = group.map(({ data, trace }) => ({ data, trace, session: type === EntryType.session }));
+      this.transport.send(leader, { type: 'proposeRequest', id, term: fence ?? 0, commands });
+      from = to;
+    }
+  }
+
+  /**
+   * The leader has taken a batch that was forwarded to it, or has refused it. `appliedIndex` and `currentTerm` are this
+   * node's.
+   */
+  answered(
+    from: string,
+    { id, term, firstIndex, error }: ProposeResponse,
+    appliedIndex: number,
+    currentTerm: number,
+  ): void {
+    const forwarded = this.forwarded.get(id);
+    if (forwarded === undefined || forwarded.leader !== from) return;
+    this.forwarded.delete(id);
+    const { calls, sentAt } = forwarded;
+    if (error === '') {
+      this.figures.forwarded(calls, { leader: from, firstIndex, term, sentAt });
+      this.track(firstIndex, term, calls);
+      // The answer was overtaken by the entries: their results have gone by.
+      if (firstIndex <= appliedIndex) this.skipped(appliedIndex);
+      // It has been replaced, and may not know.
+      if (term < currentTerm) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < currentTerm));
+      return;
+    }
+    const refusal = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
+    if (refusal.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, refusal, calls);
+    else if (refusal.code !== 'RAFT_NOT_LEADER') this.refuse(calls, refusal);
+    // The refusal of a former leader is no reason to spare the present one.
+    else this.requeue(calls, forwarded.term < currentTerm ? 0 : this.limits.heartbeatIntervalMs);
+  }
+
+  /** The leader accepts only smaller commands than this node: the others of the batch are sent again. */
+  private limited(leader: string, refusal: RaftError, calls: readonly ApplyCall<R>[]): void {
+    const maxCommandBytes = Number(refusal.details.maxCommandBytes);
+    const ofMember = refusal.details.member !== undefined;
+    this.requeue(
+      this.fitting(calls, maxCommandBytes, (bytes) => (ofMember ? refusal : tooLarge(bytes, maxCommandBytes, leader))),
+    );
+  }
+
+  /** Rejects the commands of more than `maxBytes`, and returns the others. */
+  private fitting(
+    calls: readonly ApplyCall<R>[],
+    maxBytes: number,
+    errorOf: (bytes: number) => RaftError,
+  ): readonly ApplyCall<R>[] {
+    return calls.filter((call) => {
+      const bytes = commandBytes(call);
+      if (call.settled || bytes <= maxBytes) return !call.settled;
+      const refusal = errorOf(bytes);
+      this.calls.reject(call, call.uncertain ? unsettled(LeadershipLostError, refusal.message) : refusal);
+      return false;
+    });
+  }
+
+  /** The leader did not take them. One that may be in a log already is not told that nothing happened: it tries again. */
+  private refuse(calls: readonly ApplyCall<R>[], refusal: RaftError): void {
+    for (const call of calls) if (!call.uncertain) this.calls.reject(call, refusal);
+    if (calls.some((call) => call.uncertain)) this.requeue(calls);
+  }
+
+  /** What became of it cannot be told. A command of a session is proposed again, and answered then. */
+  private lose(call: ApplyCall<R>, error: RaftError): void {
+    if (!call.repeatable || call.settled) {
+      this.calls.reject(call, error);
+      return;
+    }
+    if (error.indeterminate) call.uncertain = true;
+    call.proposed = call.uncertain;
+    this.queue.add(call);
+    this.wake();
+  }
+
+  /** Definitely not in any log: try again, a little later. */
+  private requeue(calls: readonly ApplyCall<R>[], pauseMs = this.limits.heartbeatIntervalMs): void {
+    for (const call of calls) call.proposed = call.uncertain;
+    this.queue.putBack(calls);
+    this.holdUntil = this.clock.now() + pauseMs;
+    this.clock.setTimer(this.wake, pauseMs);
+  }
+
+  /**
+   * Another leader, or none. What was appended may still commit, and a leader that stepped down still answers what it
+   * was asked: both are waited for a while. What the present leader has is waited for as long as it leads.
+   */
+  leaderChanged(leader: string | null, term: number): void {
+    this.holdUntil = 0;
+    if (this.queue.all.length > 0) this.wake();
+    const isCurrent = (batch: { readonly term: number }): boolean => leader !== null && batch.term === term;
+    for (const batch of this.logged.batches) if (isCurrent(batch)) batch.giveUpAt = Number.POSITIVE_INFINITY;
+    this.giveUpLater(this.taken.filter((batch) => isUntimed(batch) && !isCurrent(batch)));
+  }
+
+  /** Messages to the node were lost, and what was forwarded to it may have been among them. */
+  unreachable(peer: string): void {
+    const asked = [...this.forwarded.values()].filter((one) => one.leader === peer);
+    this.giveUpLater(asked.filter(isRepeatable), 2 * this.limits.heartbeatIntervalMs);
+    this.giveUpLater(asked.filter(isUntimed));
+  }
+
+  private giveUpLater(waiting: readonly { giveUpAt: number }[], graceMs = 2 * this.limits.electionTimeoutMaxMs): void {
+    const giveUpAt = this.clock.now() + graceMs;
+    const later = waiting.filter((one) => one.giveUpAt > giveUpAt);
+    if (later.length === 0) return;
+    for (const one of later) one.giveUpAt = giveUpAt;
+    this.clock.setTimer(() => this.giveUp(), graceMs);
+  }
+
+  private giveUp(): void {
+    const now = this.clock.now();
+    const forwarded = [...this.forwarded].filter(([, { giveUpAt }]) => giveUpAt <= now);
+    for (const [id] of forwarded) this.forwarded.delete(id);
+    const lost = [...forwarded.flatMap(([, { calls }]) => calls), ...this.logged.giveUp(now)];
+    if (lost.length === 0) return;
+    const error = unsettled(LeadershipLostError, 'leadership was lost while the command was on its way');
+    for (const call of lost) this.lose(call, error);
+  }
+
+  /** Whether the entries from `first` to `last`, all of `term`, decide anything for a caller here. */
+  concerns(first: number, last: number, term: number): boolean {
+    for (const forwarded of this.forwarded.values()) if (forwarded.term < term) return true;
+    return this.logged.concerns(first, last, term);
+  }
+
+  /** The entries from `first` on, all of `term`, are applied with these results. */
+  applied(first: number, term: number, results: readonly (R | Rejection)[]): void {
+    this.logged.applied(first, term, results);
+    // An older leader has said by now what it took, or says within a moment that it does not lead.
+    const asked = [...this.forwarded.values()].filter((forwarded) => forwarded.term < term);
+    this.giveUpLater(asked, 2 * this.limits.heartbeatIntervalMs);
+  }
+
+  /** A snapshot took the place of the entries up to `index`. */
+  skipped(index: number): void {
+    this.logged.skipped(index);
+  }
+}

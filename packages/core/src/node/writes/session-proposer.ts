@@ -1,0 +1,188 @@
+import type { ApplyOptions, ApplyResult, NumberingSession, SessionCommand } from '../../api/types.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
+import { answerOf } from '../../sessions/responses.js';
+import { openingNumbers, type Verdict } from '../../sessions/session-table.js';
+import { sharesMemory } from '../config/codecs.js';
+import type { ResolvedOptions } from '../config/options.js';
+import { FeatureLevel } from '../limits/capabilities.js';
+import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
+import type { Runtime } from '../runtime/runtime.js';
+import { traceField } from '../telemetry/trace-field.js';
+import { encodeCommand } from './commands.js';
+import { ApplyCall } from './proposal.js';
+
+/** How a command is known in its session. */
+export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
+
+/** What the command of a session gave is on its way to the disk, where the answers to its repetitions come from. */
+class WrittenCall extends Call<void> {
+  override get isNear(): boolean {
+    return true;
+  }
+
+  override timeoutError(): RaftError {
+    return this.notKept('the deadline passed');
+  }
+
+  override abortError(reason: unknown): RaftError {
+    return this.notKept('the call was aborted', reason);
+  }
+
+  override stopError(why: RaftError): RaftError {
+    return new RaftError(why.code, notKept(why.message), { cause: why, indeterminate: true });
+  }
+
+  private notKept(what: string, cause?: unknown): RaftError {
+    return new TimeoutError(notKept(`${what} before the answer was on the disk`), { cause, indeterminate: true });
+  }
+}
+
+const idPattern = /^[\x21-\x7e]{1,128}$/;
+const noCommand = new Uint8Array(0);
+
+type Options<C, R> = Pick<
+  ResolvedOptions<C, R, unknown, unknown>,
+  | 'codec'
+  | 'resultCodec'
+  | 'maxCommandBytes'
+  | 'maxPendingProposals'
+  | 'heartbeatIntervalMs'
+  | 'applyTimeoutMs'
+  | 'sessionTtlMs'
+  | 'clock'
+  | 'random'
+>;
+
+export interface SessionCallsParts<C, R> {
+  readonly options: Options<C, R>;
+  /** Throws when the node does not run. */
+  running(): Pick<
+    Runtime<C, R, unknown, unknown>,
+    'proposals' | 'sessions' | 'calls' | 'watches' | 'driver' | 'capabilities'
+  >;
+  knowsLeader(): boolean;
+}
+
+/** Puts the commands of sessions on their way, and tells the callers what came of them. */
+export class SessionCalls<C, R> {
+  constructor(readonly parts: SessionCallsParts<C, R>) {}
+
+  /** By a `ClientSession`, or as its caller has numbered it. */
+  async applyWith(
+    command: C,
+    session: NumberingSession | SessionCommand,
+    options: ApplyOptions,
+  ): Promise<ApplyResult<R>> {
+    if (typeof session !== 'object' || session === null) {
+      throw new RaftError('RAFT_INVALID_COMMAND', 'session must be a ClientSession, or { id, sequence }');
+    }
+    if (!('apply' in session)) return this.applyNumbered(command, session, options);
+    const { session: _, ...others } = options;
+    // The caller has got the session from a node with the same commands and results.
+    return session.apply(command as never, others) as Promise<ApplyResult<R>>;
+  }
+
+  private async applyNumbered(command: C, session: SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
+    const { sequence, acknowledged = acknowledgedBefore(sequence) } = session;
+    const id = checkedId(session.id);
+    if (!isNumber(sequence) || sequence === 0 || !isNumber(acknowledged) || acknowledged >= sequence) {
+      const message = `number ${sequence} of session '${id}' must be a whole number from 1, above what is acknowledged`;
+      throw new RaftError('RAFT_INVALID_COMMAND', message);
+    }
+    return this.apply(command, { id, holder: 0, sequence, acknowledged }, options);
+  }
+
+  async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
+    const encoded = encodeCommand(command, this.parts.options);
+    const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
+    const { verdict, uncertain } = await this.propose(numbered, data, options);
+    // Only its caller knows whether a command that was numbered elsewhere was tried before.
+    const mayBeDone = uncertain || numbered.holder === 0;
+    return answerOf(verdict, { ...numbered, mayBeDone }, this.parts.options.resultCodec);
+  }
+
+  /** Opens a session for `holder`, or has it take over one that exists. Gives the first number that was never used. */
+  async open(id: string, holder: number): Promise<number> {
+    const { verdict } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, {});
+    if (verdict.type !== 'opened') throw RaftError.internal(`a session was opened and answered with '${verdict.type}'`);
+    return verdict.next;
+  }
+
+  private async propose(
+    numbered: Numbered,
+    command: Uint8Array,
+    options: ApplyOptions,
+  ): Promise<{ readonly verdict: Verdict; readonly uncertain: boolean }> {
+    const { running, knowsLeader } = this.parts;
+    const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
+    const runtime = running();
+    const timeoutMs = timeoutOf(options, applyTimeoutMs);
+    const deadline = clock.now() + timeoutMs;
+    const { term, forward = true } = options;
+    // Only when it is needed, so that a cluster with few sessions can still go back to the release before.
+    const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
+    const data = encodeRequest({ ...numbered, ttlMs, command, keepsEvicted });
+    let call: ApplyCall<Verdict>;
+    const { value: verdict } = await new Promise<ApplyResult<Verdict>>((resolve, reject) => {
+      call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
+      call.type = EntryType.session;
+      // Entries of this type are answered with a verdict, see `Applier`.
+      runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs);
+    });
+    if (verdict.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
+    const { written } = runtime.sessions;
+    if (written !== undefined) await this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal);
+    return { verdict, uncertain: call!.uncertain };
+  }
+
+  private untilWritten(calls: Calls, written: Promise<void>, leftMs: number, signal?: AbortSignal): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const call = new WrittenCall(resolve, reject);
+      if (!calls.open(call, Math.max(1, leftMs), signal)) return;
+      written.then(
+        () => calls.resolve(call, undefined),
+        (error: unknown) => {
+          // It is committed and applied: only the memory of its answer is at stake.
+          const { code, message } = RaftError.from(error, 'RAFT_STORAGE_FAILED');
+          calls.reject(call, new RaftError(code, notKept(message), { cause: error, indeterminate: true }));
+        },
+      );
+    });
+  }
+}
+
+function tableIsFull(ttlMs: number, indeterminate: boolean): RaftError {
+  const what =
+    'no session can be opened: over a million were used within sessionTtlMs, and each must be remembered that long';
+  const next = 'Try again later, send more commands per session, or lower sessionTtlMs';
+  return new RaftError('RAFT_OVERLOADED', `${what}. ${next}`, { details: { retryAfterMs: ttlMs / 20 }, indeterminate });
+}
+
+function notKept(why: string): string {
+  return `${why}; the command is done all the same`;
+}
+
+/** What a caller that does not say so has seen the answers to. */
+function acknowledgedBefore(sequence: number): number {
+  return Math.max(0, sequence - openingNumbers);
+}
+
+/** The name of a session, checked. */
+export function checkedId(id: string): string {
+  if (typeof id === 'string' && idPattern.test(id)) return id;
+  const message = `a session's id must be 1 to 128 printable ASCII characters without spaces, not '${id}'`;
+  throw new RaftError('RAFT_INVALID_COMMAND', message);
+}
+
+function isNumber(value: number): boolean {
+  return Number.isInteger(value) && value >= 0 && value < sequenceLimit;
+}
+
+/** The options of the command that comes `i` after the first: nobody has seen the answers to those before it yet. */
+export function numbered(options: ApplyOptions | undefined, i: number): ApplyOptions | undefined {
+  if (options?.session === undefined || !('sequence' in options.session)) return options;
+  const { id, sequence, acknowledged = acknowledgedBefore(sequence) } = options.session;
+  return { ...options, session: { id, sequence: sequence + i, acknowledged } };
+}

@@ -1,0 +1,124 @@
+import { nextEpochTerm, wallTimeAbove } from '../consensus/rules/cluster-epoch.js';
+import type { Clock, Random } from '../contracts/clock.js';
+import { EntryBlock, EntryType } from '../contracts/entry-block.js';
+import type { BatchOp, Storage } from '../contracts/storage.js';
+import type { PeerAddress } from '../contracts/transport.js';
+import { drawName, type Identity, setIdentity } from '../disk/identity.js';
+import {
+  capabilitiesKey,
+  formationKey,
+  foundedKey,
+  hardStateKey,
+  logEnd,
+  logKey,
+  logTailKey,
+  peersEnd,
+  peersStart,
+  promiseKey,
+  unstartedKey,
+} from '../disk/keys.js';
+import { readWhole, setRecord } from '../disk/record.js';
+import type { Unstarted } from '../disk/unstarted.js';
+import { encodeConfiguration, votersOnly } from '../log/configuration.js';
+import { birthOf, makeOrigin } from '../log/origin.js';
+import type { LogPosition } from '../log/terms.js';
+import { FeatureLevel, type StoredCapabilities } from '../node/limits/capabilities.js';
+
+interface Succession {
+  readonly kind: Unstarted;
+  /** See `sourceOf`. */
+  readonly source: string;
+  readonly timeJumpMs: number;
+}
+
+/** The cluster that a restored or recovered one continues. */
+export interface Predecessor {
+  readonly kind: Unstarted;
+  readonly source: string;
+  readonly origin: string | undefined;
+  /** The highest term and cluster time that are known of it. */
+  readonly term: number;
+  readonly clusterTime: number;
+}
+
+/** An epoch that directly follows another is ahead of the clock by about a second; more means that the clock is wrong. */
+const maxWaitMs = 3_000;
+
+/** The first term and cluster time of a successor: above all that its ancestors can have reached by now. */
+export async function succeed(
+  { kind, source, origin, ...before }: Predecessor,
+  clock: Clock,
+): Promise<Pick<Founding, 'term' | 'clusterTime' | 'birth' | 'succession'>> {
+  const term = nextEpochTerm(before.term, clock.wallNow());
+  const aheadMs = wallTimeAbove(term) - clock.wallNow();
+  if (aheadMs > 0 && aheadMs <= maxWaitMs) await new Promise<void>((resolve) => clock.setTimer(resolve, aheadMs));
+  const birth = birthOf(origin);
+  const clusterTime = Math.max(before.clusterTime, clock.wallNow() - birth);
+  return { term, clusterTime, birth, succession: { kind, source, timeJumpMs: clusterTime - before.clusterTime } };
+}
+
+export interface Founding {
+  readonly clusterId: string;
+  readonly member: PeerAddress;
+  /** The end of the log that the cluster goes on from. */
+  readonly last: LogPosition;
+  readonly term: number;
+  readonly clusterTime: number;
+  /** See `birthOf`. */
+  readonly birth: number;
+  /** For a restore or recovery. */
+  readonly succession?: Succession;
+  /** Former members, whose elections are ignored. */
+  readonly removed: readonly string[];
+  readonly random: Random;
+}
+
+/**
+ * Makes the storage that of a cluster with one voter, in one atomic write together with `ops`: its configuration is the
+ * next entry of the log. The data get an incarnation of their own, so that no former member takes them for what they were.
+ */
+export async function found(storage: Storage, founding: Founding, ops: readonly BatchOp[]): Promise<Identity> {
+  const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = founding;
+  const incarnation = drawName(random, 4);
+  const configuration = {
+    ...votersOnly([{ ...member, incarnation }], makeOrigin(incarnation, birth, succession?.source)),
+    removed,
+  };
+  const index = last.index + 1;
+  const entry = { type: EntryType.config, data: encodeConfiguration(configuration, succession?.timeJumpMs) };
+  const block = EntryBlock.encode(index, term, { clusterTime, wallTime: 0 }, [entry]);
+  const identity: Identity = {
+    clusterId,
+    nodeId: member.id,
+    incarnation,
+    formerly: [],
+    life: null,
+    admitted: false,
+    previous: null,
+  };
+  // Of several recoveries without a start in between, the first one counts.
+  const before = (await readWhole<number>(storage, foundedKey)) ?? Number.POSITIVE_INFINITY;
+  await storage.batch(
+    [
+      ...ops,
+      { type: 'deleteRange', start: logKey(index), end: logEnd },
+      { type: 'deleteRange', start: peersStart, end: peersEnd },
+      { type: 'delete', key: promiseKey },
+      { type: 'delete', key: formationKey },
+      { type: 'set', key: logKey(index), value: block.bytes },
+      setRecord(logTailKey, { index, term }),
+      setRecord(hardStateKey, { term, vote: null }),
+      setIdentity(identity),
+      ...(succession === undefined ? [] : await successionOps(storage, succession)),
+      setRecord(foundedKey, Math.min(before, last.index)),
+    ],
+    { sync: true },
+  );
+  return identity;
+}
+
+async function successionOps(storage: Storage, { kind }: Succession): Promise<BatchOp[]> {
+  const before = (await readWhole<StoredCapabilities>(storage, capabilitiesKey))?.levelInUse ?? FeatureLevel.initial;
+  const capabilities: StoredCapabilities = { levelInUse: Math.max(before, FeatureLevel.timeJump), members: [] };
+  return [setRecord(unstartedKey, kind), setRecord(capabilitiesKey, capabilities)];
+}

@@ -1,0 +1,73 @@
+import type { ApplyResult } from '../api/types.js';
+import { RaftError, type RaftErrorCode, type RaftErrorJson } from '../contracts/errors.js';
+import type { Codec } from '../contracts/state-machine.js';
+import type { SessionRequest } from '../log/session-entry.js';
+import type { Outcome } from './session.js';
+import type { Verdict } from './session-table.js';
+
+export interface Question extends Pick<SessionRequest, 'id' | 'sequence'> {
+  /** An earlier attempt may have been applied, for all that the caller knows. */
+  readonly mayBeDone: boolean;
+}
+
+/** What a client is told: the same for every repetition, index and term included. Throws what went against it. */
+export function answerOf<R>(verdict: Verdict, question: Question, codec: Codec<R>): ApplyResult<R> {
+  const name = `session '${question.id}'`;
+  const { mayBeDone } = question;
+  const before = mayBeDone ? 'an earlier attempt may have been applied' : 'the command was not applied';
+  switch (verdict.type) {
+    case 'done':
+      return resultOf(verdict.outcome, question, codec);
+    case 'expired':
+      throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Go on with a new session`, question);
+    case 'resumed':
+      throw problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, question);
+    case 'mismatched': {
+      const what = `number ${question.sequence} of ${name} belongs to another command, and this one was not applied`;
+      throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command a number of its own`, question, false);
+    }
+    case 'forgotten': {
+      const what = `number ${question.sequence} of ${name} is behind what the client has said to be done with`;
+      throw problem('RAFT_SESSION_CONFLICT', `${what}: its answer is not kept, and it is not applied`, question, true);
+    }
+    case 'opened':
+    case 'full':
+      throw RaftError.internal(`a command was answered with '${verdict.type}'`);
+  }
+}
+
+function resultOf<R>(outcome: Outcome, question: Question, codec: Codec<R>): ApplyResult<R> {
+  const { index, term, kind, data } = outcome;
+  switch (kind) {
+    case 'value':
+      return { value: codec.decode(Buffer.from(data, 'latin1')), index, term };
+    case 'nothing':
+      // `undefined` is what the state machine answered.
+      return { value: undefined as R, index, term };
+    case 'rejected':
+      if (data !== '') throw RaftError.fromJSON(JSON.parse(data) as RaftErrorJson);
+      throw problem(
+        'RAFT_COMMAND_REJECTED',
+        'the command was refused; the reason is not kept any more',
+        question,
+        false,
+      );
+    case 'unwritable': {
+      const what = `the command was applied as entry ${index}, but the result codec cannot write its result`;
+      throw problem('RAFT_INVALID_COMMAND', `${what}. Answer with JSON values, or set resultCodec`, question, true);
+    }
+    case 'lost': {
+      const what = `the command was applied as entry ${index}, but its result was lost`;
+      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not repeat it; look at the state`, question, true);
+    }
+  }
+}
+
+function problem(
+  code: RaftErrorCode,
+  message: string,
+  { id, sequence, mayBeDone }: Question,
+  indeterminate = mayBeDone,
+): RaftError {
+  return new RaftError(code, message, { details: { session: id, sequence }, indeterminate });
+}

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { joinState, splitState } from '../../src/disk/snapshot-format.js';
+
+async function* pieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+}
+
+async function whole(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
+  const parts: Uint8Array[] = [];
+  for await (const part of stream) parts.push(part);
+  return Buffer.concat(parts);
+}
+
+it.each([1, 4, 5, 6, 13, 1_000])('gives each its own bytes, in pieces of %i', async (size) => {
+  const machine = Buffer.from('the state machine');
+  const bytes = await whole(joinState(['clients', ' ✓'], pieces(machine, 3)));
+  const state = await splitState(pieces(bytes, size));
+  expect(state.sessions).toBe('clients ✓');
+  expect(await whole(state.machine)).toEqual(machine);
+});
+
+it('refuses what ends too early, and what another version has written', async () => {
+  const bytes = await whole(joinState(['clients'], pieces(Buffer.alloc(0), 1)));
+  await expect(splitState(pieces(bytes.subarray(0, 7), 3))).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+  bytes[0] = 9;
+  await expect(splitState(pieces(bytes, 3))).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
+});

@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest';
+import { electorateOf } from '../../../src/node/identity/admission-server.js';
+import { blockOf, configurationEntry, Solo } from '../../consensus/harness/index.js';
+import { applicant } from '../support/applicant.js';
+
+/** Committed, and later than the starting node's own configuration. */
+const joint = { voters: ['a', 'b', 'c'], oldVoters: ['a', 'd', 'e'], index: 4, committedIndex: 4 };
+
+describe('a node that starts under a joint configuration', () => {
+  it.each([
+    ['the new voters only', { b: 'accepted', c: 'accepted' }, false],
+    ['the old voters only', { d: 'accepted', e: 'accepted' }, false],
+    ['both sets', { b: 'accepted', d: 'accepted' }, true],
+  ] as const)('and is accepted by a majority of %s', async (_, rulings, isAdmitted) => {
+    expect(await applicant(rulings, { configuration: joint })).toMatchObject({ isAdmitted });
+  });
+
+  it('is not admitted by one whose old voters have another incarnation of it', async () => {
+    const configuration = { ...joint, voters: ['b', 'c', 'd'], oldVoters: ['a', 'b', 'c'] };
+    const rulings = { b: 'accepted', c: 'accepted' } as const;
+    expect(await applicant(rulings, { configuration, incarnation: 'data' })).toMatchObject({ isAdmitted: true });
+    expect(await applicant(rulings, { configuration, incarnation: 'other' })).toMatchObject({ isAdmitted: false });
+  });
+
+  it('is told both sets of voters', () => {
+    const { voters, oldVoters } = joint;
+    const { replica } = new Solo({ log: [blockOf(1, 1, configurationEntry({ voters, oldVoters }))] });
+    expect(electorateOf(replica)).toMatchObject({ voters, oldVoters });
+  });
+});

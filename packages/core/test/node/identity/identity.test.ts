@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest';
+import { memoryStorage, type PeerAddress, type RaftNode, type Storage } from '../../../src/index.js';
+import { after } from '../support/clock.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
+import { copyOf } from '../support/copy.js';
+
+const three = ['a', 'b', 'c'];
+
+async function write(cluster: TestCluster, count: number): Promise<void> {
+  const leader = await cluster.leader();
+  for (let i = 0; i < count; i++) await leader.apply({ add: 1 });
+}
+
+/** The data of a follower as they are now. */
+async function copied(cluster: TestCluster): Promise<{ readonly id: string; readonly copy: Storage }> {
+  const { nodeId: id } = await cluster.follower();
+  return { id, copy: await copyOf(cluster.storages.get(id)!) };
+}
+
+async function restart(cluster: TestCluster, id: string): Promise<void> {
+  await cluster.node(id).stop({ graceful: false });
+  await cluster.start(id);
+  await cluster.node(id).barrier();
+}
+
+async function startFrom(
+  cluster: TestCluster,
+  id: string,
+  storage: Storage,
+  overrides: { readonly peers?: PeerAddress[] } = {},
+): Promise<RaftNode<never, never>> {
+  await cluster.node(id).stop({ graceful: false });
+  cluster.storages.set(id, storage);
+  return (await cluster.start(id, overrides)) as never;
+}
+
+async function refusalOf(node: { readonly state: string; readonly failure: unknown }): Promise<unknown> {
+  await until(() => node.state === 'failed');
+  return node.failure;
+}
+
+const conflict = { code: 'RAFT_IDENTITY_CONFLICT', message: expect.stringContaining('replaceNode') };
+
+describe('an old copy of the data', () => {
+  it('is refused once the node has started again since, and the way out works', async () => {
+    await using cluster = await TestCluster.start(three);
+    await write(cluster, 3);
+    const { id, copy } = await copied(cluster);
+    await restart(cluster, id);
+    expect(await refusalOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+
+    const leader = await cluster.leader();
+    await leader.removeNode(id);
+    cluster.storages.delete(id);
+    await cluster.start(id, { peers: [] });
+    await leader.addNode(...placeOf(id));
+    expect((await cluster.node(id).read('total')).value).toBe(3);
+  });
+
+  it('is refused by the leader that has counted what it lacks', async () => {
+    await using cluster = await TestCluster.start(three);
+    const leader = await cluster.leader();
+    await write(cluster, 1);
+    const { id, copy } = await copied(cluster);
+    await write(cluster, 3);
+    await until(() => leader.clusterInfo().nodes.every(({ lag }) => lag === 0));
+    expect(await refusalOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+  });
+
+  it('is refused when the number was raised without a restart', async () => {
+    await using cluster = await TestCluster.start(three, { identityRenewalMs: 20 });
+    await write(cluster, 1);
+    const { id, copy } = await copied(cluster);
+    await after(100);
+    expect(await refusalOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+  });
+});
+
+it('the only voter, wiped, is refused by those that do not vote', async () => {
+  await using cluster = await TestCluster.start(['a']);
+  await cluster.start('b', { peers: [] });
+  await cluster.node('a').addNode(...placeOf('b'), { learner: true });
+  await until(() => cluster.node('b').role === 'learner');
+  const wiped = await startFrom(cluster, 'a', memoryStorage(), { peers: ['a', 'b'].map(addressOf) });
+  expect(await refusalOf(wiped)).toMatchObject(conflict);
+});
+
+describe('a start', () => {
+  it('of all but one is enough', async () => {
+    await using cluster = await TestCluster.start(three);
+    await write(cluster, 5);
+    await Promise.all(three.map((id) => cluster.node(id).stop({ graceful: false })));
+    cluster.nodes.delete('c');
+    await Promise.all(['a', 'b'].map((id) => cluster.start(id)));
+    expect((await cluster.node('a').apply({ add: 1 })).value).toBe(6);
+  });
+
+  it('again and again disturbs nobody, and counts each time', async () => {
+    await using cluster = await TestCluster.start(three);
+    const { nodeId: id } = await cluster.follower();
+    for (let i = 0; i < 10; i++) {
+      await cluster.node(id).stop({ graceful: false });
+      await cluster.start(id);
+      await write(cluster, 1);
+    }
+    expect((await cluster.node(id).read('total')).value).toBe(10);
+  });
+
+  it('of a node that reaches only one other is accepted through it', async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c', 'd', 'e']);
+    await write(cluster, 1);
+    const leader = await cluster.leader();
+    const { nodeId: id } = await cluster.follower();
+    await cluster.node(id).stop({ graceful: false });
+    for (const other of cluster.ids) if (other !== id && other !== leader.nodeId) cluster.network.cut(id, other);
+    const restarted = await cluster.start(id);
+    const { index } = await leader.apply({ add: 1 });
+    await restarted.waitFor(index);
+    expect((await restarted.read('total')).value).toBe(2);
+  });
+
+  it('of the only voter needs nobody', async () => {
+    await using cluster = await TestCluster.start(['a']);
+    await write(cluster, 1);
+    await cluster.node('a').stop();
+    await cluster.start('a');
+    await write(cluster, 1);
+    expect((await cluster.node('a').read('total')).value).toBe(2);
+  });
+});

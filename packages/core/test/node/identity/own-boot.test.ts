@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import type { Storage } from '../../../src/index.js';
+import { PresentLife } from '../../../src/node/identity/own-boot.js';
+import { after, clock } from '../support/clock.js';
+
+it('the others hear of a life and of its number only once this node cannot forget them', async () => {
+  const writes: (() => void)[] = [];
+  const storage = { batch: () => new Promise<void>((done) => writes.push(done)) } as unknown as Storage;
+  const life = { name: 'data.4.run', boot: 4 };
+  const data = { clusterId: 'c', nodeId: 'a', incarnation: 'data', formerly: [], previous: null };
+  const told: string[] = [];
+  const present = new PresentLife(
+    { ...data, life, admitted: false },
+    {
+      storage,
+      clock,
+      renewalMs: 100,
+      onRaised: () => told.push(`raised to ${present.boot}`),
+      onFailure: (error) => told.push(error.message),
+    },
+  );
+  present.admitted(() => told.push('admitted'));
+  await after(200);
+  expect(told).toEqual([]);
+  writes[0]!();
+  await after(150);
+  expect(told).toEqual(['admitted']);
+  expect(present.boot).toBe(4);
+  writes[1]!();
+  await after(1);
+  expect(told).toEqual(['admitted', 'raised to 5']);
+});

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import type { Replica } from '../../../src/consensus/replica.js';
+import { nextEpochTerm } from '../../../src/consensus/rules/cluster-epoch.js';
+import { memoryStorage, silentLogger } from '../../../src/index.js';
+import { votersOnly } from '../../../src/log/configuration.js';
+import { Identification, type IdentificationParts } from '../../../src/node/identity/peer-gate.js';
+import { heartbeat, voteRequest } from '../../consensus/harness/index.js';
+import { capabilities } from '../support/capabilities.js';
+import { clock } from '../support/clock.js';
+import { addressOf } from '../support/cluster.js';
+
+function identificationOf(replica: object): Identification {
+  return new Identification({
+    capabilities,
+    options: { storage: memoryStorage(), logger: silentLogger, syncWrites: true },
+    identity: { clusterId: 'c', nodeId: 'a', formerly: [], previous: null, life: { name: 'a.1.x', boot: 1 } },
+    replica: replica as unknown as Replica,
+    peerCalls: { on: () => {}, ask: () => {} },
+    clock,
+    onFailure: () => {},
+  } as unknown as IdentificationParts);
+}
+
+it('a node answers nobody before the others have accepted it, nor while its log is being repaired', () => {
+  const configuration = votersOnly(['a', 'b'].map((id) => ({ ...addressOf(id), incarnation: id })));
+  const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
+  const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => ['b'] };
+  const identification = identificationOf(replica);
+  const isHeard = (): boolean => identification.hear({ id: 'b', incarnation: 'b.1.x' }, heartbeat()) !== null;
+  expect(isHeard()).toBe(false);
+  replica.admitted = true;
+  expect(isHeard()).toBe(true);
+  replica.repairing = true;
+  expect(isHeard()).toBe(false);
+});
+
+/** Its term would have been taken over for good, and the node's own cluster would be one of the past. */
+it('a node without a log does not hear the candidate of a recovered cluster before that has said who it is', () => {
+  const configuration = votersOnly([]);
+  const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
+  const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => [] };
+  const identification = identificationOf(replica);
+  replica.admitted = true;
+  const hears = (term: number): boolean =>
+    identification.hear({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
+  expect([3, nextEpochTerm(2, 0)].map(hears)).toEqual([true, false]);
+});
+
+/** Found by the simulator: its last entries were dropped, so that it could hand over to nobody. */
+it('a leader is still heard, in its term, once the entry that removes it is appended', () => {
+  const configuration = votersOnly([{ ...addressOf('a'), incarnation: 'a' }]);
+  const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
+  const replica = { id: 'a', term: 2, leader: 'z', configuration, log, admitted: true, others: () => [] };
+  const identification = identificationOf(replica);
+  replica.admitted = true;
+  const hears = (id: string, term: number): boolean =>
+    identification.hear({ id, incarnation: `${id}.1.x` }, heartbeat({ term })) !== null;
+  expect([hears('z', 2), hears('z', 3), hears('y', 2)]).toEqual([true, false, false]);
+});

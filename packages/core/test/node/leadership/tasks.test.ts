@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { silentLogger } from '../../../src/index.js';
+import { LeadershipTasks, type LeadershipTasksParts } from '../../../src/node/leadership/tasks.js';
+import { after, clock } from '../support/clock.js';
+
+function leader() {
+  const replica = {
+    leadership: {} as object | null,
+    term: 1,
+    leaseUntil: Number.POSITIVE_INFINITY,
+    tasksUntil() {
+      return this.leaseUntil;
+    },
+  };
+  const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } }, clock, logger: silentLogger };
+  const tasks = new LeadershipTasks({ ...parts, onThrow: () => {} } as unknown as LeadershipTasksParts);
+  return { replica: parts.replica, tasks };
+}
+
+it.each([true, false])(
+  'a task that outlives its leadership is begun again afterwards, unless it was taken away (%s)',
+  async (stays) => {
+    const { replica, tasks } = leader();
+    const terms: number[] = [];
+    let end = (): void => {};
+    const remove = tasks.add(({ term }) => {
+      terms.push(term);
+      return new Promise((resolve) => (end = resolve));
+    });
+    replica.term = 2;
+    tasks.look();
+    if (!stays) remove();
+    end();
+    await after(1);
+    expect(terms).toEqual(stays ? [1, 2] : [1]);
+    tasks.stop();
+  },
+);
+
+it('the signal of a task aborts when the lease ends, though nothing else happens', async () => {
+  const { replica, tasks } = leader();
+  replica.leaseUntil = clock.now() + 50;
+  const ended = new Promise<number>((resolve) => {
+    tasks.add(async ({ signal }) => signal.addEventListener('abort', () => resolve(clock.now())));
+  });
+  expect(await ended).toBe(replica.leaseUntil);
+});

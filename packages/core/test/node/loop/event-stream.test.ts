@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { silentLogger } from '../../../src/index.js';
+import { Emitter } from '../../../src/node/loop/emitter.js';
+
+function emitter() {
+  const events = new Emitter('a', 'default', () => 0, silentLogger, { current: null });
+  return { events, emit: (term: number) => events.emit('leader.lost', { term }) };
+}
+
+it('a slow reader of events misses the oldest, and nobody keeps more than 10,000 for it', async () => {
+  const { events, emit } = emitter();
+  const stream = events.stream();
+  for (let term = 1; term <= 10_005; term++) emit(term);
+  expect(await stream.next()).toMatchObject({ value: { data: { term: 6 } } });
+});
+
+it('a reader of events that has left is told of nothing more', async () => {
+  const { events, emit } = emitter();
+  const stream = events.stream();
+  emit(1);
+  await stream.return!();
+  emit(2);
+  expect(await stream.next()).toEqual({ value: undefined, done: true });
+});
+
+it('everybody who waits for an event hears when the node closes, after what had happened before', async () => {
+  const { events, emit } = emitter();
+  const [waiting, late] = [events.stream(), events.stream()];
+  const heard = [waiting.next(), waiting.next(), waiting.next()];
+  emit(1);
+  events.close();
+  expect((await Promise.all(heard)).map(({ done }) => done)).toEqual([false, true, true]);
+  expect([await late.next(), await late.next()]).toMatchObject([{ done: false }, { done: true }]);
+});

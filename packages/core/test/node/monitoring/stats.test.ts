@@ -1,0 +1,140 @@
+import { describe, expect, it } from 'vitest';
+import { memoryStorage, type Storage, systemClock } from '../../../src/index.js';
+import { after } from '../support/clock.js';
+import { TestCluster, until } from '../support/cluster.js';
+
+/** Takes its time for every write. */
+function slowStorage(delayMs: number): Storage {
+  const storage = memoryStorage();
+  const { batch } = storage;
+  storage.batch = async (...args) => {
+    await after(delayMs);
+    return batch.apply(storage, args);
+  };
+  return storage;
+}
+
+describe('stats()', () => {
+  it("has the leader's commit index while a follower catches up, and not afterwards", async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxInflightBytes: 65_536 });
+    const { nodeId } = await cluster.follower();
+    await cluster.node(nodeId).stop();
+    const leader = await cluster.leader();
+    for (let count = 0; count < 50; count++) await leader.apply({ add: 1, padding: 'x'.repeat(60_000) } as never);
+    const storage = cluster.storages.get(nodeId)!;
+    const { batch } = storage;
+    storage.batch = (...args) => after(50).then(() => batch.apply(storage, args));
+    const follower = await cluster.start(nodeId);
+    await until(() => follower.stats().leaderCommitIndex === leader.stats().commitIndex);
+    await until(() => follower.stats().commitIndex === leader.stats().commitIndex);
+    expect(follower.stats()).not.toHaveProperty('leaderCommitIndex');
+  });
+
+  it('statistics that are never set: every figure moves with what it is named after', async () => {
+    await using cluster = new TestCluster(['a', 'b', 'c'], { trailingLogs: 0 });
+    const node = cluster.make('a', { storage: slowStorage(2) });
+    for (const id of ['b', 'c']) cluster.storages.set(id, slowStorage(2));
+    const before = node.stats();
+    expect(before).toMatchObject({
+      state: 'created',
+      status: 'inactive',
+      clusterSize: 0,
+      hasQuorum: false,
+      startedAt: 0,
+    });
+    await Promise.all([node.start(), cluster.start('b'), cluster.start('c')]);
+    const leader = await cluster.leader();
+    for (let i = 0; i < 20; i++) await leader.apply({ add: 1 });
+    await leader.apply({ add: -1 }).catch(() => {});
+    await leader.snapshot();
+    await until(() => leader.stats().healthyNodes === 3);
+    const stats = leader.stats();
+    expect(stats).toMatchObject({
+      role: 'leader',
+      status: 'active',
+      leaderId: leader.nodeId,
+      clusterSize: 3,
+      hasQuorum: true,
+      appliedOps: 21,
+      failedOps: 1,
+      leaderElections: 1,
+      snapshotsTotal: 1,
+      snapshotIndex: stats.lastApplied,
+    });
+    expect(stats.operationsPerSecond).toBeGreaterThan(1);
+    expect(stats.errorRate).toBeCloseTo(1 / 21);
+    expect(stats.lastSnapshotAt).toBeGreaterThanOrEqual(stats.startedAt);
+    expect(stats.avgApplyLatencyMs).toBeGreaterThanOrEqual(2);
+    expect(stats.applyLatencyP50Ms).toBeGreaterThan(1.9);
+    expect(stats.applyLatencyP95Ms).toBeGreaterThanOrEqual(stats.applyLatencyP50Ms);
+    expect(stats.applyLatencyP99Ms).toBeGreaterThanOrEqual(stats.applyLatencyP95Ms);
+    expect(stats.storageSyncP99Ms).toBeGreaterThanOrEqual(stats.storageSyncP50Ms);
+    expect(stats.storageSyncP50Ms).toBeGreaterThan(1.9);
+    expect(stats.uptimeMs).toBeGreaterThan(0);
+  });
+
+  it('measures how late the event loop gets to its timers', async () => {
+    await using cluster = await TestCluster.start(['a'], { clock: systemClock });
+    const node = cluster.node('a');
+    await until(() => node.stats().loopDelayP99Ms > 0);
+    const end = performance.now() + 60;
+    while (performance.now() < end) {
+      // Computes for too long.
+    }
+    await until(() => node.stats().loopDelayP99Ms > 40);
+  });
+
+  it('forgets speeds and durations after the period that they are about', async () => {
+    await using cluster = await TestCluster.start(['a'], { statsPeriodMs: 5_000 });
+    const node = cluster.node('a');
+    await node.apply({ add: 1 });
+    await after(4_000);
+    expect(node.stats().operationsPerSecond).toBeGreaterThan(0);
+    expect(node.stats().storageSyncP99Ms).toBeGreaterThan(0);
+    await after(8_000);
+    expect(node.stats().operationsPerSecond).toBe(0);
+    expect(node.stats().storageSyncP99Ms).toBe(0);
+  });
+
+  it('knows the size of the log', async () => {
+    await using cluster = await TestCluster.start(['a']);
+    const node = cluster.node('a');
+    await until(() => node.isLeader);
+    const { logSize, logEntries } = node.stats();
+    for (let i = 0; i < 10; i++) await node.apply({ add: 1 });
+    expect(node.stats().logEntries).toBe(logEntries + 10);
+    expect(node.stats().logSize).toBeGreaterThan(logSize + 10 * '{"add":1}'.length);
+  });
+
+  it('says of a node without a quorum that it is suspected, and of one that ended that it does not lead', async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c']);
+    const leader = await cluster.leader();
+    cluster.network.isolate(leader.nodeId);
+    await until(() => leader.stats().status === 'suspected');
+    await leader.stop({ graceful: false });
+    expect(leader.stats()).toMatchObject({ status: 'inactive', role: 'follower', leaderId: null, hasQuorum: false });
+  });
+});
+
+describe('clusterInfo()', () => {
+  it('knows of every member its version, its administrators’ address and its lag', async () => {
+    await using cluster = new TestCluster(['a', 'b', 'c']);
+    await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id, { adminUrl: `http://${id}:8080` })));
+    const leader = await cluster.leader();
+    const follower = await cluster.follower();
+    for (const node of [leader, follower]) {
+      await until(() => node.clusterInfo().nodes.every(({ version }) => version !== null));
+      const { nodes } = node.clusterInfo();
+      expect(nodes.map(({ adminUrl }) => adminUrl)).toEqual(['http://a:8080', 'http://b:8080', 'http://c:8080']);
+      expect(new Set(nodes.map(({ version }) => version)).size).toBe(1);
+      expect(nodes[0]!.version).toMatch(/^\d+\.\d+\.\d+/);
+    }
+    cluster.network.isolate(follower.nodeId);
+    await leader.apply({ add: 1 });
+    const lagging = () => leader.clusterInfo().nodes.find(({ id }) => id === follower.nodeId)!;
+    await until(() => lagging().lagMs! > 30);
+    expect(lagging().lag).toBeGreaterThan(0);
+    cluster.network.heal();
+    await until(() => lagging().lag === 0 && lagging().lagMs === 0);
+  });
+});

@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import type { KeyValue, Storage } from '../../../src/index.js';
+import { TestCluster, until } from '../support/cluster.js';
+
+const three = ['a', 'b', 'c'];
+const compacting = {
+  snapshotThreshold: 20,
+  snapshotMinBytes: 0,
+  trailingLogs: 10,
+  trailingBytes: 1_000,
+  snapshotChunkBytes: 4,
+};
+
+type Harm = (storage: Storage, records: KeyValue[]) => Promise<void>;
+
+/** One bit of the record that `pick` gives, among those under `prefix`. */
+function flipped(prefix: string, pick: (records: KeyValue[]) => KeyValue | undefined): Harm {
+  return async (storage, records) => {
+    const { key, value } = pick(records.filter((record) => record.key[0] === prefix.charCodeAt(0)))!;
+    const damaged = Buffer.from(value);
+    damaged[damaged.length - 1]! ^= 4;
+    await storage.set(key, damaged);
+  };
+}
+
+function removed(prefix: string, pick: (records: KeyValue[]) => KeyValue | undefined): Harm {
+  return async (storage, records) => {
+    await storage.delete(pick(records.filter((record) => record.key[0] === prefix.charCodeAt(0)))!.key);
+  };
+}
+
+const first = (records: KeyValue[]): KeyValue | undefined => records[0];
+const middle = (records: KeyValue[]): KeyValue | undefined => records[records.length >> 1];
+const last = (records: KeyValue[]): KeyValue | undefined => records.at(-1);
+
+const harms: Readonly<Record<string, Harm>> = {
+  'the first log record flipped': flipped('l', first),
+  'a log record in the middle flipped': flipped('l', middle),
+  'the last log record flipped': flipped('l', last),
+  'the last log record missing': removed('l', last),
+  'a log record in the middle missing': removed('l', middle),
+  'the end of the log flipped': flipped('m', first),
+  'the end of the log missing': removed('m', first),
+  'term and vote flipped': flipped('h', first),
+  'term and vote missing': removed('h', first),
+  'the identity flipped': flipped('i', first),
+  'the identity missing': removed('i', first),
+  'what is known of the others flipped': flipped('p', first),
+  'the accepted formation missing': removed('f', first),
+};
+
+const harmsOfSnapshots: Readonly<Record<string, Harm>> = {
+  'the snapshot flipped': flipped('s', first),
+  'the snapshot missing': removed('s', first),
+  'the start of the log flipped': flipped('b', first),
+  'the start of the log missing': removed('b', first),
+  'bytes of the snapshot flipped': flipped('d', middle),
+  'bytes of the snapshot missing': removed('d', last),
+};
+
+async function harmed(cluster: TestCluster, harm: Harm): Promise<string> {
+  const { nodeId: id } = await cluster.follower();
+  await cluster.node(id).stop({ graceful: false });
+  const storage = cluster.storages.get(id)!;
+  await storage.open();
+  await harm(storage, await storage.getRange(new Uint8Array(0), Buffer.from([0xff])));
+  await storage.close();
+  return id;
+}
+
+async function isWell(cluster: TestCluster, id: string, total: number): Promise<void> {
+  const leader = await cluster.leader();
+  await leader.apply({ add: 1 });
+  const node = await cluster.start(id);
+  await until(() => leader.clusterInfo().nodes.every(({ lag, suffrage }) => lag === 0 && suffrage === 'voter'));
+  expect((await node.read('total')).value).toBe(total + 1);
+  expect(node.state).toBe('running');
+  // Whole again: also the next start finds everything, and the node can lead.
+  await node.stop();
+  const again = await cluster.start(id);
+  await again.barrier();
+  await (await cluster.leader()).transferLeadership(id);
+  expect((await again.apply({ add: 1 })).value).toBe(total + 2);
+}
+
+describe('a damaged follower is made good by the others', () => {
+  it.each(Object.entries(harms))('%s', async (_, harm) => {
+    await using cluster = await TestCluster.start(three);
+    for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
+    await isWell(cluster, await harmed(cluster, harm), 9);
+  });
+
+  it.each(Object.entries({ ...harms, ...harmsOfSnapshots }))('%s, with snapshots', async (_, harm) => {
+    await using cluster = await TestCluster.start(three, compacting);
+    for (let i = 0; i < 50; i++) await (await cluster.leader()).apply({ add: 1 });
+    await until(() => [...cluster.nodes.values()].every((node) => node.stats().firstLogIndex > 1));
+    await isWell(cluster, await harmed(cluster, harm), 50);
+  });
+});
+
+/** Two of three members: neither of them can be elected without the other's vote. */
+describe('a damaged node whose vote is needed', () => {
+  it('gets back what it had from the other, and then votes', async () => {
+    await using cluster = await TestCluster.start(three);
+    for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
+    const leader = await cluster.leader();
+    const id = await harmed(cluster, harms['a log record in the middle flipped']!);
+    await leader.stop({ graceful: false });
+    const node = await cluster.start(id);
+    expect((await node.apply({ add: 1 })).value).toBe(10);
+  });
+
+  it('votes for nobody when the other does not have it', async () => {
+    await using cluster = await TestCluster.start(three, compacting);
+    for (let i = 0; i < 50; i++) await (await cluster.leader()).apply({ add: 1 });
+    const leader = await cluster.leader();
+    await until(() => [...cluster.nodes.values()].every((node) => node.stats().firstLogIndex > 1));
+    const id = await harmed(cluster, harmsOfSnapshots['bytes of the snapshot flipped']!);
+    await leader.stop({ graceful: false });
+    const node = await cluster.start(id);
+    await expect(node.apply({ add: 1 }, { timeoutMs: 5_000 })).rejects.toMatchObject({ code: 'RAFT_ELECTION_TIMEOUT' });
+    await cluster.start(leader.nodeId);
+    expect((await node.apply({ add: 1 })).value).toBe(51);
+  });
+});

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { DurableLog } from '../../../src/disk/durable-log.js';
+import { logEnd, logKey, logStart, outcomeKey } from '../../../src/disk/keys.js';
+import { EntryBlock, EntryType } from '../../../src/index.js';
+import { OutcomeJournal } from '../../../src/sessions/outcome-journal.js';
+import { type RefusingStorage, refusingStorage } from '../support/refusing-storage.js';
+
+const hex = (key: Uint8Array): string => Buffer.from(key).toString('hex');
+
+function entry(index: number): EntryBlock {
+  const times = { clusterTime: 0, wallTime: 0 };
+  return EntryBlock.encode(index, 1, times, [{ type: EntryType.normal, data: Buffer.from('x') }]);
+}
+
+/** A log of 80 records, of which the one at `rotten` cannot be read. */
+async function logWith(rotten: number): Promise<RefusingStorage> {
+  const storage = refusingStorage();
+  await storage.open();
+  const blocks = Array.from({ length: 80 }, (_, i) => entry(i + 1));
+  await storage.batch(blocks.map(({ firstIndex, bytes }) => ({ type: 'set', key: logKey(firstIndex), value: bytes })));
+  storage.refused = hex(logKey(rotten));
+  return storage;
+}
+
+it('every record before a rotten one is read, wherever the pages begin', async () => {
+  const durable = new DurableLog(await logWith(60), true);
+  const read: number[] = [];
+  const reading = async (): Promise<void> => {
+    for await (const { lastIndex } of durable.blocks(1)) read.push(lastIndex);
+  };
+  await expect(reading()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+  expect(read).toEqual(Array.from({ length: 59 }, (_, i) => i + 1));
+  durable.distrustFrom(60);
+  expect((await durable.read(55, 100, 1e6)).at(-1)?.lastIndex).toBe(59);
+});
+
+it("a rotten record that is overwritten as a whole is nobody's loss", async () => {
+  const storage = await logWith(60);
+  const write = { id: 1, hardState: null, install: null, truncateFrom: 60, blocks: [entry(60)], compactTo: null };
+  await new DurableLog(storage, true).write({ ...write, end: { index: 60, term: 1 } }, null);
+  expect(await storage.getRange(logStart, logEnd)).toHaveLength(60);
+});
+
+it('one rotten outcome of a session command hides no other', async () => {
+  const storage = refusingStorage();
+  await storage.open();
+  const journal = new OutcomeJournal(storage, true, () => {});
+  const rest = { term: 1, holder: 0, fingerprint: 0, kind: 'nothing', data: '' } as const;
+  for (let index = 1; index <= 5; index++) journal.add({ index, ...rest });
+  await journal.written;
+  storage.refused = hex(outcomeKey(3));
+  const again = new OutcomeJournal(storage, true, () => {});
+  const found: (number | undefined)[] = [];
+  for (let index = 1; index <= 5; index++) found.push((await again.read(index))?.index);
+  expect(found).toEqual([1, 2, undefined, 4, 5]);
+});

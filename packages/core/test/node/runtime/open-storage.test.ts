@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { DurableLog } from '../../../src/disk/durable-log.js';
+import { formationKey, logKey } from '../../../src/disk/keys.js';
+import { SnapshotStore } from '../../../src/disk/snapshot-store.js';
+import { memoryStorage, silentLogger } from '../../../src/index.js';
+import { openData } from '../../../src/node/runtime/open-storage.js';
+import { commandsAt, seededRandom } from '../../consensus/harness/index.js';
+import { addressOf } from '../support/cluster.js';
+
+async function append(durable: DurableLog, index: number, term = 1): Promise<void> {
+  const nothing = { id: 1, hardState: null, install: null, truncateFrom: null, compactTo: null };
+  await durable.write({ ...nothing, blocks: [commandsAt(index, term)], end: { index, term } }, null);
+}
+
+/** A node whose data are opened again and again. */
+async function bench() {
+  const storage = memoryStorage();
+  await storage.open();
+  const rest = { clusterId: 'c', nodeId: 'a', peers: ['a', 'b', 'c'].map(addressOf) };
+  const options = { ...rest, storage, random: seededRandom(1), logger: silentLogger };
+  const restart = async () => {
+    const durable = new DurableLog(storage, true);
+    const parts = { durable, snapshots: new SnapshotStore(storage), logCacheBytes: 1e6, machineAt: 0 };
+    const { identity, state } = await openData(options, parts);
+    return { durable, identity, log: state.log, isDamaged: state.isDamaged };
+  };
+  return { storage, restart };
+}
+
+it('a damaged log stays incomplete over restarts until everything that was lost is back', async () => {
+  const { storage, restart } = await bench();
+  const { durable } = await restart();
+  for (const index of [1, 2, 3, 4]) await append(durable, index);
+  await storage.delete(logKey(2));
+  for (const index of [2, 3, 4]) {
+    const { durable: damaged, log } = await restart();
+    expect(log).toMatchObject({ lastIndex: index - 1, isWhole: false });
+    await append(damaged, index);
+  }
+  expect((await restart()).log).toMatchObject({ lastIndex: 4, isWhole: true });
+});
+
+it('a node that cannot tell any more which cluster it may have founded goes on with another identity', async () => {
+  const { storage, restart } = await bench();
+  const { identity: before } = await restart();
+  expect((await restart()).identity.incarnation).toBe(before.incarnation);
+  await storage.set(formationKey, Buffer.from('damaged'));
+  const { identity } = await restart();
+  expect(identity.incarnation).not.toBe(before.incarnation);
+  expect(identity.formerly).toEqual([before.incarnation]);
+});
+
+it('a state machine that keeps its state may be ahead of a log that was damaged, until that is as long again', async () => {
+  const { storage, restart } = await bench();
+  const { durable } = await restart();
+  for (const index of [1, 2, 3, 4]) await append(durable, index);
+  expect((await restart()).isDamaged).toBe(false);
+  await storage.delete(logKey(2));
+  // A new leader never had the others.
+  await append((await restart()).durable, 2, 2);
+  const { durable: replaced, log, isDamaged } = await restart();
+  expect({ isWhole: log.isWhole, isDamaged }).toEqual({ isWhole: true, isDamaged: true });
+  for (const index of [3, 4]) await append(replaced, index, 2);
+  expect((await restart()).isDamaged).toBe(false);
+});

@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import type { Replica } from '../../../src/consensus/replica.js';
+import { RaftLog } from '../../../src/log/raft-log.js';
+import { compactionTarget, wantsSnapshot } from '../../../src/node/snapshots/policy.js';
+import { blockOf, command, snapshotAt } from '../../consensus/harness/index.js';
+
+const tuning = { snapshotThreshold: 10, snapshotMinBytes: 0, trailingLogs: 2, trailingBytes: 1e9 };
+const liveAfter = 50;
+
+/** A leader with 20 entries of 70 KB, and followers that need what `followers` says. */
+function leaderWith(...followers: readonly object[]): Replica {
+  const log = new RaftLog();
+  for (let index = 1; index <= 20; index++) log.append(blockOf(index, 1, command('x'.repeat(70_000))));
+  return { log, leadership: { progress: new Map(followers.entries()) } } as unknown as Replica;
+}
+
+describe('behind a snapshot, the log', () => {
+  it('keeps its tail, and what a live follower still needs', () => {
+    const live = { state: 'replicate', match: 5, lastContact: 60 };
+    const silent = { state: 'replicate', match: 1, lastContact: 40 };
+    expect(compactionTarget(leaderWith(), 15, tuning, liveAfter)).toBe(13);
+    expect(compactionTarget(leaderWith(live, silent), 15, tuning, liveAfter)).toBe(5);
+  });
+
+  it('keeps what follows the snapshot that a follower is receiving', () => {
+    const receiving = { state: 'snapshot', match: 0, snapshotIndex: 8, lastContact: 60 };
+    expect(compactionTarget(leaderWith(receiving), 15, tuning, liveAfter)).toBe(8);
+  });
+
+  it('keeps no more than trailingBytes for anybody, and always what the snapshot does not have', () => {
+    const slow = { state: 'replicate', match: 1, lastContact: 60 };
+    expect(compactionTarget(leaderWith(slow), 15, { ...tuning, trailingBytes: 720_000 }, liveAfter)).toBe(10);
+    expect(compactionTarget(leaderWith(slow), 15, { ...tuning, trailingBytes: 0 }, liveAfter)).toBe(15);
+  });
+});
+
+it('a snapshot is due after enough entries, and after as many bytes as the last one had', () => {
+  const replica = leaderWith();
+  expect(wantsSnapshot(replica, 9, tuning)).toBe(false);
+  expect(wantsSnapshot(replica, 10, tuning)).toBe(true);
+  expect(wantsSnapshot(replica, 10, { ...tuning, snapshotThreshold: 0 })).toBe(false);
+  expect(wantsSnapshot(replica, 10, { ...tuning, snapshotMinBytes: 2e6 })).toBe(false);
+  replica.log.snapshotTaken(snapshotAt(5, 1, { size: 2e6 }));
+  expect(wantsSnapshot(replica, 20, tuning)).toBe(false);
+  replica.log.snapshotTaken(snapshotAt(5, 1, { size: 1e6 }));
+  expect(wantsSnapshot(replica, 20, tuning)).toBe(true);
+});

@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import type { IncomingChunk } from '../../../src/consensus/state/effects.js';
+import { silentLogger } from '../../../src/index.js';
+import { SnapshotReceiver, type SnapshotReceiverParts } from '../../../src/node/snapshots/receiver.js';
+import { snapshotAt } from '../../consensus/harness/index.js';
+import { after } from '../support/clock.js';
+
+it('chunks that a hanging disk does not take are not kept, and the sender is asked for them later', async () => {
+  const snapshot = snapshotAt(5, 2, { size: 400 });
+  let go = (): void => {};
+  const hangs = new Promise<void>((resolve) => {
+    go = resolve;
+  });
+  const put: number[] = [];
+  const stored: number[] = [];
+  const receiver = new SnapshotReceiver({
+    store: {
+      remove: async () => {},
+      putChunk: async (_: unknown, offset: number) => {
+        put.push(offset);
+        await hangs;
+      },
+    },
+    logger: silentLogger,
+    onStored: (_: string, __: number, offset: number) => stored.push(offset),
+  } as unknown as SnapshotReceiverParts);
+  const receive = (offset: number): void => {
+    const request = { type: 'snapshotRequest', term: 2, round: 1, snapshot, offset, data: Buffer.alloc(4) } as const;
+    receiver.receive({ from: 'a', request } as IncomingChunk);
+  };
+  for (let offset = 0; offset < 400; offset += 4) receive(offset);
+  await after(1);
+  expect(put).toEqual([0]);
+  go();
+  await after(1);
+  expect(stored.at(-1)).toBe(32);
+  receive(32);
+  await after(1);
+  expect(stored.at(-1)).toBe(36);
+});

@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import type { SnapshotRequest } from '../../../src/contracts/messages.js';
+import { silentLogger } from '../../../src/index.js';
+import { SnapshotSender, type SnapshotSenderParts } from '../../../src/node/snapshots/sender.js';
+import { snapshotAt } from '../../consensus/harness/index.js';
+import { capabilities } from '../support/capabilities.js';
+import { after, clock } from '../support/clock.js';
+
+/** Sends 40 bytes in chunks of 4, and notes the offsets. */
+function bench() {
+  const offsets: number[] = [];
+  const failed: string[] = [];
+  const replica = { term: 2, leadership: { round: 1 } as object | null };
+  const sender = new SnapshotSender({
+    capabilities,
+    replica,
+    // Taken when chunks were larger.
+    store: { readFrom: async () => Buffer.alloc(9) },
+    transport: { send: (_: string, { offset }: SnapshotRequest) => offsets.push(offset) },
+    readers: { add: () => {}, leave: () => {} },
+    clock,
+    logger: silentLogger,
+    options: { electionTimeoutMaxMs: 200, snapshotBytesPerSecond: 0, snapshotChunkBytes: 4 },
+    onFailed: (peer: string) => failed.push(peer),
+  } as unknown as SnapshotSenderParts);
+  const sent = async (afterMs = 1): Promise<number[]> => {
+    await after(afterMs);
+    return offsets.splice(0);
+  };
+  const answer = (offset: number): void =>
+    sender.answered('b', { type: 'snapshotResponse', term: 2, round: 1, snapshotIndex: 5, offset, installed: false });
+  sender.start('b', { key: { origin: 'own', index: 5, term: 2 }, metadata: snapshotAt(5, 2, { size: 40 }) });
+  return { replica, sent, answer, failed };
+}
+
+it('chunks that were lost are sent again from where the receiver is, one at first', async () => {
+  const { sent, answer } = bench();
+  expect(await sent()).toEqual([0, 4, 8, 12]);
+  answer(4);
+  expect(await sent()).toEqual([16]);
+  expect(await sent(210)).toEqual([4]);
+  answer(8);
+  expect(await sent()).toEqual([8, 12, 16, 20]);
+  answer(0);
+  expect(await sent()).toEqual([0, 4, 8, 12]);
+});
+
+it('a receiver that stays silent is given up, and one that answers is not', async () => {
+  const { sent, answer, failed } = bench();
+  await sent(900);
+  answer(4);
+  await sent(900);
+  answer(8);
+  await sent(3_900);
+  expect(failed).toEqual([]);
+  await sent(1_200);
+  expect(failed).toEqual(['b']);
+  expect(await sent(5_000)).toEqual([]);
+});
+
+it('a link on which a chunk takes longer than an election is not flooded', async () => {
+  const { sent, answer } = bench();
+  let count = 0;
+  /** Chunks that are on their way: one arrives every 300 ms. */
+  const line: number[] = [];
+  let wanted = 0;
+  for (let round = 0; wanted < 40; round++) {
+    expect(round, 'rounds until the snapshot has arrived').toBeLessThan(1_000);
+    const more = await sent(300);
+    count += more.length;
+    line.push(...more);
+    if (line.shift() === wanted) wanted += 4;
+    answer(wanted);
+  }
+  expect(count).toBeLessThanOrEqual(15);
+});
+
+it('nothing is sent in the name of a term that is over', async () => {
+  const { replica, sent, answer } = bench();
+  await sent();
+  replica.term = 3;
+  answer(8);
+  expect(await sent()).toEqual([]);
+});

@@ -1,0 +1,45 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { Histogram } from '../../../src/node/telemetry/histogram.js';
+
+describe('a histogram', () => {
+  it('gives percentiles that are off by at most five percent', () => {
+    const durations = fc.array(fc.double({ min: 0.01, max: 100_000, noNaN: true }), { minLength: 1, maxLength: 200 });
+    fc.assert(
+      fc.property(durations, fc.constantFrom(0.5, 0.95, 0.99), (values, quantile) => {
+        const histogram = new Histogram();
+        for (const value of values) histogram.record(value);
+        const exact = [...values].sort((a, b) => a - b)[Math.ceil(values.length * quantile) - 1]!;
+        expect(Math.abs(histogram.percentile(quantile) - exact) / exact).toBeLessThanOrEqual(0.05);
+      }),
+    );
+  });
+
+  it('counts a batch as so many values', () => {
+    const histogram = new Histogram();
+    histogram.record(1, 98);
+    histogram.record(100, 2);
+    expect(histogram.mean).toBeCloseTo(2.98);
+    expect(histogram.percentile(0.95)).toBeLessThan(2);
+    expect(histogram.percentile(0.99)).toBeGreaterThan(90);
+  });
+
+  it('is 0 while there is nothing, and forgets after two periods', () => {
+    const histogram = new Histogram();
+    expect([histogram.mean, histogram.percentile(0.5)]).toEqual([0, 0]);
+    histogram.record(10);
+    histogram.rotate();
+    expect(histogram.percentile(0.5)).toBeGreaterThan(9);
+    histogram.rotate();
+    expect([histogram.mean, histogram.percentile(0.5)]).toEqual([0, 0]);
+  });
+
+  it('takes what is too short or too long as the shortest and the longest', () => {
+    const histogram = new Histogram();
+    histogram.record(0);
+    histogram.record(-1);
+    expect(histogram.percentile(1)).toBeLessThanOrEqual(0.001);
+    histogram.record(1e12);
+    expect(histogram.percentile(1)).toBeGreaterThan(900_000);
+  });
+});

@@ -1,0 +1,179 @@
+import { describe, expect, it } from 'vitest';
+import type { Replica } from '../../../src/consensus/replica.js';
+import { EntryType } from '../../../src/contracts/entry-block.js';
+import type { ProposeRequest } from '../../../src/contracts/messages.js';
+import { NotLeaderError, type RaftError, type Transport } from '../../../src/index.js';
+import { overloaded, tooLarge } from '../../../src/node/loop/error-factories.js';
+import { Calls } from '../../../src/node/loop/pending-calls.js';
+import { RequestIds } from '../../../src/node/loop/request-ids.js';
+import type { CallFigures } from '../../../src/node/telemetry/proposal-metrics.js';
+import { ApplyCall } from '../../../src/node/writes/proposal.js';
+import { Proposals } from '../../../src/node/writes/proposer.js';
+import { capabilities, disk } from '../support/capabilities.js';
+import { after, clock } from '../support/clock.js';
+
+const limits = {
+  heartbeatIntervalMs: 10,
+  electionTimeoutMaxMs: 100,
+  replicationBatchSize: 10,
+  maxBatchDelayMs: 0,
+  maxUncommittedBytes: 1_000,
+  maxCommandBytes: 1024,
+  maxPendingProposals: 100,
+  maxAppendBytes: 1_000,
+};
+
+const notLeader = new NotLeaderError({ nodeId: 'l', leaderId: null, leaderAddress: null });
+
+/** The commands of a follower of `l`, which answers as the test says. */
+class Follower {
+  readonly sent: ProposeRequest[] = [];
+  /** Whether another turn was asked for. */
+  private woken = false;
+  private readonly proposals: Proposals<number>;
+
+  constructor() {
+    const figures = { accepted: () => {}, forwarded: () => {} } as unknown as CallFigures;
+    const transport = { send: (_: string, request: ProposeRequest) => this.sent.push(request) } as unknown as Transport;
+    const ids = new RequestIds(() => 0);
+    const memory = { admits: () => true };
+    const wake = (): void => {
+      this.woken = true;
+    };
+    this.proposals = new Proposals(
+      new Calls(clock),
+      clock,
+      transport,
+      limits,
+      wake,
+      ids,
+      figures,
+      memory,
+      capabilities,
+      disk,
+    );
+  }
+
+  /** Resolves with what the command ends with. */
+  apply(text: string, { type = EntryType.normal, fence }: { type?: EntryType; fence?: number } = {}): Promise<unknown> {
+    return new Promise((resolve) => {
+      const call = new ApplyCall<number>(Buffer.from(text), '', fence, true, () => true, resolve, resolve);
+      call.type = type;
+      this.proposals.add(call, undefined, 2_000);
+    });
+  }
+
+  forward(): void {
+    const replica = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
+    this.proposals.feed(replica, { now: clock.now(), wall: 0 }, () => null);
+  }
+
+  /** Takes turns for as long as the commands ask for them. */
+  settle(): void {
+    while (this.woken) {
+      this.woken = false;
+      this.forward();
+    }
+  }
+
+  refused(error: RaftError): void {
+    this.answered({ term: 0, firstIndex: 0, error: JSON.stringify(error) });
+  }
+
+  answered(answer: { term: number; firstIndex: number; error: string }, appliedIndex = 0, from = 'l'): void {
+    const { id } = this.sent.at(-1)!;
+    this.proposals.answered(from, { type: 'proposeResponse', id, ...answer }, appliedIndex, 4);
+  }
+
+  /** A command of a session that was forwarded, never answered, and forwarded again. */
+  async repeated(): Promise<{ readonly ended: Promise<unknown> }> {
+    const ended = this.apply('x', { type: EntryType.session });
+    this.forward();
+    await after(2 * limits.electionTimeoutMaxMs);
+    this.forward();
+    expect(this.sent).toHaveLength(2);
+    return { ended };
+  }
+}
+
+describe('commands that are forwarded', () => {
+  it('go apart when they are meant for different terms', () => {
+    const follower = new Follower();
+    for (const fence of [undefined, 4, 4, 5]) void follower.apply('x', fence === undefined ? {} : { fence });
+    follower.forward();
+    expect(follower.sent.map(({ term, commands }) => [term, commands.length])).toEqual([
+      [0, 1],
+      [4, 2],
+      [5, 1],
+    ]);
+  });
+
+  it('stay here when they are meant for a term that is over, also for one without a leader', async () => {
+    const follower = new Follower();
+    const refused = [0, 3].map((fence) => follower.apply('x', { fence }));
+    follower.forward();
+    for (const error of await Promise.all(refused)) expect(error).toMatchObject({ code: 'RAFT_TERM_MISMATCH' });
+    expect(follower.sent).toEqual([]);
+  });
+
+  it('all leave, however many batches they are', () => {
+    const follower = new Follower();
+    for (let i = 0; i < 25; i++) void follower.apply('x');
+    follower.settle();
+    expect(follower.sent.map(({ commands }) => commands.length)).toEqual([10, 10, 5]);
+  });
+
+  it('do not wait behind those whose callers have given up', async () => {
+    const follower = new Follower();
+    const late = Array.from({ length: 25 }, () => follower.apply('x'));
+    await Promise.all(late);
+    void follower.apply('y');
+    follower.settle();
+    expect(follower.sent.map(({ commands }) => Buffer.from(commands[0]!.data).toString())).toEqual(['y']);
+  });
+
+  it('keep their order when the node that was asked does not lead', async () => {
+    const follower = new Follower();
+    void follower.apply('1');
+    follower.forward();
+    void follower.apply('2');
+    follower.refused(notLeader);
+    await after(limits.heartbeatIntervalMs);
+    follower.forward();
+    expect(follower.sent.at(-1)!.commands.map(({ data }) => Buffer.from(data).toString())).toEqual(['1', '2']);
+  });
+
+  it('end when their entries were applied before the answer came', async () => {
+    const follower = new Follower();
+    const begun = clock.now();
+    const ended = follower.apply('x');
+    follower.forward();
+    follower.answered({ term: 4, firstIndex: 7, error: '' }, 7);
+    expect(await ended).toMatchObject({ code: 'RAFT_LEADERSHIP_LOST', indeterminate: true });
+    expect(clock.now()).toBe(begun);
+  });
+});
+
+it('only the node that was asked can say what became of a command', async () => {
+  const follower = new Follower();
+  const ended = follower.apply('x');
+  follower.forward();
+  follower.answered({ term: 0, firstIndex: 0, error: JSON.stringify(overloaded('it is busy', 10)) }, 0, 'other');
+  expect(await ended).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
+});
+
+describe('a command that may be in a log already', () => {
+  it('is not said to have been refused when its repetition is', async () => {
+    const follower = new Follower();
+    const { ended } = await follower.repeated();
+    follower.refused(overloaded('it is busy', 10));
+    expect(await ended).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
+  });
+
+  it('may still commit when its repetition is too large for the next leader', async () => {
+    const follower = new Follower();
+    const { ended } = await follower.repeated();
+    follower.refused(tooLarge(1, -100));
+    expect(await ended).toMatchObject({ code: 'RAFT_LEADERSHIP_LOST', indeterminate: true });
+  });
+});

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { Window } from '../../../src/node/writes/sequence-window.js';
+
+it('is done with everything before the oldest command under way', () => {
+  const window = new Window(1);
+  const [a, b, c] = [window.take(), window.take(), window.take()];
+  expect([a, b, c]).toEqual([1, 2, 3]);
+  expect(window.acknowledged).toBe(0);
+  window.ended(b, true);
+  expect(window.acknowledged).toBe(0);
+  window.ended(a, true);
+  expect(window.acknowledged).toBe(2);
+  window.ended(c, true);
+  expect(window.acknowledged).toBe(3);
+});
+
+it('keeps the answer to a command that ended without one, for a thousand numbers', () => {
+  const window = new Window(10);
+  window.ended(window.take(), false);
+  for (let i = 0; i < 999; i++) window.ended(window.take(), true);
+  expect(window.acknowledged).toBe(9);
+  const slow = window.take();
+  expect(window.acknowledged).toBe(slow - 1);
+  for (let i = 0; i < 2_000; i++) window.ended(window.take(), true);
+  expect(window.acknowledged).toBe(slow - 1);
+});
