@@ -82,8 +82,8 @@ export const calls = [
     name: 'timers outlive the node',
     fast: true,
     file: 'node/runtime/runtime.ts',
-    find: 'this.timers.end();',
-    replace: '',
+    find: '    parts.clock.end();\n    },',
+    replace: '},',
     only: ['stops'],
   },
   {

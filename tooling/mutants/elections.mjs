@@ -32,7 +32,7 @@ export const elections = [
   {
     name: 'the vote is not part of the durable record',
     fast: true,
-    file: 'consensus/replica.ts',
+    file: 'consensus/state/raft-state.ts',
     find: 'this.writes.setHardState({ term, vote });',
     replace: 'this.writes.setHardState({ term, vote: null });',
   },

@@ -44,6 +44,7 @@ export type {
   SpanEnd,
   TracedStep,
 } from './api/observer.js';
+export type { OptionChange, OptionChanges, RaftTuning } from './api/tuning.js';
 export type {
   ApplyOptions,
   ApplyResult,
@@ -63,10 +64,9 @@ export type {
   Stats,
   StopOptions,
 } from './api/types.js';
-export type { Role } from './consensus/state/effects.js';
 export type { Clock, Random, Timer } from './contracts/clock.js';
 export type { Command } from './contracts/command.js';
-export type { Configuration, Member } from './contracts/configuration.js';
+export type { Configuration, Member, Role } from './contracts/configuration.js';
 export type { DiscoveredNode, Discovery, DiscoveryChange } from './contracts/discovery.js';
 export {
   EntryBlock,
@@ -142,8 +142,8 @@ export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
 export { jsonCodec, rawCodec } from './node/config/codecs.js';
-export { isHotOption, type OptionChange, type OptionChanges } from './node/config/live-options.js';
-export { defaultTuning, type RaftNodeOptions, type RaftTuning } from './node/config/options.js';
+export { isHotOption } from './node/config/live-options.js';
+export { defaultTuning, type RaftNodeOptions } from './node/config/options.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';

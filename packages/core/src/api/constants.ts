@@ -1,4 +1,4 @@
-import type { Role } from '../consensus/state/effects.js';
+import type { Role } from '../contracts/configuration.js';
 import type { DiscoveryChange } from '../contracts/discovery.js';
 import type { MessageType as MessageTypes } from '../contracts/messages.js';
 import type { BatchOp } from '../contracts/storage.js';

@@ -1,5 +1,5 @@
-import type { Role } from '../consensus/state/effects.js';
-import type { OptionChanges } from '../node/config/live-options.js';
+import type { Role } from '../contracts/configuration.js';
+import type { OptionChanges } from './tuning.js';
 
 /** What a committed change made of a member. */
 export type MembershipAction = 'added' | 'removed' | 'promoted' | 'demoted' | 'updated';

@@ -1,5 +1,4 @@
-import type { Role } from '../consensus/state/effects.js';
-import type { Member } from '../contracts/configuration.js';
+import type { Member, Role } from '../contracts/configuration.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 
 /**

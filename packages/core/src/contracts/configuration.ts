@@ -31,3 +31,5 @@ export interface Configuration {
   /** The random name of the cluster's founding: data of another cluster are told apart by it, whatever that is called. */
   readonly origin?: string;
 }
+
+export type Role = 'follower' | 'candidate' | 'leader' | 'learner';

@@ -1,7 +1,6 @@
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../contracts/errors.js';
-import { isDialable } from '../node/bootstrap/discovered-peers.js';
-import type { MessageLimit } from '../node/limits/capabilities.js';
+import type { MessageLimit } from './message-limit.js';
 
 /*
  * A configuration travels in the header of every snapshot chunk, so one that a member cannot receive would keep every
@@ -90,4 +89,9 @@ export function checkConfigurationSize(
 function shortened(value: unknown): string {
   const text = String(value);
   return text.length > 140 ? `${text.slice(0, 140)}…` : text;
+}
+
+/** A wildcard is for listening: another machine that dials it reaches itself. */
+export function isDialable(address: string): boolean {
+  return !/^(0\.0\.0\.0|\[?[0:]+\]?|\*)$/.test(address);
 }

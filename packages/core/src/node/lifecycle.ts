@@ -9,7 +9,7 @@ import { why } from './health/why.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
-import { Runtime } from './runtime/runtime.js';
+import { loadRuntime, type Runtime } from './runtime/runtime.js';
 
 const stopTimeoutMs = 5_000;
 /** A storage that takes longer than this to end what is under way and to close is taken for one that hangs. */
@@ -103,7 +103,7 @@ export class Lifecycle<C, R, Q, A> {
   private unlessItHangs(closed: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       const timer = this.options.clock.setTimer(() => {
-        this.loaded?.timers.end();
+        this.loaded?.clock.end();
         const what = `node ${this.nodeId} takes no part any more, but its storage has not closed within ${closeTimeoutMs} ms`;
         reject(new TimeoutError(`${what}: it hangs. Nothing acknowledged is lost; end the process`));
       }, closeTimeoutMs);
@@ -125,12 +125,20 @@ export class Lifecycle<C, R, Q, A> {
     const { storage, transport, clock, logger, syncWrites } = this.options;
     // What did not open is not this node's to close: another one may be using it.
     let isOpen = false;
+    let isStarted = false;
     try {
       const { lostWrites } = await openStorage(storage).catch((error: unknown) => {
         throw RaftError.from(error, 'RAFT_STORAGE_UNAVAILABLE');
       });
       isOpen = true;
-      this.loaded = await Runtime.load(this.options, this.emitter, lostWrites, (error) => this.fail(error));
+      const { options, emitter } = this;
+      const onHealthChanged = (): void => {
+        if (isStarted) this.health.checkSoon();
+      };
+      this.loaded = await loadRuntime(
+        { options, emitter, onHealthChanged, onFailed: (error) => this.fail(error) },
+        lostWrites,
+      );
       if (this.closing !== null)
         throw new RaftError('RAFT_STOPPED', `node ${this.nodeId} was stopped during its start`);
       this.current = 'running';
@@ -150,7 +158,7 @@ export class Lifecycle<C, R, Q, A> {
     }
     logger.info({ ...transport.address() }, 'started');
     this.emitter.emit('node.started', {});
-    this.loaded.onHealthChanged = () => this.health.checkSoon();
+    isStarted = true;
     this.health.start(this.checks(this.loaded));
   }
 

@@ -1,19 +1,17 @@
 import type { RaftEvent, RaftEventType } from '../api/events.js';
 import type { HealthProbe, HealthStatus } from '../api/health.js';
 import type { Observer } from '../api/observer.js';
+import type { OptionChanges, RaftTuning } from '../api/tuning.js';
 import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '../api/types.js';
-import type { Role } from '../consensus/state/effects.js';
-import type { Configuration } from '../contracts/configuration.js';
+import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
 import type { TransportStats } from '../contracts/transport.js';
-import type { OptionChanges } from './config/live-options.js';
-import type { RaftTuning } from './config/options.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
 import { within } from './loop/with-deadline.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
-import type { ReadLogOptions } from './monitoring/read-log.js';
+import { type ReadLogOptions, readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
 
@@ -66,7 +64,9 @@ export abstract class ReportingNode {
    * 100. Entries that a snapshot has replaced are refused with `RAFT_COMPACTED`.
    */
   async readLog(options: ReadLogOptions & CallOptions = {}): Promise<readonly LogEntry[]> {
-    return within(this.parts.lifecycle.running().readLog(options), this.parts.options.clock, options);
+    const { replica, durable } = this.parts.lifecycle.running();
+    const { storage, clock } = this.parts.options;
+    return within(readLog({ replica, durable, storage }, options), clock, options);
   }
 
   /** The members and how they do, as this node sees them. */

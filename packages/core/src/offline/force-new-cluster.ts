@@ -20,9 +20,10 @@ import {
 import { readWhole, setRecord } from '../disk/record.js';
 import type { Unstarted } from '../disk/unstarted.js';
 import { encodeConfiguration, votersOnly } from '../log/configuration.js';
+import type { StoredCapabilities } from '../log/feature-level.js';
+import { FeatureLevel } from '../log/feature-level.js';
 import { birthOf, makeOrigin } from '../log/origin.js';
 import type { LogPosition } from '../log/terms.js';
-import { FeatureLevel, type StoredCapabilities } from '../node/limits/capabilities.js';
 
 interface Succession {
   readonly kind: Unstarted;

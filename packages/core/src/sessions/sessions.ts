@@ -4,10 +4,9 @@ import { CommandRejected } from '../contracts/errors.js';
 import type { Codec, StateMachine } from '../contracts/state-machine.js';
 import { timeJumpOf } from '../log/configuration.js';
 import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
-import { commandRejected } from '../node/loop/error-factories.js';
-import { Rejection } from '../node/writes/proposal.js';
 import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
+import { commandRejected, Rejection } from './rejection.js';
 import type { Outcome } from './session.js';
 import { SessionTable, type Verdict } from './session-table.js';
 

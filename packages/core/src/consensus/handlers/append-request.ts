@@ -1,14 +1,14 @@
 import type { EntryBlock } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { AppendRequest } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
 import { checkCommitted } from '../rules/check-committed.js';
 import { commitTo } from '../rules/commit.js';
 import { hearLeader } from '../rules/leader-contact.js';
 import { appendToLog, configurationChanged } from '../rules/replication.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /** Appends what fits, and says so once it is durable (§5.3). */
-export function handleAppendRequest(replica: Replica, from: string, message: AppendRequest): void {
+export function handleAppendRequest(replica: RaftState, from: string, message: AppendRequest): void {
   hearLeader(replica, from);
   const { log } = replica;
   const { prevIndex, prevTerm, blocks, term, round } = message;
@@ -37,7 +37,7 @@ export function handleAppendRequest(replica: Replica, from: string, message: App
 }
 
 /** Appends the part of the block that the log lacks. Entries that differ are removed first, and only those. */
-function appendNew(replica: Replica, block: EntryBlock): void {
+function appendNew(replica: RaftState, block: EntryBlock): void {
   const { log } = replica;
   if (block.firstIndex <= replica.commit)
     checkCommitted(replica, Math.min(block.lastIndex, replica.commit), block.term);
@@ -49,7 +49,7 @@ function appendNew(replica: Replica, block: EntryBlock): void {
   appendToLog(replica, wanted.slice(from, wanted.lastIndex));
 }
 
-function truncate(replica: Replica, from: number): void {
+function truncate(replica: RaftState, from: number): void {
   const { log } = replica;
   if (from <= replica.commit) throw RaftError.internal(`entry ${from} is committed and would be overwritten`);
   replica.emit({ type: 'truncated', from, to: log.lastIndex });

@@ -1,9 +1,9 @@
 import type { AppendResponse } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
 import type { Progress } from '../state/progress.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /** A follower has made entries durable, or its log differs from what was sent. */
-export function handleAppendResponse(replica: Replica, from: string, message: AppendResponse): void {
+export function handleAppendResponse(replica: RaftState, from: string, message: AppendResponse): void {
   const { leadership, log, time } = replica;
   const progress = leadership?.progress.get(from);
   if (leadership === null || progress === undefined) return;
@@ -38,7 +38,7 @@ function accepted(progress: Progress, index: number, logStart: number, now: numb
 }
 
 /** Goes back to where the logs can agree: at most one step for each term in which they differ (§5.3). */
-function refused(replica: Replica, progress: Progress, { index, hintIndex, hintTerm }: AppendResponse): void {
+function refused(replica: RaftState, progress: Progress, { index, hintIndex, hintTerm }: AppendResponse): void {
   if (progress.state === 'snapshot' || index <= progress.match) return;
   if (progress.state === 'probe' && index !== progress.next - 1) return;
   const agreed = replica.log.lastAtMost(Math.min(index - 1, hintIndex), hintTerm).index;

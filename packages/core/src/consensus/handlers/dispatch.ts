@@ -1,6 +1,6 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
 import { becomeFollower } from '../rules/roles.js';
+import type { RaftState } from '../state/raft-state.js';
 import { handleAppendRequest } from './append-request.js';
 import { handleAppendResponse } from './append-response.js';
 import { handleHeartbeatRequest } from './heartbeat-request.js';
@@ -14,7 +14,7 @@ import { handleVoteRequest, isSticky } from './vote-request.js';
 import { handleVoteResponse } from './vote-response.js';
 
 /** Settles the term first (§5.1), then hands the message to its handler. */
-export function dispatch(replica: Replica, from: string, message: ConsensusMessage): void {
+export function dispatch(replica: RaftState, from: string, message: ConsensusMessage): void {
   // A read index is asked for and answered across terms: what makes it right is the round, not the term.
   if (message.type === 'readIndexResponse') {
     handleReadIndexResponse(replica, message);
@@ -29,7 +29,7 @@ export function dispatch(replica: Replica, from: string, message: ConsensusMessa
   handle(replica, from, message);
 }
 
-function handle(replica: Replica, from: string, message: ConsensusMessage): void {
+function handle(replica: RaftState, from: string, message: ConsensusMessage): void {
   switch (message.type) {
     case 'voteRequest':
       return handleVoteRequest(replica, from, message);
@@ -59,7 +59,7 @@ function handle(replica: Replica, from: string, message: ConsensusMessage): void
 }
 
 /** A newer term is taken over, except where it only asks or where the asker is ignored. False: the message is done. */
-function takesTerm(replica: Replica, from: string, message: ConsensusMessage): boolean {
+function takesTerm(replica: RaftState, from: string, message: ConsensusMessage): boolean {
   if (message.type === 'voteRequest') {
     if (message.preVote) {
       handleVoteRequest(replica, from, message);

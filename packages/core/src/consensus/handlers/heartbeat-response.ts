@@ -1,10 +1,10 @@
 import type { HeartbeatResponse } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
 import { extendLease } from '../rules/lease.js';
 import type { Progress } from '../state/progress.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /** A follower is there: confirms the round, and gets again what seems to have been lost on the way. */
-export function handleHeartbeatResponse(replica: Replica, from: string, message: HeartbeatResponse): void {
+export function handleHeartbeatResponse(replica: RaftState, from: string, message: HeartbeatResponse): void {
   const progress = replica.leadership?.progress.get(from);
   if (progress === undefined) return;
   progress.lastContact = replica.time.now;
@@ -13,7 +13,7 @@ export function handleHeartbeatResponse(replica: Replica, from: string, message:
   retryLost(replica, progress);
 }
 
-function retryLost(replica: Replica, progress: Progress): void {
+function retryLost(replica: RaftState, progress: Progress): void {
   const { time, options } = replica;
   if (progress.state === 'probe') {
     if (progress.probing && time.now - progress.sentAt >= 2 * options.heartbeatIntervalMs) progress.ask();

@@ -1,8 +1,8 @@
 import type { SnapshotResponse } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /** A follower wants the next chunk, or has the snapshot and can be sent entries again. */
-export function handleSnapshotResponse(replica: Replica, from: string, message: SnapshotResponse): void {
+export function handleSnapshotResponse(replica: RaftState, from: string, message: SnapshotResponse): void {
   const { leadership, time } = replica;
   const progress = leadership?.progress.get(from);
   if (leadership === null || progress === undefined) return;

@@ -1,11 +1,11 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /**
  * A request from an older term is refused with the current term, so that its sender catches up: also a leader whom a
  * follower has left behind by its own, unfinished election. Old answers are dropped.
  */
-export function refuseStale(replica: Replica, from: string, message: ConsensusMessage): void {
+export function refuseStale(replica: RaftState, from: string, message: ConsensusMessage): void {
   const { term, writes } = replica;
   switch (message.type) {
     case 'voteRequest':

@@ -1,5 +1,5 @@
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
+import type { RaftState } from '../state/raft-state.js';
 import { quorumContact } from './check-quorum.js';
 import { stepDown } from './roles.js';
 
@@ -13,7 +13,7 @@ const maxDoublings = 6;
  * from electing one that can write. Any progress of a voter that the commit waits for, in entries or in snapshot bytes,
  * counts. Without answers to heartbeats it is a matter for check-quorum.
  */
-export function checkCommit(replica: Replica, leadership: Leadership): void {
+export function checkCommit(replica: RaftState, leadership: Leadership): void {
   const { commit, log, time, options } = replica;
   leadership.commitCheckAt = time.now + options.heartbeatIntervalMs;
   if (commit >= log.lastIndex) replica.commitStalls = 0;
@@ -38,12 +38,12 @@ export function stalledForMs({ stall }: Leadership, now: number): number {
 }
 
 /** The other voters that lack the first uncommitted entry. */
-export function laggingVoters(replica: Replica, { progress }: Leadership): string[] {
+export function laggingVoters(replica: RaftState, { progress }: Leadership): string[] {
   return replica.others().filter((id) => replica.isVoter(id) && (progress.get(id)?.match ?? 0) <= replica.commit);
 }
 
 /** A number that changes with any progress towards the next commit. */
-function progressMark(replica: Replica, leadership: Leadership): number {
+function progressMark(replica: RaftState, leadership: Leadership): number {
   let mark = replica.commit;
   for (const id of laggingVoters(replica, leadership)) {
     const progress = leadership.progress.get(id);

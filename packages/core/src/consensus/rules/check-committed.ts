@@ -1,5 +1,5 @@
 import { RaftError } from '../../contracts/errors.js';
-import type { Replica } from '../replica.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /**
  * Every leader holds every committed entry (§5.4), unless acknowledged writes were lost, as `syncWrites: false` allows.
@@ -7,7 +7,7 @@ import type { Replica } from '../replica.js';
  *
  * `term` is that of the leader's entry at `index`.
  */
-export function checkCommitted({ log, commit }: Replica, index: number, term: number): void {
+export function checkCommitted({ log, commit }: RaftState, index: number, term: number): void {
   if (index > commit || index === 0) return;
   const own = log.termAt(index);
   // Of a compacted entry only an upper bound of the term is known.

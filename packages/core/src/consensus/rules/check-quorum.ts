@@ -1,10 +1,10 @@
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
 import { quorumValue } from '../state/quorum.js';
+import type { RaftState } from '../state/raft-state.js';
 import { stepDown } from './roles.js';
 
 /** A leader that has not heard from a quorum must not believe in itself any longer (check-quorum, thesis 6.2). */
-export function checkQuorum(replica: Replica, leadership: Leadership): void {
+export function checkQuorum(replica: RaftState, leadership: Leadership): void {
   const { now } = replica.time;
   if (!replica.options.checkQuorum || now < leadership.quorumDeadline) return;
   leadership.quorumDeadline = quorumContact(replica, leadership) + replica.options.electionTimeoutMaxMs;
@@ -12,7 +12,7 @@ export function checkQuorum(replica: Replica, leadership: Leadership): void {
 }
 
 /** The time at which a quorum was last known to follow. */
-export function quorumContact(replica: Replica, leadership: Leadership): number {
+export function quorumContact(replica: RaftState, leadership: Leadership): number {
   return quorumValue(replica.configuration, (id) =>
     id === replica.id ? replica.time.now : (leadership.progress.get(id)?.lastContact ?? 0),
   );

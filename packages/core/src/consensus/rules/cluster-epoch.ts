@@ -1,5 +1,5 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /*
  * A cluster that was recovered or restored is a new cluster, although members of the old one may still be alive. Its terms
@@ -36,6 +36,6 @@ export function wallTimeAbove(term: number): number {
 }
 
 /** Whether the message comes from another cluster than the one whose log this node has. */
-export function isFromOtherCluster({ hasCluster, term }: Replica, message: ConsensusMessage): boolean {
+export function isFromOtherCluster({ hasCluster, term }: RaftState, message: ConsensusMessage): boolean {
   return hasCluster && !isSameEpoch(message.term, term);
 }

@@ -1,7 +1,7 @@
-import type { Replica } from '../replica.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /** Everything up to `index` is committed. Never goes back. */
-export function commitTo(replica: Replica, index: number): void {
+export function commitTo(replica: RaftState, index: number): void {
   if (index <= replica.commit) return;
   replica.commit = index;
   const { configuration, index: configurationIndex } = replica.log.configurationAt(index);

@@ -1,19 +1,10 @@
-import type { Replica } from '../replica.js';
 import { electionResult } from '../state/quorum.js';
+import type { RaftState } from '../state/raft-state.js';
 import { precedesOwnData } from './incarnation-check.js';
 import { becomeFollower, becomeLeader } from './roles.js';
 
-/** An election under way. */
-export interface Campaign {
-  readonly preVote: boolean;
-  /** The leader asked for it, so that the others' stickiness does not apply. */
-  readonly transfer: boolean;
-  readonly startedAt: number;
-  readonly votes: Map<string, boolean>;
-}
-
 /** The election timeout has passed without a leader. */
-export function campaignTimedOut(replica: Replica): void {
+export function campaignTimedOut(replica: RaftState): void {
   if (replica.role === 'candidate') replica.emit({ type: 'electionFailed', term: replica.term });
   const startedAt = replica.campaign?.startedAt ?? replica.time.now;
   replica.resetElectionDeadline();
@@ -44,7 +35,7 @@ export function campaignTimedOut(replica: Replica): void {
  * configuration, which leaves it out, is not committed yet, and it may have to finish the change that removes it (thesis
  * 4.2.2).
  */
-export function mayStand(replica: Replica): boolean {
+export function mayStand(replica: RaftState): boolean {
   const { log, commit } = replica;
   if (!log.isWhole || precedesOwnData(replica)) return false;
   if (replica.installing !== null && !isLastResort(replica)) return false;
@@ -58,11 +49,11 @@ export function mayStand(replica: Replica): boolean {
  * As long as a snapshot is being restored nothing is applied, and whoever else can lead had better do so. But this node may
  * have acknowledged entries that the others lack, and then they cannot.
  */
-function isLastResort({ time, leaderHeardAt, options }: Replica): boolean {
+function isLastResort({ time, leaderHeardAt, options }: RaftState): boolean {
   return time.now - leaderHeardAt >= 10 * options.electionTimeoutMaxMs;
 }
 
-function askForPreVotes(replica: Replica, startedAt: number): void {
+function askForPreVotes(replica: RaftState, startedAt: number): void {
   replica.setRole('follower', 'election timed out');
   replica.campaign = { preVote: true, transfer: false, startedAt, votes: new Map() };
   replica.campaign.votes.set(replica.id, true);
@@ -78,7 +69,7 @@ function askForPreVotes(replica: Replica, startedAt: number): void {
  * Stands for election in the next term. Both the requests and this node's own vote wait until term, vote and log are
  * durable: a candidate that forgot its log in a crash must not be elected by votes that were given to the longer one.
  */
-export function stand(replica: Replica, transfer: boolean, startedAt: number): void {
+export function stand(replica: RaftState, transfer: boolean, startedAt: number): void {
   replica.setLeader(null);
   replica.setHardState(replica.term + 1, replica.id);
   replica.setRole('candidate', transfer ? 'asked by the leader' : 'election timed out');
@@ -92,7 +83,7 @@ export function stand(replica: Replica, transfer: boolean, startedAt: number): v
 }
 
 /** A write is durable: once all of them are, a candidate's vote for itself counts. */
-export function countOwnVote(replica: Replica): void {
+export function countOwnVote(replica: RaftState): void {
   const { campaign } = replica;
   if (campaign === null || campaign.preVote || !replica.writes.allDurable || campaign.votes.has(replica.id)) return;
   campaign.votes.set(replica.id, true);
@@ -100,7 +91,7 @@ export function countOwnVote(replica: Replica): void {
 }
 
 /** Looks whether the votes so far decide the election. */
-export function settleElection(replica: Replica): void {
+export function settleElection(replica: RaftState): void {
   const campaign = replica.campaign!;
   const result = electionResult(replica.configuration, campaign.votes);
   if (result === 'pending') return;
@@ -125,6 +116,6 @@ export function settleElection(replica: Replica): void {
   });
 }
 
-function voters(replica: Replica): string[] {
+function voters(replica: RaftState): string[] {
   return replica.others().filter((id) => replica.isVoter(id));
 }

@@ -1,13 +1,13 @@
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /** Begins a heartbeat round when one is due. */
-export function tickLeader(replica: Replica, leadership: Leadership): void {
+export function tickLeader(replica: RaftState, leadership: Leadership): void {
   if (replica.time.now >= leadership.heartbeatDeadline) broadcastHeartbeat(replica, leadership);
 }
 
 /** One round: whoever answers it has acknowledged this leader after the round began. */
-export function broadcastHeartbeat(replica: Replica, leadership: Leadership): void {
+export function broadcastHeartbeat(replica: RaftState, leadership: Leadership): void {
   const { term, commit, time, options } = replica;
   leadership.beginRound(time.now);
   leadership.heartbeatDeadline = time.now + options.heartbeatIntervalMs;

@@ -1,14 +1,14 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
 import { memberOf } from '../../log/configuration.js';
-import type { Replica } from '../replica.js';
 import type { Speaker } from '../state/peer-identity.js';
+import type { RaftState } from '../state/raft-state.js';
 
 /**
  * Whether to ignore what a node says under a member's name, because its data are not that member's: it may have forgotten
  * what it promised. It is never counted. But this node's configuration may be an old one, and the member may have been
  * added again since: then it can lead, and where nobody leads it has to be answered.
  */
-export function isImpostor(replica: Replica, from: Speaker, message: ConsensusMessage): boolean {
+export function isImpostor(replica: RaftState, from: Speaker, message: ConsensusMessage): boolean {
   const expected = memberOf(replica.configuration, from.id)?.incarnation;
   if (expected === undefined || expected === '' || expected === from.incarnation) return false;
   if (comesFromLeader(message) || (message.type === 'voteRequest' && replica.leader === null)) return false;
@@ -20,7 +20,7 @@ export function isImpostor(replica: Replica, from: Speaker, message: ConsensusMe
  * Whether the configuration here is from before this node got its data: it was let in anew, and has not caught up. Until
  * then it cannot say who is a member, and not even that it is one.
  */
-export function precedesOwnData({ configuration, id, options }: Replica): boolean {
+export function precedesOwnData({ configuration, id, options }: RaftState): boolean {
   const known = memberOf(configuration, id)?.incarnation;
   return known !== undefined && known !== '' && known !== options.incarnation;
 }

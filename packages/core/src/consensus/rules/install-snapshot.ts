@@ -1,9 +1,9 @@
 import type { SnapshotMetadata } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
+import type { RaftState } from '../state/raft-state.js';
 import { commitTo } from './commit.js';
 
 /** Asks the sender for the chunk at `offset`. */
-export function snapshotChunkStored(replica: Replica, from: string, snapshotIndex: number, offset: number): void {
+export function snapshotChunkStored(replica: RaftState, from: string, snapshotIndex: number, offset: number): void {
   answerSnapshot(replica, from, snapshotIndex, offset, false);
 }
 
@@ -11,7 +11,7 @@ export function snapshotChunkStored(replica: Replica, from: string, snapshotInde
  * A whole snapshot is here. It replaces the log unless the log holds what it stands for: then the entries after it
  * stay, and only the commit index moves (§7).
  */
-export function snapshotInstalled(replica: Replica, from: string, snapshot: SnapshotMetadata): boolean {
+export function snapshotInstalled(replica: RaftState, from: string, snapshot: SnapshotMetadata): boolean {
   const { index, size } = snapshot;
   if (hasSnapshotEntries(replica, snapshot)) {
     answerSnapshot(replica, from, index, size, true);
@@ -27,7 +27,7 @@ export function snapshotInstalled(replica: Replica, from: string, snapshot: Snap
 }
 
 /** Whether the entries of `snapshot` are in the log already: committed, or provably the same ones. */
-export function hasSnapshotEntries(replica: Replica, { index, term }: SnapshotMetadata): boolean {
+export function hasSnapshotEntries(replica: RaftState, { index, term }: SnapshotMetadata): boolean {
   if (index <= replica.commit) return true;
   if (!replica.log.matches(index, term)) return false;
   commitTo(replica, index);
@@ -36,7 +36,7 @@ export function hasSnapshotEntries(replica: Replica, { index, term }: SnapshotMe
 
 /** Only the leader of this term is told; an installed snapshot, once it and the log before it are durable. */
 export function answerSnapshot(
-  replica: Replica,
+  replica: RaftState,
   to: string,
   snapshotIndex: number,
   offset: number,

@@ -1,35 +1,14 @@
 import type { HeartbeatResponse } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
 import type { Progress } from '../state/progress.js';
 import { quorumValue } from '../state/quorum.js';
-
-/** Far more than are on their way at a time: a round for reads begins when the one before it is answered. */
-const remembered = 1_024;
-
-/** When the latest heartbeat rounds began. An answer to one that is forgotten extends no lease. */
-export class RoundStarts {
-  private readonly starts = new Float64Array(remembered);
-  private newest = 0;
-
-  /** Rounds are numbered one by one. */
-  begin(round: number, now: number): void {
-    this.newest = round;
-    this.starts[round % remembered] = now;
-  }
-
-  of(round: number): number | undefined {
-    return round > Math.max(0, this.newest - remembered) && round <= this.newest
-      ? this.starts[round % remembered]
-      : undefined;
-  }
-}
+import type { RaftState } from '../state/raft-state.js';
 
 /**
  * A follower's answer to a round promises that it helps nobody else for the time it states, counted from when the
  * heartbeat reached it: so at least from when the round began, on a clock that may run faster than this one by the
  * drift (thesis 6.4.1).
  */
-export function extendLease(replica: Replica, progress: Progress, { round, stickinessMs }: HeartbeatResponse): void {
+export function extendLease(replica: RaftState, progress: Progress, { round, stickinessMs }: HeartbeatResponse): void {
   const start = replica.leadership!.roundStarts.of(round);
   if (start === undefined) return;
   progress.answeredRoundAt = Math.max(progress.answeredRoundAt, start);
@@ -42,7 +21,7 @@ export function extendLease(replica: Replica, progress: Progress, { round, stick
  * Until when no other node can have become leader; in the past when that is not known. Not before the leader has
  * committed an entry of its own term, and not after it has asked another node to take over.
  */
-export function leaseUntil(replica: Replica): number {
+export function leaseUntil(replica: RaftState): number {
   const { leadership, commit } = replica;
   if (leadership === null || leadership.timeoutNowSent || commit < leadership.firstIndex) {
     return Number.NEGATIVE_INFINITY;
@@ -59,7 +38,7 @@ export function leaseUntil(replica: Replica): number {
  * quorum has answered, and every new leader first waits that long, so the tasks of two leaders still never overlap.
  * Reads cannot use this, because the successor commits writes meanwhile.
  */
-export function tasksUntil(replica: Replica, now: number): number {
+export function tasksUntil(replica: RaftState, now: number): number {
   const { leadership, commit, options, configuration } = replica;
   const isOnlyVoter = configuration.oldVoters === null && configuration.voters.every((id) => id === replica.id);
   if (options.leaderStickinessMs > options.heartbeatIntervalMs || isOnlyVoter) return leaseUntil(replica);

@@ -1,9 +1,9 @@
 import type { Configuration, Member } from '../../contracts/configuration.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { byId, encodeConfiguration } from '../../log/configuration.js';
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
 import { majority } from '../state/quorum.js';
+import type { RaftState } from '../state/raft-state.js';
 import { appendOwn } from './replication.js';
 import { stepDown } from './roles.js';
 
@@ -24,7 +24,7 @@ export type MembershipOutcome =
  * Appends the first entry of a change (thesis 4.3): joint, when the voters change; at once the new configuration, when
  * only learners and addresses do, because every quorum stays what it was.
  */
-export function changeMembership(replica: Replica, target: MembershipTarget): MembershipOutcome {
+export function changeMembership(replica: RaftState, target: MembershipTarget): MembershipOutcome {
   const { leadership } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
   const refusal = refusalOf(replica, leadership, target);
@@ -36,7 +36,7 @@ export function changeMembership(replica: Replica, target: MembershipTarget): Me
 }
 
 export function refusalOf(
-  replica: Replica,
+  replica: RaftState,
   leadership: Leadership,
   target: MembershipTarget,
 ): MembershipRefusal | null {
@@ -51,7 +51,7 @@ export function refusalOf(
   return active < majority(target.voters.length) ? 'losesQuorum' : null;
 }
 
-function isActive(replica: Replica, leadership: Leadership, id: string): boolean {
+function isActive(replica: RaftState, leadership: Leadership, id: string): boolean {
   if (id === replica.id) return true;
   const progress = leadership.progress.get(id);
   if (progress === undefined || progress.match === 0) return false;
@@ -96,7 +96,7 @@ function removedWith(current: Configuration, kept: readonly string[]): string[] 
  * Completes a change whose joint configuration is committed, whoever began it: the leader that did, or a successor that
  * found it in its log.
  */
-export function advanceMembership(replica: Replica, leadership: Leadership): void {
+export function advanceMembership(replica: RaftState, leadership: Leadership): void {
   leadership.dropDeparted(replica.time.now);
   const { configuration, log, commit } = replica;
   if (configuration.oldVoters === null || log.configurationIndex > commit || commit < leadership.firstIndex) return;
@@ -109,7 +109,7 @@ export function advanceMembership(replica: Replica, leadership: Leadership): voi
  * A leader that a committed change has left out has led to its end, and goes (thesis 4.2.2). It first has another voter take
  * over: proposals wait until one has the whole log, and no longer than the others would need to elect one by themselves.
  */
-export function stepDownIfRemoved(replica: Replica): void {
+export function stepDownIfRemoved(replica: RaftState): void {
   const { leadership, log, options, time } = replica;
   if (leadership === null || replica.isVoter(replica.id) || log.configurationIndex > replica.commit) return;
   if (options.stepDownOnRemove) {
@@ -123,7 +123,7 @@ export function stepDownIfRemoved(replica: Replica): void {
   stepDown(replica, 'removed from the cluster');
 }
 
-function appendConfiguration(replica: Replica, leadership: Leadership, configuration: Configuration): number {
+function appendConfiguration(replica: RaftState, leadership: Leadership, configuration: Configuration): number {
   appendOwn(replica, leadership, [{ type: EntryType.config, data: encodeConfiguration(configuration) }]);
   return replica.log.lastIndex;
 }

@@ -1,10 +1,10 @@
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
+import type { RaftState } from '../state/raft-state.js';
 import type { Reader } from '../state/read-queue.js';
 import { broadcastHeartbeat } from './heartbeats.js';
 
 /** A read wants an index: queued on the leader, sent to it from anywhere else. */
-export function requestRead(replica: Replica, reader: Reader): void {
+export function requestRead(replica: RaftState, reader: Reader): void {
   const { leadership, leader, term } = replica;
   if (leadership !== null) leadership.reads.add(reader);
   else if (reader.from === null && leader !== null)
@@ -12,7 +12,7 @@ export function requestRead(replica: Replica, reader: Reader): void {
   else answerRead(replica, reader, null);
 }
 
-export function answerRead(replica: Replica, reader: Reader, index: number | null): void {
+export function answerRead(replica: RaftState, reader: Reader, index: number | null): void {
   if (reader.from === null) replica.outbox.reads.push({ id: reader.id, index });
   else {
     const { term } = replica;
@@ -24,7 +24,7 @@ export function answerRead(replica: Replica, reader: Reader, index: number | nul
  * Answers the reads whose round is confirmed and starts a round for those that wait. Before an entry of its own term is
  * committed a leader does not know what is committed, and reads wait (thesis 6.4).
  */
-export function advanceReads(replica: Replica, leadership: Leadership): void {
+export function advanceReads(replica: RaftState, leadership: Leadership): void {
   if (!leadership.reads.pending) return;
   confirmReads(replica, leadership);
   if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound) return;
@@ -32,7 +32,7 @@ export function advanceReads(replica: Replica, leadership: Leadership): void {
   confirmReads(replica, leadership);
 }
 
-function confirmReads(replica: Replica, leadership: Leadership): void {
+function confirmReads(replica: RaftState, leadership: Leadership): void {
   const roundOf = (id: string): number =>
     id === replica.id ? leadership.round : (leadership.progress.get(id)?.round ?? 0);
   for (const batch of leadership.reads.confirmed(replica.configuration, roundOf)) {
@@ -41,6 +41,6 @@ function confirmReads(replica: Replica, leadership: Leadership): void {
 }
 
 /** Leadership ends: nobody who waits can be answered here. */
-export function abandonReads(replica: Replica): void {
+export function abandonReads(replica: RaftState): void {
   for (const reader of replica.leadership?.reads.abandon() ?? []) answerRead(replica, reader, null);
 }

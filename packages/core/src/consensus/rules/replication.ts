@@ -1,9 +1,9 @@
 import { blockHeaderBytes, EntryBlock, entrySize, type Proposal } from '../../contracts/entry-block.js';
 import type { AppendRequest } from '../../contracts/messages.js';
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
 import type { Progress } from '../state/progress.js';
 import { quorumValue } from '../state/quorum.js';
+import type { RaftState } from '../state/raft-state.js';
 import { commitTo } from './commit.js';
 
 export type ProposeOutcome =
@@ -11,7 +11,7 @@ export type ProposeOutcome =
   | { readonly accepted: false; readonly reason: 'notLeader' | 'overloaded' | 'transferring' };
 
 /** Appends what callers proposed. All of it or nothing; the first proposal is let in whatever its size. */
-export function propose(replica: Replica, proposals: readonly Proposal[]): ProposeOutcome {
+export function propose(replica: RaftState, proposals: readonly Proposal[]): ProposeOutcome {
   const { leadership, options } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
   if (leadership.isHandingOver) return { accepted: false, reason: 'transferring' };
@@ -31,7 +31,7 @@ function sizeOf(proposals: readonly Proposal[]): number {
 }
 
 /** Appends to the leader's own log, in blocks that each fit into one message. */
-export function appendOwn(replica: Replica, leadership: Leadership, proposals: readonly Proposal[]): void {
+export function appendOwn(replica: RaftState, leadership: Leadership, proposals: readonly Proposal[]): void {
   const { maxAppendEntries, maxAppendBytes } = replica.options;
   let from = 0;
   while (from < proposals.length) {
@@ -46,7 +46,7 @@ export function appendOwn(replica: Replica, leadership: Leadership, proposals: r
   }
 }
 
-function appendBlock(replica: Replica, leadership: Leadership, proposals: readonly Proposal[]): void {
+function appendBlock(replica: RaftState, leadership: Leadership, proposals: readonly Proposal[]): void {
   const { log, term, time } = replica;
   const times = { clusterTime: leadership.clusterTime(time.now), wallTime: time.wall };
   const block = EntryBlock.encode(log.lastIndex + 1, term, times, proposals);
@@ -55,7 +55,7 @@ function appendBlock(replica: Replica, leadership: Leadership, proposals: readon
 }
 
 /** Takes a block into the log in memory and on its way to the disk. */
-export function appendToLog(replica: Replica, block: EntryBlock): void {
+export function appendToLog(replica: RaftState, block: EntryBlock): void {
   const { configurationIndex } = replica.log;
   replica.log.append(block);
   replica.writes.append(block);
@@ -63,7 +63,7 @@ export function appendToLog(replica: Replica, block: EntryBlock): void {
 }
 
 /** Another configuration is in effect: from now on it decides who is counted and who is sent to (thesis 4.1). */
-export function configurationChanged(replica: Replica): void {
+export function configurationChanged(replica: RaftState): void {
   const { log, leadership, time } = replica;
   replica.emit({ type: 'configuration', index: log.configurationIndex });
   leadership?.track(replica.otherMembers(), log.lastIndex + 1, time.now, log.configurationIndex);
@@ -73,7 +73,7 @@ export function configurationChanged(replica: Replica): void {
  * Commits what a quorum has made durable: only through an entry of the leader's own term (§5.4.2), and counting itself
  * only for what is on its own disk.
  */
-export function advanceCommit(replica: Replica, leadership: Leadership): void {
+export function advanceCommit(replica: RaftState, leadership: Leadership): void {
   leadership.commitHasMoved = false;
   if (!leadership.commitMayAdvance) return;
   leadership.commitMayAdvance = false;
@@ -88,7 +88,7 @@ export function advanceCommit(replica: Replica, leadership: Leadership): void {
 }
 
 /** Sends to each follower what it lacks, as far as its window allows. Equal appends are one object, encoded once. */
-export function replicate(replica: Replica, leadership: Leadership): void {
+export function replicate(replica: RaftState, leadership: Leadership): void {
   const { shared } = leadership;
   for (const [peer, progress] of leadership.progress) {
     if (replica.pausedPeers.size > 0 && replica.pausedPeers.has(peer)) continue;
@@ -101,7 +101,7 @@ export function replicate(replica: Replica, leadership: Leadership): void {
 
 /** Sends one append. False when nothing more can be sent now. */
 function sendNext(
-  replica: Replica,
+  replica: RaftState,
   leadership: Leadership,
   peer: string,
   progress: Progress,
@@ -126,7 +126,7 @@ function sendNext(
  * index that has only just moved waits for one more turn: mostly the next entries carry it.
  */
 function sendCommit(
-  replica: Replica,
+  replica: RaftState,
   leadership: Leadership,
   peer: string,
   progress: Progress,
@@ -147,7 +147,7 @@ function sendCommit(
 }
 
 /** What the next append carries; undefined while it has to be read from the disk. */
-function blocksFor(replica: Replica, peer: string, progress: Progress): readonly EntryBlock[] | undefined {
+function blocksFor(replica: RaftState, peer: string, progress: Progress): readonly EntryBlock[] | undefined {
   const { next, fetched } = progress;
   if (fetched[0]?.firstIndex === next) return fetched;
   const { maxAppendEntries: maxEntries, maxAppendBytes: maxBytes } = replica.options;
@@ -159,7 +159,7 @@ function blocksFor(replica: Replica, peer: string, progress: Progress): readonly
 }
 
 function appendRequest(
-  replica: Replica,
+  replica: RaftState,
   leadership: Leadership,
   next: number,
   blocks: readonly EntryBlock[],
@@ -171,7 +171,7 @@ function appendRequest(
 }
 
 /** False when the window has no room, or the append has to be answered before the next one. */
-function sendAppend(replica: Replica, peer: string, progress: Progress, message: AppendRequest): boolean {
+function sendAppend(replica: RaftState, peer: string, progress: Progress, message: AppendRequest): boolean {
   let bytes = 0;
   for (const block of message.blocks) bytes += block.byteLength;
   const { now } = replica.time;
@@ -191,7 +191,7 @@ function sendAppend(replica: Replica, peer: string, progress: Progress, message:
 }
 
 /** The follower needs what is compacted: a snapshot goes first. */
-function needSnapshot(replica: Replica, peer: string, progress: Progress): false {
+function needSnapshot(replica: RaftState, peer: string, progress: Progress): false {
   const { log, time, options } = replica;
   const { snapshot } = log;
   // One that is away is sent nothing that large before it answers a heartbeat.

@@ -1,11 +1,11 @@
 import { EntryType } from '../../contracts/entry-block.js';
-import type { Replica } from '../replica.js';
 import { Leadership } from '../state/leader-state.js';
+import type { RaftState } from '../state/raft-state.js';
 import { abandonReads } from './read-index.js';
 import { appendOwn } from './replication.js';
 
 /** Won an election: begins to lead with an entry of its own term (thesis 6.4). */
-export function becomeLeader(replica: Replica): void {
+export function becomeLeader(replica: RaftState): void {
   const { log, time, options } = replica;
   replica.setRole('leader', 'won the election');
   replica.setLeader(replica.id);
@@ -17,7 +17,7 @@ export function becomeLeader(replica: Replica): void {
 }
 
 /** Stops leading without a new term. */
-export function stepDown(replica: Replica, reason: string): void {
+export function stepDown(replica: RaftState, reason: string): void {
   abandonReads(replica);
   replica.leadership = null;
   replica.setRole('follower', reason);
@@ -29,7 +29,7 @@ export function stepDown(replica: Replica, reason: string): void {
  * Follows: in `term`, when that is newer, and `leader`, when it is known. What was promised in the old term stays
  * promised; the election deadline moves only when a leader was heard (§5.2).
  */
-export function becomeFollower(replica: Replica, term: number, leader: string | null, reason: string): void {
+export function becomeFollower(replica: RaftState, term: number, leader: string | null, reason: string): void {
   if (replica.leadership !== null) stepDown(replica, reason);
   if (replica.campaign !== null) {
     replica.campaign = null;

@@ -1,5 +1,5 @@
-import type { Replica } from '../replica.js';
 import type { ReplicaOptions } from '../state/options.js';
+import type { RaftState } from '../state/raft-state.js';
 
 const names = [
   'heartbeatIntervalMs',
@@ -18,7 +18,7 @@ export type Timing = Pick<ReplicaOptions, (typeof names)[number]>;
  * Takes over another timing. Promises stay: a follower that told its leader for how long it helps nobody else keeps to
  * that, because `stickyUntil` never goes back.
  */
-export function retime(replica: Replica, timing: Timing): void {
+export function retime(replica: RaftState, timing: Timing): void {
   const { options, leadership, time } = replica;
   for (const name of names) Object.assign(options, { [name]: timing[name] });
   if (leadership === null) {

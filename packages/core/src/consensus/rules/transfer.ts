@@ -1,16 +1,7 @@
-import type { Replica } from '../replica.js';
 import type { Leadership } from '../state/leader-state.js';
+import type { RaftState } from '../state/raft-state.js';
 import { mayStand, stand } from './election.js';
 import { stepDown } from './roles.js';
-
-/** Leadership on its way to another node: meanwhile nothing is proposed. */
-export interface Transfer {
-  readonly target: string;
-  /** The leader goes on leading, in a new term, when nobody has taken over by then. */
-  readonly deadline: number;
-  /** The target has been told to stand for election. */
-  readonly sent: boolean;
-}
 
 /** `noneHeard`: there are other voters, and all of them are silent. */
 export type TransferRefusal = 'notLeader' | 'notVoter' | 'inProgress' | 'noOther' | 'noneHeard';
@@ -20,7 +11,7 @@ export type TransferOutcome =
   | { readonly accepted: false; readonly reason: TransferRefusal };
 
 /** The same target again joins the transfer that is under way. */
-export function beginTransfer(replica: Replica, wanted: string | null): TransferOutcome {
+export function beginTransfer(replica: RaftState, wanted: string | null): TransferOutcome {
   const { leadership, time, options } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
   const target = wanted ?? leadership.transfer?.target ?? furthestVoter(replica, leadership);
@@ -42,7 +33,7 @@ export function beginTransfer(replica: Replica, wanted: string | null): Transfer
  * Whoever is heard from and has most of the log: the transfer that takes least time. Of equals the next one by name, so that
  * everybody has a turn when one after the other hands over.
  */
-function furthestVoter(replica: Replica, leadership: Leadership): string | null {
+function furthestVoter(replica: RaftState, leadership: Leadership): string | null {
   let best: string | null = null;
   let bestMatch = -1;
   const since = replica.time.now - replica.options.electionTimeoutMinMs;
@@ -58,7 +49,7 @@ function furthestVoter(replica: Replica, leadership: Leadership): string | null 
 }
 
 /** Tells the target once it has the whole log; gives up when it left the voters or took too long. */
-export function advanceTransfer(replica: Replica, leadership: Leadership): void {
+export function advanceTransfer(replica: RaftState, leadership: Leadership): void {
   const { transfer } = leadership;
   if (transfer === null) return;
   const isVoter = replica.configuration.voters.includes(transfer.target);
@@ -78,13 +69,13 @@ export function advanceTransfer(replica: Replica, leadership: Leadership): void 
  * The request to the target may only be late, and as long as it could elect somebody this leader has no lease. In a new term
  * it elects nobody; the others vote as they do for whoever a leader names.
  */
-function leadAnew(replica: Replica): void {
+function leadAnew(replica: RaftState): void {
   stepDown(replica, 'a transfer has failed: leads on in a new term');
   stand(replica, true, replica.time.now);
 }
 
 /** Campaigns when the leader has asked for it and everything this node would claim is durable. */
-export function standIfAsked(replica: Replica): void {
+export function standIfAsked(replica: RaftState): void {
   if (!replica.askedToStand || !replica.writes.allDurable) return;
   replica.askedToStand = false;
   if (replica.role !== 'follower' || !mayStand(replica)) return;

@@ -1,3 +1,4 @@
+import type { Role } from '../../contracts/configuration.js';
 import type { EntryBlock } from '../../contracts/entry-block.js';
 import type {
   ConsensusMessage,
@@ -6,8 +7,6 @@ import type {
   SnapshotResponse,
 } from '../../contracts/messages.js';
 import type { LogPosition } from '../../log/terms.js';
-
-export type Role = 'follower' | 'candidate' | 'leader' | 'learner';
 
 /** The two values of §5 that are one record on the disk, so that one can never be newer than the other. */
 export interface HardState {

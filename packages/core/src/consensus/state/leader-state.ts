@@ -1,11 +1,10 @@
 import type { Member } from '../../contracts/configuration.js';
 import type { AppendRequest } from '../../contracts/messages.js';
-import { RoundStarts } from '../rules/lease.js';
-import type { Transfer } from '../rules/transfer.js';
 import type { ReplicaOptions } from './options.js';
 import { type Speaker, speakerOf } from './peer-identity.js';
 import { InflightWindow, Progress } from './progress.js';
 import { ReadQueue } from './read-queue.js';
+import { RoundStarts } from './round-starts.js';
 
 /** A member that was removed, and is still sent the entry that says so. */
 interface Departure {
@@ -152,4 +151,13 @@ export class Leadership {
       this.progress.delete(id);
     }
   }
+}
+
+/** Leadership on its way to another node: meanwhile nothing is proposed. */
+export interface Transfer {
+  readonly target: string;
+  /** The leader goes on leading, in a new term, when nobody has taken over by then. */
+  readonly deadline: number;
+  /** The target has been told to stand for election. */
+  readonly sent: boolean;
 }

@@ -7,13 +7,12 @@ import type { DurableLog } from '../../disk/durable-log.js';
 import { begun, joinState, splitState } from '../../disk/snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
+import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
-import { commandRejected } from '../loop/error-factories.js';
 import type { Observing } from '../telemetry/instrumentation.js';
-import { Rejection } from '../writes/proposal.js';
 import type { Proposals } from '../writes/proposer.js';
 import type { Checkpoints } from './state-hashes.js';
 

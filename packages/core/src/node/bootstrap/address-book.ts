@@ -5,10 +5,11 @@ import type { Configuration } from '../../contracts/configuration.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
-import { isAddress } from '../../log/member-checks.js';
+import { isAddress, isDialable } from '../../log/member-checks.js';
+import type { Place } from '../identity/probes.js';
 import type { Emitter } from '../loop/emitter.js';
 import { membershipChanges } from '../membership/diff.js';
-import { isDialable, isLoopback, isSamePlace, type Neighbours, type Place } from './discovered-peers.js';
+import { isLoopback, isSamePlace, type Neighbours } from './discovered-peers.js';
 
 export interface MembersParts {
   readonly replica: Replica;

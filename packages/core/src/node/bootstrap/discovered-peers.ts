@@ -4,6 +4,7 @@ import type { DiscoveredNode, Discovery, DiscoveryChange } from '../../contracts
 import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
+import type { Place } from '../identity/probes.js';
 
 /** A registry that fails is tried again after this long, then after twice as long, up to the longest. */
 const firstRetryMs = 250;
@@ -12,11 +13,6 @@ const longestRetryMs = 15_000;
 /** The key of a registration's metadata that names its cluster. */
 const clusterKey = 'cluster';
 
-export interface Place {
-  readonly address: string;
-  readonly port: number;
-}
-
 /** What a transport says that listens everywhere and was not told where others reach it. */
 export function isLoopback({ address }: Place): boolean {
   return /^(127\.|::1$)/.test(address);
@@ -24,11 +20,6 @@ export function isLoopback({ address }: Place): boolean {
 
 export function isSamePlace(a: Place, b: Place): boolean {
   return a.address === b.address && a.port === b.port;
-}
-
-/** A wildcard is for listening: another machine that dials it reaches itself. */
-export function isDialable(address: string): boolean {
-  return !/^(0\.0\.0\.0|\[?[0:]+\]?|\*)$/.test(address);
 }
 
 export interface NeighboursParts {

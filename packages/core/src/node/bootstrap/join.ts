@@ -1,13 +1,15 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Speaker } from '../../consensus/state/peer-identity.js';
 import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
+import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
-import type { RaftTuning } from '../config/options.js';
+import type { Place } from '../identity/probes.js';
 import type { LeaderCalls } from '../loop/leader-rpc.js';
 import type { PeerCalls } from '../loop/peer-rpc.js';
-import { isDialable, isLoopback, type Place } from './discovered-peers.js';
+import { isLoopback } from './discovered-peers.js';
 
 /** Where the node that asks is reached. Who it is, its connection says. */
 interface JoinRequest extends Place {

@@ -5,18 +5,19 @@ import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { Admission } from '../identity/admission-client.js';
+import type { Place } from '../identity/probes.js';
+import { type PeerReport, Probes } from '../identity/probes.js';
 import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { LeaderCalls } from '../loop/leader-rpc.js';
 import type { PeerCalls } from '../loop/peer-rpc.js';
 import { Members } from './address-book.js';
-import { isSamePlace, type Neighbours, neighboursOf, type Place } from './discovered-peers.js';
+import { isSamePlace, type Neighbours, neighboursOf } from './discovered-peers.js';
 import { Formation } from './formation.js';
 import { foundersOf } from './initial-members.js';
 import { Joining } from './join.js';
 import { OwnAddress } from './own-address.js';
 import { PeerAgreement } from './peer-agreement.js';
-import { type PeerReport, Probes } from './probes.js';
 import { RestoredStart } from './restored-start.js';
 
 export interface RendezvousParts {

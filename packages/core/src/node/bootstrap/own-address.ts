@@ -2,8 +2,10 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
+import { isDialable } from '../../log/member-checks.js';
+import type { Place } from '../identity/probes.js';
 import type { LeaderCalls } from '../loop/leader-rpc.js';
-import { isDialable, isLoopback, isSamePlace, type Place } from './discovered-peers.js';
+import { isLoopback, isSamePlace } from './discovered-peers.js';
 
 export interface OwnAddressParts {
   readonly replica: Replica;

@@ -4,8 +4,8 @@ import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { originOf } from '../identity/admission-server.js';
+import type { Probes } from '../identity/probes.js';
 import { isSamePlace } from './discovered-peers.js';
-import type { Probes } from './probes.js';
 
 export interface PeerAgreementParts {
   readonly replica: Replica;

@@ -6,8 +6,8 @@ import { unstartedKey } from '../../disk/keys.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
+import type { PeerReport, Probes } from '../identity/probes.js';
 import type { Driver } from '../loop/driver.js';
-import type { PeerReport, Probes } from './probes.js';
 
 export interface RestoredStartParts {
   readonly replica: Replica;

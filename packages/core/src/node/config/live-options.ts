@@ -1,8 +1,8 @@
+import type { OptionChange, OptionChanges, RaftTuning } from '../../api/tuning.js';
 import {
   defaultTuning,
   invalidOptions,
   type RaftNodeOptions,
-  type RaftTuning,
   type ResolvedOptions,
   resolveOptions,
 } from './options.js';
@@ -66,15 +66,6 @@ export const isHotOption: Readonly<Record<keyof RaftTuning, boolean>> = Object.f
   statsPeriodMs: true,
   logRaftDetails: true,
 });
-
-/** The value of one option, before and after. */
-export interface OptionChange {
-  readonly from: Required<RaftTuning>[keyof RaftTuning];
-  readonly to: Required<RaftTuning>[keyof RaftTuning];
-}
-
-/** What has changed, by the name of the option. Defaults that follow from another option change with it. */
-export type OptionChanges = { readonly [K in keyof RaftTuning]?: OptionChange };
 
 /** The options of a node: one object whose hot ones change in place, so that every part that holds it sees them. */
 export class LiveOptions<C, R, Q, A> {

@@ -1,7 +1,11 @@
 import type { HealthProbe } from '../../api/health.js';
 import type { ClusterInfo } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { RaftError } from '../../contracts/errors.js';
+import type { Rendezvous } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
-import type { Runtime } from '../runtime/runtime.js';
+import type { AppliedIndex } from '../loop/applied-index.js';
+import type { Vitals } from '../monitoring/monitor.js';
 import { certificatesCheck } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { diskSpaceCheck } from './checks/disk-space.js';
@@ -15,7 +19,13 @@ import { transportCheck } from './checks/transport.js';
 
 export interface CheckedNode<C, R, Q, A> {
   readonly options: ResolvedOptions<C, R, Q, A>;
-  readonly runtime: Runtime<C, R, Q, A>;
+  readonly runtime: {
+    readonly replica: Replica;
+    readonly vitals: Vitals;
+    readonly applied: AppliedIndex;
+    readonly rendezvous: Pick<Rendezvous, 'agreement'>;
+    onFailure(error: RaftError): void;
+  };
   clusterInfo(): ClusterInfo;
   why(): string;
 }
@@ -35,7 +45,7 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
       storage,
       options,
       writingForMs: () => Math.max(0, clock.now() - replica.writes.writingSince),
-      onFailure: (error) => runtime.failed(error),
+      onFailure: (error) => runtime.onFailure(error),
     }),
     transport: transportCheck({ peers, clock, others }),
     'replication-lag': replicationLagCheck({
@@ -51,10 +61,7 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
 }
 
 /** Whether the node takes part: it belongs to a cluster, and is not busy taking over a snapshot. */
-function raftNode(
-  { replica }: { readonly replica: Runtime<never, never, never, never>['replica'] },
-  why: () => string,
-) {
+function raftNode({ replica }: { readonly replica: Replica }, why: () => string) {
   const takesPart = replica.hasCluster && replica.admitted && replica.installing === null;
   const message = why();
   return takesPart ? ({ level: 'healthy', message } as const) : ({ level: 'degraded', message } as const);

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { HealthCheck, HealthProbe, HealthStatus } from '../../api/health.js';
+import type { RaftTuning } from '../../api/tuning.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
-import type { RaftTuning } from '../config/options.js';
 import type { Emitter } from '../loop/emitter.js';
 import { runProbe } from './run-probe.js';
 import { Verdict, worstOf } from './thresholds.js';

@@ -6,9 +6,10 @@ import type { Configuration } from '../../contracts/configuration.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { Life } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
+import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
-import type { Capabilities, StatedCapabilities } from '../limits/capabilities.js';
+import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerCalls } from '../loop/peer-rpc.js';
 import type { Registry } from './known-boots.js';
 

@@ -1,3 +1,4 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { Speaker } from '../../consensus/state/peer-identity.js';
@@ -9,7 +10,6 @@ import type { Storage } from '../../contracts/storage.js';
 import type { LocalIdentity, Sender } from '../../contracts/transport.js';
 import type { Identity, Life } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
-import type { RaftTuning } from '../config/options.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerCalls } from '../loop/peer-rpc.js';
 import { Admission } from './admission-client.js';

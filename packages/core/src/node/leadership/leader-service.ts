@@ -1,3 +1,4 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
@@ -5,7 +6,6 @@ import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { Transport } from '../../contracts/transport.js';
-import type { RaftTuning } from '../config/options.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Watches } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';

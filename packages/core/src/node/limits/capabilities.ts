@@ -4,48 +4,10 @@ import type { Storage } from '../../contracts/storage.js';
 import type { Transport } from '../../contracts/transport.js';
 import { capabilitiesKey } from '../../disk/keys.js';
 import { encodeRecord, readWhole } from '../../disk/record.js';
-
-/** What each feature level adds. A level is never changed once it is released; see docs/upgrading.md. */
-export const FeatureLevel = Object.freeze({
-  /** The first release, which states no level. */
-  initial: 1,
-  /** Session entries and snapshots of version 2: evicted sessions are remembered for their whole time to live. */
-  sessionTombstones: 2,
-  /** Client sessions survive the jump of cluster time at a restore or recovery. */
-  timeJump: 2,
-});
-
-/** The highest level that this release supports. */
-export const supportedLevel: number = FeatureLevel.sessionTombstones;
-
-/** Room in a message for what comes with its data: the fields of each entry, among others. */
-export const messageOverheadBytes = 64 * 1024;
-
-interface MemberCapabilities {
-  readonly featureLevel: number;
-  /** The longest message that it receives; absent for any length. */
-  readonly maxMessageBytes?: number;
-}
-
-/** What a node says in admission requests and introductions, and in the responses to them. */
-export interface StatedCapabilities extends MemberCapabilities {
-  readonly levelInUse: number;
-}
-
-export interface StoredCapabilities {
-  readonly levelInUse: number;
-  readonly members: readonly (readonly [id: string, capabilities: MemberCapabilities])[];
-}
-
-/** The smallest message size limit among the members. */
-export interface MessageLimit {
-  /** Infinity when there is none. */
-  readonly messageBytes: number;
-  /** What is left of it for commands, entries or snapshot bytes. */
-  readonly payloadBytes: number;
-  /** The member that has this limit. */
-  readonly member: string;
-}
+import type { MemberCapabilities, StatedCapabilities, StoredCapabilities } from '../../log/feature-level.js';
+import { FeatureLevel, supportedLevel } from '../../log/feature-level.js';
+import type { MessageLimit } from '../../log/message-limit.js';
+import { messageOverheadBytes } from '../../log/message-limit.js';
 
 export interface CapabilitiesParts {
   readonly replica: Pick<Replica, 'id' | 'others' | 'limitAppends'>;

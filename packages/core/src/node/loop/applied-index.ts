@@ -1,5 +1,3 @@
-import type { IndexWaiter } from '../reads/read-index.js';
-
 interface Waiting {
   readonly index: number;
   readonly waiter: IndexWaiter;
@@ -92,4 +90,10 @@ export class AppliedIndex {
     this.lowest = this.waiting.reduce((lowest, entry) => Math.min(lowest, entry.index), Number.POSITIVE_INFINITY);
     for (const { waiter } of due) if (!waiter.settled) waiter.reached(index);
   }
+}
+
+/** Somebody who waits for an index: one that makes a read linearizable, or one to be applied here. */
+export interface IndexWaiter {
+  readonly settled: boolean;
+  reached(index: number): void;
 }

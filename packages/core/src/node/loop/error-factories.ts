@@ -1,11 +1,5 @@
-import {
-  type CommandRejected,
-  NoLeaderError,
-  NotLeaderError,
-  RaftError,
-  TimeoutError,
-} from '../../contracts/errors.js';
-import type { MessageLimit } from '../limits/capabilities.js';
+import { NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import type { MessageLimit } from '../../log/message-limit.js';
 
 /** See `maxMemoryBytes`. */
 export const memoryIsShort = 'the log and its queues take nearly all the memory that they may have';
@@ -25,12 +19,6 @@ export function leaderElsewhere(where: ConstructorParameters<typeof NotLeaderErr
 export function fenced(wanted: number, actual: number): RaftError {
   const message = `the command was for term ${wanted}, and the leader is in term ${actual}; nothing happened`;
   return new RaftError('RAFT_TERM_MISMATCH', message, { details: { wanted, actual } });
-}
-
-/** The state machine refused the command of the entry at `index`: a result like any other. */
-export function commandRejected(index: number, error: CommandRejected): RaftError {
-  const details = { index, reason: error.reason };
-  return new RaftError('RAFT_COMMAND_REJECTED', error.message, { cause: error, details });
 }
 
 /** The deadline passed while the command waited for its turn, or for a leader. */

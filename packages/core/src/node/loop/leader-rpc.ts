@@ -10,7 +10,7 @@ import {
 } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Sender, Transport } from '../../contracts/transport.js';
-import type { Capabilities } from '../limits/capabilities.js';
+import type { MessageLimit } from '../../log/message-limit.js';
 import type { Watches } from './conditions.js';
 import { Call, type Calls } from './pending-calls.js';
 import type { RequestIds } from './request-ids.js';
@@ -85,7 +85,7 @@ export interface LeaderCallsParts {
   readonly transport: Transport;
   readonly calls: Calls;
   readonly watches: Watches;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly capabilities: { readonly limit: MessageLimit };
   readonly methods: LeaderMethods;
   readonly clock: Clock;
   readonly ids: RequestIds;

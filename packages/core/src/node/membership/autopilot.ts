@@ -1,7 +1,7 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Configuration } from '../../contracts/configuration.js';
 import type { Logger } from '../../contracts/logger.js';
-import type { RaftTuning } from '../config/options.js';
 import type { Driver } from '../loop/driver.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { IndexTimes } from '../telemetry/index-times.js';

@@ -2,8 +2,8 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
-import type { Probe, Probes } from '../bootstrap/probes.js';
 import { originOf } from '../identity/admission-server.js';
+import type { Probe, Probes } from '../identity/probes.js';
 
 export interface NewMembersParts {
   readonly replica: Replica;

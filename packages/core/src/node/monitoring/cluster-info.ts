@@ -1,17 +1,23 @@
 import type { QuorumStatus } from '../../api/events.js';
-import type { ClusterInfo, NodeInfo } from '../../api/types.js';
+import type { ClusterInfo, ClusterWarning, NodeInfo } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import type { Role } from '../../consensus/state/effects.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Member } from '../../contracts/configuration.js';
-import { FeatureLevel } from '../limits/capabilities.js';
+import type { Member, Role } from '../../contracts/configuration.js';
+import { FeatureLevel } from '../../log/feature-level.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { AppliedIndex } from '../loop/applied-index.js';
+import type { Driver } from '../loop/driver.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
-import type { Runtime } from '../runtime/runtime.js';
+import type { Vitals } from './monitor.js';
 
-type Described = Pick<
-  Runtime<unknown, unknown, unknown, unknown>,
-  'replica' | 'applied' | 'driver' | 'vitals' | 'capabilities' | 'rendezvous'
->;
+export interface Described {
+  readonly replica: Replica;
+  readonly applied: Pick<AppliedIndex, 'current'>;
+  readonly driver: Pick<Driver, 'time'>;
+  readonly vitals: Vitals;
+  readonly capabilities: Capabilities;
+  readonly rendezvous: { readonly agreement: { readonly warnings: readonly ClusterWarning[] } };
+}
 
 /** The members and how they do, as this node sees them. */
 export function clusterInfo(id: string, runtime: Described | null): ClusterInfo {

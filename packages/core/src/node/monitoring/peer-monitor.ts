@@ -1,5 +1,5 @@
 import type { Clock } from '../../contracts/clock.js';
-import type { StatedCapabilities } from '../limits/capabilities.js';
+import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { PeerCalls } from '../loop/peer-rpc.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 

@@ -1,10 +1,9 @@
 import type { NodeStatus, Stats } from '../../api/types.js';
-import type { Runtime } from '../runtime/runtime.js';
+import type { Described } from './cluster-info.js';
 import { clusterInfo } from './cluster-info.js';
 
-type Shared = 'replica' | 'applied' | 'elections' | 'driver' | 'vitals' | 'capabilities' | 'rendezvous';
-
-interface AnyRuntime extends Pick<Runtime<unknown, unknown, unknown, unknown>, Shared> {
+interface AnyRuntime extends Described {
+  readonly elections: { readonly won: number; readonly failed: number };
   readonly snapshots: { readonly total: number };
   readonly proposals: { readonly pending: number };
   readonly sessions: { readonly size: number };

@@ -2,14 +2,9 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { RaftError } from '../../contracts/errors.js';
+import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
-
-/** Somebody who waits for an index: one that makes a read linearizable, or one to be applied here. */
-export interface IndexWaiter {
-  readonly settled: boolean;
-  reached(index: number): void;
-}
 
 /** A caller who wants to know the index. */
 export class IndexCall extends Call<number> implements IndexWaiter {

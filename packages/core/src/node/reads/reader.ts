@@ -1,12 +1,14 @@
 import type { CallOptions, ReadOptions, ReadResult } from '../../api/types.js';
-import type { Timer } from '../../contracts/clock.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
 import { NoLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { ResolvedOptions } from '../config/options.js';
+import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { invalidCall } from '../loop/error-factories.js';
+import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
-import type { Runtime } from '../runtime/runtime.js';
-import type { IndexWaiter } from './read-index.js';
+import type { ReadIndexes } from './read-index.js';
 
 const defaultStalenessMs = 5_000;
 
@@ -16,10 +18,15 @@ export interface Answering<Q, A> {
 }
 
 /** What a read needs of its node. */
-export type ReadSource = Pick<
-  Runtime<never, never, never, never>,
-  'calls' | 'reads' | 'applied' | 'replica' | 'leaseUntil' | 'notLeader' | 'timers'
->;
+export interface ReadSource {
+  readonly calls: Calls;
+  readonly reads: ReadIndexes;
+  readonly applied: AppliedIndex;
+  readonly replica: Replica;
+  readonly clock: Clock;
+  leaseUntil(): number;
+  notLeader(): RaftError;
+}
 
 type Rules = Pick<
   ResolvedOptions<never, never, never, never>,
@@ -144,11 +151,11 @@ export class Consistencies {
    * discarded, and a query that hangs must not stop the node.
    */
   private awaitAnswer<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
-    const { applied, calls, timers } = this.source;
+    const { applied, calls, clock } = this.source;
     const endQuery = applied.beginQuery();
     let grace: Timer | null = null;
     call.onAbandoned = () => {
-      grace = timers.setTimer(() => {
+      grace = clock.setTimer(() => {
         this.rules.logger.warn({ index }, 'a query of the state machine outlived its read; applies continue beside it');
         endQuery();
       }, this.rules.electionTimeoutMinMs);
@@ -182,7 +189,7 @@ export class Consistencies {
   }
 
   private get leaseHolds(): boolean {
-    return this.rules.clock.now() < this.source.leaseUntil;
+    return this.rules.clock.now() < this.source.leaseUntil();
   }
 
   private leased<Q, A>(call: ReadCall<Q, A>): void {

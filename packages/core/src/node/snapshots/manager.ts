@@ -1,3 +1,4 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
 import type { Clock } from '../../contracts/clock.js';
@@ -7,7 +8,6 @@ import type { Transport } from '../../contracts/transport.js';
 import { isDamage } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
-import type { RaftTuning } from '../config/options.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';

@@ -1,5 +1,5 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
-import type { RaftTuning } from '../config/options.js';
 
 type Tuning = Pick<RaftTuning, 'snapshotThreshold' | 'snapshotMinBytes' | 'trailingLogs' | 'trailingBytes'>;
 

@@ -1,7 +1,8 @@
 import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
+import { Rejection } from '../../sessions/rejection.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { CallFigures } from '../telemetry/proposal-metrics.js';
-import { type ApplyCall, Rejection, unsettled } from './proposal.js';
+import { type ApplyCall, unsettled } from './proposal.js';
 
 /** At consecutive indexes of one term. */
 export interface Batch<R> {

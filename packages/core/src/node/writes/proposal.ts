@@ -77,8 +77,3 @@ export function unsettled(
   const message = `${what}; it may still commit. Look at the state before repeating it, or use a session`;
   return new kind(message, { cause, indeterminate: true });
 }
-
-/** The state machine refused a command. */
-export class Rejection {
-  constructor(readonly error: RaftError) {}
-}

@@ -6,6 +6,7 @@ import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
+import type { Rejection } from '../../sessions/rejection.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
 import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
@@ -15,7 +16,7 @@ import type { RequestIds } from '../loop/request-ids.js';
 import type { CallFigures } from '../telemetry/proposal-metrics.js';
 import { type Batch, LoggedCalls } from './appended-proposals.js';
 import { commandBytes } from './commands.js';
-import { type ApplyCall, type Rejection, unsettled } from './proposal.js';
+import { type ApplyCall, unsettled } from './proposal.js';
 import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
 

@@ -1,17 +1,21 @@
 import type { ApplyOptions, ApplyResult, NumberingSession, SessionCommand } from '../../api/types.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
 import { answerOf } from '../../sessions/responses.js';
 import { openingNumbers, type Verdict } from '../../sessions/session-table.js';
+import type { Sessions } from '../../sessions/sessions.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { ResolvedOptions } from '../config/options.js';
-import { FeatureLevel } from '../limits/capabilities.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Watches } from '../loop/conditions.js';
+import type { Driver } from '../loop/driver.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
-import type { Runtime } from '../runtime/runtime.js';
 import { traceField } from '../telemetry/trace-field.js';
 import { encodeCommand } from './commands.js';
 import { ApplyCall } from './proposal.js';
+import type { Proposals } from './proposer.js';
 
 /** How a command is known in its session. */
 export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
@@ -58,10 +62,14 @@ type Options<C, R> = Pick<
 export interface SessionCallsParts<C, R> {
   readonly options: Options<C, R>;
   /** Throws when the node does not run. */
-  running(): Pick<
-    Runtime<C, R, unknown, unknown>,
-    'proposals' | 'sessions' | 'calls' | 'watches' | 'driver' | 'capabilities'
-  >;
+  running(): {
+    readonly proposals: Proposals<R>;
+    readonly sessions: Sessions<R>;
+    readonly calls: Calls;
+    readonly watches: Watches;
+    readonly driver: Driver;
+    readonly capabilities: Capabilities;
+  };
   knowsLeader(): boolean;
 }
 

@@ -2,9 +2,8 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Speaker } from '../../consensus/state/peer-identity.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { HeldStart } from '../../disk/unstarted.js';
-import { originOf } from '../identity/admission-server.js';
 import type { PeerCalls } from '../loop/peer-rpc.js';
-import type { Place } from './discovered-peers.js';
+import { originOf } from './admission-server.js';
 
 /** What a node tells anybody who asks, member or not. */
 export interface PeerReport {
@@ -104,4 +103,9 @@ export class Probes {
     this.askedAt.delete(id);
     this.probes.delete(id);
   }
+}
+
+export interface Place {
+  readonly address: string;
+  readonly port: number;
 }

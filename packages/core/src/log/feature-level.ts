@@ -1,0 +1,28 @@
+/** What each feature level adds. A level is never changed once it is released; see docs/upgrading.md. */
+export const FeatureLevel = Object.freeze({
+  /** The first release, which states no level. */
+  initial: 1,
+  /** Session entries and snapshots of version 2: evicted sessions are remembered for their whole time to live. */
+  sessionTombstones: 2,
+  /** Client sessions survive the jump of cluster time at a restore or recovery. */
+  timeJump: 2,
+});
+
+/** The highest level that this release supports. */
+export const supportedLevel: number = FeatureLevel.sessionTombstones;
+
+export interface MemberCapabilities {
+  readonly featureLevel: number;
+  /** The longest message that it receives; absent for any length. */
+  readonly maxMessageBytes?: number;
+}
+
+/** What a node says in admission requests and introductions, and in the responses to them. */
+export interface StatedCapabilities extends MemberCapabilities {
+  readonly levelInUse: number;
+}
+
+export interface StoredCapabilities {
+  readonly levelInUse: number;
+  readonly members: readonly (readonly [id: string, capabilities: MemberCapabilities])[];
+}

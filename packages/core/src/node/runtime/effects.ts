@@ -1,0 +1,78 @@
+import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';
+import type { Time } from '../../consensus/state/options.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Salvage } from '../../disk/durable-log.js';
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { DriverHooks } from '../loop/driver.js';
+
+import { addressOf, type Parts } from './parts.js';
+
+/** Passes what the driver produces to the features that it concerns. */
+export class EffectHandler<C, R, Q, A> implements DriverHooks {
+  /** @param committed the commit index at the start */
+  constructor(
+    private readonly assembled: () => Parts<C, R, Q, A>,
+    private committed: number,
+  ) {}
+
+  private get parts(): Parts<C, R, Q, A> {
+    return this.assembled();
+  }
+
+  feed(time: Time): void {
+    this.parts.proposals.feed(this.parts.replica, time, (id) => addressOf(this.parts.replica, id));
+    this.parts.reads.feed(this.parts.replica, time);
+  }
+
+  installing(write: LogWrite): StoredSnapshot | null {
+    return this.parts.snapshots.installing(write);
+  }
+
+  readonly salvage: Salvage = (range) => this.parts.upkeep.log.salvage(range);
+
+  written(write: LogWrite, durationMs: number): void {
+    this.parts.observing.written(write, durationMs);
+    this.parts.vitals.syncLatency.record(durationMs);
+    const { blocks, compactTo, install } = write;
+    this.parts.disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
+    const first = blocks[0];
+    if (first !== undefined)
+      this.parts.emitter.emit('log.appended', { from: first.firstIndex, to: blocks.at(-1)!.lastIndex });
+    if (compactTo !== null) this.parts.emitter.emit('log.compacted', { to: compactTo.index });
+    const start = install ?? compactTo;
+    if (start !== null) this.parts.sessions.compacted(start.index);
+    this.parts.snapshots.installed(write);
+  }
+
+  carryOut(effects: Effects): void {
+    const { replica, upkeep, driver } = this.parts;
+    this.parts.observing.carriedOut(effects);
+    this.parts.watches.look();
+    this.parts.duties.tasks.look();
+    this.committedTo(replica.commit);
+    if (replica.installing === null) this.parts.applier.applyTo(effects.applyTo);
+    for (const { id, index } of effects.reads) this.parts.reads.answered(id, index);
+    this.parts.snapshots.carryOut(effects);
+    for (const { peer, from, maxEntries, maxBytes } of effects.logReads) {
+      upkeep.log.read(from, maxEntries, maxBytes).then(
+        (blocks) => driver.input(() => replica.logRead(peer, from, blocks, driver.time())),
+        (error: unknown) => this.failed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
+      );
+    }
+  }
+
+  event(event: ReplicaEvent): void {
+    this.parts.events.handle(event);
+  }
+
+  failed(error: RaftError): void {
+    this.parts.onFailure(error);
+  }
+
+  private committedTo(index: number): void {
+    if (index === this.committed) return;
+    this.parts.emitter.emit('log.committed', { from: this.committed + 1, to: index });
+    this.parts.observing.committed(this.committed + 1, index);
+    this.committed = index;
+  }
+}

@@ -1,0 +1,57 @@
+import { RaftError } from '../../contracts/errors.js';
+import { DurableLog } from '../../disk/durable-log.js';
+import type { Identity, Life } from '../../disk/identity.js';
+import { foundedKey } from '../../disk/keys.js';
+import type { StoredState } from '../../disk/load.js';
+import { SnapshotStore } from '../../disk/snapshot-store.js';
+import { type HeldStart, holdStart } from '../../disk/unstarted.js';
+import { keptOf, lastBeforeRecovery } from '../apply/last-applied.js';
+import { type RecoveredState, recoverState } from '../apply/replay.js';
+import type { ResolvedOptions } from '../config/options.js';
+import { loadPromisedStickiness } from '../leadership/lease-promise.js';
+import type { Emitter } from '../loop/emitter.js';
+import { openData } from './open-storage.js';
+
+/** What a node has read from its storage. */
+export interface Loaded<R> {
+  readonly identity: Identity & { readonly life: Life };
+  readonly durable: DurableLog;
+  readonly store: SnapshotStore;
+  readonly state: StoredState;
+  readonly held: HeldStart | null;
+  readonly recovered: RecoveredState<R>;
+  readonly promisedStickinessMs: number;
+}
+
+/** Reads everything back from an open storage, and gives the state machine its state. */
+export async function load<C, R, Q, A>(
+  options: ResolvedOptions<C, R, Q, A>,
+  emitter: Emitter,
+  lostWrites: boolean,
+  onFailed: (error: RaftError) => void,
+): Promise<Loaded<R>> {
+  const { storage, stateMachine, logCacheBytes, clock } = options;
+  const durable = new DurableLog(storage, options.syncWrites);
+  const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)));
+  const kept = (await stateMachine.lastApplied?.()) ?? 0;
+  const last = await lastBeforeRecovery(storage);
+  const reading = { durable, snapshots: store, logCacheBytes, lostWrites, machineAt: last === undefined ? kept : 0 };
+  const { identity, state } = await openData(options, reading);
+  const hasPeers = options.peers.length > 1 || options.discovery !== undefined;
+  const start = await holdStart(state, { storage, durable, hasPeers });
+  const machineAt = last === undefined || kept === 0 ? kept : keptOf(kept, last, state);
+  if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
+  const recovered = await recoverState({
+    options,
+    durable,
+    store,
+    state,
+    machineAt,
+    onExpired: (session) => emitter.emit('session.expired', { session }),
+    onFailure: (error) => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
+  });
+  // From now on the word of the state machine counts again.
+  if (last !== undefined) await storage.delete(foundedKey, { sync: true });
+  const promisedStickinessMs = await loadPromisedStickiness(storage);
+  return { identity, durable, store, ...start, recovered, promisedStickinessMs };
+}

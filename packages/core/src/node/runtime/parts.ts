@@ -1,0 +1,80 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { RaftError } from '../../contracts/errors.js';
+import type { DurableLog } from '../../disk/durable-log.js';
+import type { Sessions } from '../../sessions/sessions.js';
+import type { OwnTimers } from '../../util/scoped-clock.js';
+import type { Applier } from '../apply/applier.js';
+import type { Rendezvous } from '../bootstrap/manager.js';
+import type { ResolvedOptions } from '../config/options.js';
+import type { Identification } from '../identity/peer-gate.js';
+import type { LeaderDuties } from '../leadership/leader-service.js';
+import type { PromisedStickiness } from '../leadership/lease-promise.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { DiskReserve } from '../limits/disk-reserve.js';
+import type { AppliedIndex } from '../loop/applied-index.js';
+import type { Watches } from '../loop/conditions.js';
+import type { Driver } from '../loop/driver.js';
+import type { Emitter } from '../loop/emitter.js';
+import type { Memory } from '../loop/memory-budget.js';
+import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { Calls } from '../loop/pending-calls.js';
+import type { RequestIds } from '../loop/request-ids.js';
+import type { Vitals } from '../monitoring/monitor.js';
+import type { ReadIndexes } from '../reads/read-index.js';
+import type { Upkeep } from '../repair/manager.js';
+import type { Snapshots } from '../snapshots/manager.js';
+import type { Observing } from '../telemetry/instrumentation.js';
+import type { CallFigures } from '../telemetry/proposal-metrics.js';
+import type { ForwardedProposals } from '../writes/forward-handler.js';
+import type { Proposals } from '../writes/proposer.js';
+import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
+
+/** What every feature of a node stands on. */
+export interface Loop<C, R, Q, A> {
+  readonly options: ResolvedOptions<C, R, Q, A>;
+  readonly emitter: Emitter;
+  /** The node's clock: its timers end with the node. */
+  readonly clock: OwnTimers;
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly durable: DurableLog;
+  readonly observing: Observing;
+  readonly figures: CallFigures;
+  readonly calls: Calls;
+  readonly watches: Watches;
+  readonly memory: Memory;
+  readonly ids: RequestIds;
+  readonly peerCalls: PeerCalls;
+  readonly applied: AppliedIndex;
+  readonly capabilities: Capabilities;
+  notLeader(): RaftError;
+  /** Stops the node. An error that is no `RaftError` is taken for a failure of the storage. */
+  onFailure(error: unknown): void;
+  /** The health checks should run before their next round. */
+  onHealthChanged(): void;
+}
+
+/** Every part of a running node. */
+export interface Parts<C, R, Q, A> extends Loop<C, R, Q, A> {
+  readonly sessions: Sessions<R>;
+  readonly disk: DiskReserve;
+  readonly proposals: Proposals<R>;
+  readonly forwarded: ForwardedProposals;
+  readonly reads: ReadIndexes;
+  readonly upkeep: Upkeep;
+  readonly applier: Applier<C, R, Q, A>;
+  readonly stickiness: PromisedStickiness;
+  readonly identification: Identification;
+  readonly snapshots: Snapshots;
+  readonly vitals: Vitals;
+  readonly duties: LeaderDuties;
+  readonly rendezvous: Rendezvous;
+  readonly elections: ElectionCounters;
+  readonly events: ReplicaEvents;
+}
+
+/** `host:port` of a member's transport. */
+export function addressOf({ configuration }: Replica, id: string | null): string | null {
+  const member = configuration.members.find((candidate) => candidate.id === id);
+  return member === undefined ? null : `${member.address}:${member.port}`;
+}
