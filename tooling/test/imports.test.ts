@@ -67,15 +67,9 @@ it('finds a cycle', () => {
   expect(cyclesIn(new Map(Object.entries({ a: ['b'], b: ['c'], c: ['b'] })))).toEqual(['b → c → b']);
 });
 
-/** These two still have cycles of type imports. */
-const exempt = ['config', 'testing'];
-
-it.each(readdirSync(join(root, 'packages')).filter((name) => !exempt.includes(name)))(
-  'the imports of %s have no cycle',
-  (name) => {
-    expect(cyclesIn(importsOf(name))).toEqual([]);
-  },
-);
+it.each(readdirSync(join(root, 'packages')))('the imports of %s have no cycle', (name) => {
+  expect(cyclesIn(importsOf(name))).toEqual([]);
+});
 
 it('the folders of core import only from lower layers', () => {
   const folderOf = (file) => posix.dirname(file).replace('node/health/checks', 'node/health');

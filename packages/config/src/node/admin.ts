@@ -3,7 +3,7 @@ import type { Logger } from '@raft/core';
 import { describeConfig } from '../describe.js';
 import { isWildcard } from '../rules/cluster.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
 import { load } from './packages.js';
 import { credentialsOf } from './tls.js';

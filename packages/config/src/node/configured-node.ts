@@ -13,27 +13,11 @@ import { invalidConfig, type LoadedConfig, missingFile } from '../load.js';
 import { brokenIn, rules } from '../rules/validate.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import { changedKeys, withValuesOf } from './changes.js';
+import type { Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
 import { isLive } from './live-keys.js';
-import type { MetricsPage, Observation } from './observation.js';
+import type { Observation } from './observation.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
-
-/** What lives as long as a node and is not part of it: its server for operators, the certificates that it follows. */
-export interface Companion {
-  /** Before the node starts. */
-  start?(node: AnyConfiguredNode): Promise<void>;
-  /** After the node has stopped, or has failed to start. Idempotent. */
-  stop?(): Promise<void>;
-  /** Reads again what it follows, and gets ready for `next`. A rejection refuses the whole of it. */
-  refresh?(next: ResolvedConfig): Promise<void>;
-  /** Rejects what `refresh` could not read or load, and changes nothing. */
-  check?(next: ResolvedConfig): Promise<void>;
-  /** Takes over what is live in a new configuration. Cannot fail. */
-  adopt?(config: ResolvedConfig): void;
-}
-
-/** A node, whatever its state machine takes and gives. */
-export type AnyConfiguredNode = ConfiguredNode<never, unknown, never, unknown>;
 
 /** What a configuration made of a node. */
 export interface Composition<C, R, Q, A> {
@@ -43,14 +27,6 @@ export interface Composition<C, R, Q, A> {
   readonly loaded: LoadedConfig;
   /** Reads the configuration again. */
   readonly load: () => Promise<LoadedConfig>;
-}
-
-/** The keys whose values are different since the last time. */
-export interface ReloadResult {
-  /** In effect now. */
-  readonly applied: readonly string[];
-  /** In effect after a restart. */
-  readonly restart: readonly string[];
 }
 
 /** A node that knows its configuration. */

@@ -1,6 +1,7 @@
 import { silentLogger, toLogger } from '@raft/core';
 import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
-import { type Companion, ConfiguredNode } from './configured-node.js';
+import type { Companion } from './companion.js';
+import { ConfiguredNode } from './configured-node.js';
 import { LogThreshold, levelLogger } from './level-logger.js';
 import { type LineSink, lineLogger } from './line-logger.js';
 import { type FromCode, nodeOptions } from './node-options.js';

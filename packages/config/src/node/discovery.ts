@@ -1,7 +1,7 @@
 import type { Discovery, Logger, Random } from '@raft/core';
 import { listeningPort } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
 import { resilient } from './resilience.js';

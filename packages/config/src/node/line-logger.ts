@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { Logger } from '@raft/core';
 import type { LoggerOptions } from 'pino';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
 
 /** Where lines are written to: `process.stderr`, or anything else that takes text. */

@@ -1,16 +1,14 @@
 import type { Logger, MemoryNetwork, RaftNodeOptions } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import { adminOf, adminUrlOf } from './admin.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { discoveryOf } from './discovery.js';
+import type { Part } from './packages.js';
 import { silentEvents } from './silent-events.js';
 import { compactionOf, encrypted, storageOf } from './storage.js';
 import { tlsOf } from './tls.js';
 import { adjusting, transportOf } from './transport.js';
 import { tuningOf } from './tuning.js';
-
-/** The parts that a configuration names, and a caller may bring along instead. */
-export type Part = 'storage' | 'transport' | 'discovery';
 
 /** What no file can say. */
 export type FromCode<C, R, Q, A> = Pick<

@@ -2,14 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ApplyOptions } from '@raft/core';
 import type { CommandTraces, Instrumentation } from '@raft/observability';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { AnyConfiguredNode, Companion } from './configured-node.js';
+import type { AnyConfiguredNode, Companion, MetricsPage } from './companion.js';
 import { load } from './packages.js';
-
-/** The metrics as text. Declared here too, so that this package's types do not need the optional `@raft/observability`. */
-export interface MetricsPage {
-  readonly contentType: string;
-  readonly body: string;
-}
 
 type Tools = Awaited<ReturnType<typeof tools>>;
 type Observability = ResolvedConfig['observability'];

@@ -1,7 +1,9 @@
 import { RaftError } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Part } from './node-options.js';
 import { storageKind } from './storage-kind.js';
+
+/** The parts that a configuration names, and a caller may bring along instead. */
+export type Part = 'storage' | 'transport' | 'discovery';
 
 interface Package {
   /** Imports it; only when a configuration names it. */

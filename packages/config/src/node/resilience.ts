@@ -1,6 +1,6 @@
 import { type Discovery, type Random, systemRandom } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
 

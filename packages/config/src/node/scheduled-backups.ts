@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { type Logger, RaftError, RaftNode } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { AnyConfiguredNode, Companion } from './configured-node.js';
+import type { AnyConfiguredNode, Companion } from './companion.js';
 
 const pollMs = 1_000;
 const retryMs = 60_000;

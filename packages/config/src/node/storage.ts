@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type LoggerLike, memoryStorage, RaftError, type Storage } from '@raft/core';
 import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
 import { storageKind } from './storage-kind.js';

@@ -1,7 +1,7 @@
 import { MemoryNetwork, memoryTransport, type Transport } from '@raft/core';
 import { listeningPort, ownEntry } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { Companion } from './configured-node.js';
+import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
 import { circuitLimits } from './resilience.js';

@@ -1,51 +1,11 @@
 import type { Clock, Timer } from '@raft/core';
-import type { Host } from './host.js';
+import type { Host } from './model.js';
 import type { Run } from './run.js';
 
 /** Timers fire this much late at least, so that rounding never makes one early. Milliseconds. */
 const slackMs = 0.002;
 /** A longer timer is made of hops of this many milliseconds. */
 const longestHopMs = 1_000;
-
-/** The clocks of a machine, which survive the crashes of its process. */
-export class MachineClock {
-  private origin: number;
-  private since = 0;
-  private currentRate = 1;
-  private wallOffset = 1_750_000_000_000;
-
-  constructor(origin: number) {
-    this.origin = origin;
-  }
-
-  get rate(): number {
-    return this.currentRate;
-  }
-
-  now(worldNow: number): number {
-    return Math.round((this.origin + (worldNow - this.since) * this.currentRate) * 1024) / 1024;
-  }
-
-  wallNow(worldNow: number): number {
-    return Math.round(this.wallOffset + worldNow);
-  }
-
-  /** Runs at another speed from now on; 0 stands still. */
-  setRate(rate: number, worldNow: number): void {
-    this.origin += (worldNow - this.since) * this.currentRate;
-    this.since = worldNow;
-    this.currentRate = rate;
-  }
-
-  /** Moves the monotonic clock on, as after a suspended machine. */
-  skip(ms: number): void {
-    this.origin += ms;
-  }
-
-  jumpWall(ms: number): void {
-    this.wallOffset += ms;
-  }
-}
 
 /** The clock of one run of a node. Dead with it. */
 export class VirtualClock implements Clock {

@@ -2,23 +2,7 @@ import type { Configuration } from '@raft/core';
 import type { LogImage } from './disk/log-image.js';
 import { incarnationOf } from './disk/records.js';
 import { inspect } from './engine/inspect.js';
-import type { Host } from './host.js';
-import type { World } from './world.js';
-
-/**
- * What was done to the storage of a machine, until the cluster has made it good:
- *
- * - `damaged`: records were changed or lost. The node has to repair itself.
- * - `rotten`: a record became unreadable while the node runs. It is written again, or found by the next start.
- * - `wiped`, `copied`: it is empty, or an old copy. The others have to refuse it.
- * - `replaced`: an operator has done what the refusal says, and the cluster takes the machine in as a new member.
- */
-export type Harm = 'damaged' | 'rotten' | 'wiped' | 'copied' | 'replaced';
-
-/** Where a log ended before it was damaged, and of which data it was. */
-export interface Promised extends Pick<LogImage, 'lastIndex' | 'lastTerm'> {
-  readonly incarnation: string;
-}
+import type { Host, Promised, World } from './model.js';
 
 export function promisedBy(disk: Host['disk']): Promised {
   const { lastIndex, lastTerm } = disk.durableLog;

@@ -1,5 +1,6 @@
 import type { RaftError, RaftNodeOptions } from '@raft/core';
-import { MachineClock, VirtualClock } from './clock.js';
+import { VirtualClock } from './clock.js';
+import type { CrashPoint } from './crash-points.js';
 import { Disk, type DiskCopy, type Rotten } from './disk/disk.js';
 import { type DiskBehaviour, healthyDisk } from './disk/faults.js';
 import type { LogImage } from './disk/log-image.js';
@@ -7,35 +8,17 @@ import { VirtualStorage } from './disk/storage.js';
 import { inspect } from './engine/inspect.js';
 import type { Scheduled } from './engine/queue.js';
 import type { Rng } from './engine/random.js';
-import { type Harm, isBeyondBudget, isHealed, type Promised, promisedBy } from './harm.js';
+import { isBeyondBudget, isHealed, promisedBy } from './harm.js';
 import { giveDuty } from './invariants/duties.js';
 import { HostWatch } from './invariants/watch.js';
 import { listen } from './listen.js';
-import { Endpoint } from './network/endpoint.js';
+import { MachineClock } from './machine-clock.js';
+import type { Abandon, Harm, Host, Promised, World } from './model.js';
+import { SimulatedEndpoint } from './network/endpoint.js';
 import { Operator } from './operator.js';
 import { Run } from './run.js';
-import type { World } from './world.js';
 
-/** Where a crash can be made to strike. */
-export const crashPoints = [
-  'beforeWrite',
-  'afterWrite',
-  'beforeSync',
-  'afterSync',
-  'read',
-  'beforeSend',
-  'afterSend',
-  'beforeApply',
-  'afterApply',
-] as const;
-
-export type CrashPoint = (typeof crashPoints)[number];
-
-/** Called when the run that a client waits for is gone. */
-export type Abandon = () => void;
-
-/** A machine of the cluster: a disk and clocks that survive, and the run of a node that does not. */
-export class Host {
+export class SimulatedHost implements Host {
   readonly address: { readonly id: string; readonly address: string; readonly port: number };
   readonly disk: Disk;
   readonly clock: MachineClock;
@@ -45,31 +28,22 @@ export class Host {
   behaviour: DiskBehaviour = healthyDisk();
   hungOperations: (() => void)[] = [];
   run: Run | null = null;
-  /** Milliseconds from the end of a turn of the event loop to the work that was put off: what a slow node takes. */
   turnMs = 0;
-  /** Timers are up to this late. */
   maxLatenessMs = 0;
   maxApplyMs = 0;
   maxQueryMs = 0;
   maxSnapshotPieceMs = 0;
   snapshotFailureRate = 0;
-  /** What was done to the storage and is not made good yet. */
   harm: Harm | null = null;
   rotten: { readonly run: Run; readonly record: Rotten } | null = null;
-  /** Until it is well again: where its log ended before that was damaged. */
   promised: Promised | null = null;
-  /** Data of an earlier time, kept to be put back one day. */
   copy: DiskCopy | null = null;
-  /** An operator is at work on the machine: nobody else starts it. */
   held = false;
-  /** A machine that was put in the place of a wiped one, with nothing to tell it of the others. */
   forgetsPeers = false;
-  /** It has the storage of a member of the lost cluster that this one was recovered from. */
   isFormerMember = false;
   /** What the disk had made durable before it was harmed. */
   private witnesses: LogImage[] = [];
   wasHarmed = false;
-  /** Clients that wait for the present run. */
   readonly waiting = new Set<Abandon>();
   private runs = 0;
   private paused = false;
@@ -90,12 +64,10 @@ export class Host {
     this.disk = new Disk(this.watch);
   }
 
-  /** Takes part from the beginning; the others wait until they are added. */
   get isFounder(): boolean {
     return this.number < this.world.plan.nodes;
   }
 
-  /** Whether it is a member, as far as it knows. */
   get isMember(): boolean {
     const runtime = this.isUp ? inspect(this.run!.node) : null;
     return runtime?.replica.log.configuration.members.some(({ id }) => id === this.id) ?? false;
@@ -109,12 +81,10 @@ export class Host {
     return this.paused;
   }
 
-  /** It stands still, or has not yet come to what happened meanwhile. */
   get isBehind(): boolean {
     return this.paused || this.world.now - this.resumedAt < 1;
   }
 
-  /** Whether the disk has made the entry durable, also when it was harmed since. */
   holds(index: number, term: number): boolean {
     return this.disk.durableLog.holds(index, term) || this.witnesses.some((log) => log.holds(index, term));
   }
@@ -147,7 +117,6 @@ export class Host {
     });
   }
 
-  /** An operator has put an empty machine in its place, which waits to be added. */
   replaced(): void {
     this.held = false;
     this.harm = 'replaced';
@@ -155,12 +124,10 @@ export class Host {
     this.disk.wipe();
   }
 
-  /** Has `action` happen on this machine, in `run`, after `delayMs`: later while it is paused, never when it is dead. */
   post(run: Run, delayMs: number, action: () => void): Scheduled {
     return this.world.schedule(delayMs, () => this.enter(run, action));
   }
 
-  /** Has `action` happen on this machine now: later while it is paused, never when `run` is dead. */
   enter(run: Run, action: () => void): void {
     if (run.dead) return;
     if (this.paused) {
@@ -175,7 +142,6 @@ export class Host {
     this.paused = true;
   }
 
-  /** What happened meanwhile happens now, in its order. */
   resume(): void {
     if (!this.paused) return;
     this.paused = false;
@@ -216,7 +182,7 @@ export class Host {
       ...this.founding(run),
       stateMachine: run.machine,
       storage: new VirtualStorage(this, run),
-      transport: new Endpoint(world.network, this, run),
+      transport: new SimulatedEndpoint(world.network, this, run),
       clock: run.clock,
       random: this.random.next,
     });
@@ -245,7 +211,6 @@ export class Host {
     return { peers: isTold ? hosts.filter((host) => host.isFounder).map((host) => host.address) : [] };
   }
 
-  /** The node has stopped by itself, or could not start. */
   failed(run: Run, error: RaftError): void {
     if (run.dead || run.state === 'failed') return;
     run.state = 'failed';
@@ -285,7 +250,6 @@ export class Host {
     new Operator(this).replace();
   }
 
-  /** The process ends at once, and with it what was not synced. */
   crash(how: string): void {
     const { run, world } = this;
     if (run === null) return;
@@ -300,7 +264,6 @@ export class Host {
     if (lost > 0 && kept > 0) world.coverage.tornTails++;
   }
 
-  /** The run is over; nothing it still does matters. */
   end(run: Run): void {
     run.dead = true;
     this.run = null;
@@ -318,7 +281,6 @@ export class Host {
     this.world.schedule(delayMs, () => this.start());
   }
 
-  /** Crashes at the `countdown`-th of these points from now. */
   armCrash(points: readonly CrashPoint[], countdown: number): void {
     this.armedCrash = { points, countdown };
   }
@@ -335,7 +297,6 @@ export class Host {
     this.startLater(this.rng.scaled(50, 10_000));
   }
 
-  /** Stops without graces; the next start finds everything that was issued. */
   stopCleanly(graceful: boolean, then: () => void): void {
     const { run, world } = this;
     if (run === null || run.state !== 'running') return;
@@ -370,7 +331,6 @@ export class Host {
     );
   }
 
-  /** Whether this machine counts as a leader that works. */
   get leads(): boolean {
     const runtime = this.isUp ? inspect(this.run!.node) : null;
     return runtime !== null && runtime.replica.leadership !== null;

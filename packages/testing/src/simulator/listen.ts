@@ -1,4 +1,4 @@
-import type { Host } from './host.js';
+import type { Host } from './model.js';
 import type { Run } from './run.js';
 
 /** Counts and writes down what a node tells of itself. */

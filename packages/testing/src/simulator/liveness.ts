@@ -1,12 +1,10 @@
-import type { Workload } from './application.js';
 import { healthyDisk } from './disk/faults.js';
 import { inspect } from './engine/inspect.js';
 import { Violation } from './engine/violation.js';
 import { isBeyondBudget } from './harm.js';
-import type { Host } from './host.js';
 import { checkAnswers } from './invariants/answers.js';
 import { checkReleased } from './invariants/backups.js';
-import type { World } from './world.js';
+import type { Host, Workload, World } from './model.js';
 
 /** Virtual milliseconds within which a cluster without faults is well again. */
 const boundMs = 90_000;

@@ -1,6 +1,6 @@
 import type { RaftError } from '@raft/core';
 import type { Rng } from './engine/random.js';
-import type { Host } from './host.js';
+import type { Host } from './model.js';
 
 const pauseMs = 1_500;
 

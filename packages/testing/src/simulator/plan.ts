@@ -1,7 +1,4 @@
 import type { RaftTuning } from '@raft/core';
-import { drawCare } from './care.js';
-import { Rng } from './engine/random.js';
-import { faultKinds } from './faults/index.js';
 
 /** Everything that a seed decides before the run begins. */
 export interface Plan {
@@ -36,7 +33,7 @@ export interface Plan {
   tuningOf(node: number): Partial<RaftTuning>;
 }
 
-type RaftTuningNumbers = Pick<
+export type RaftTuningNumbers = Pick<
   RaftTuning,
   | 'heartbeatIntervalMs'
   | 'electionTimeoutMinMs'
@@ -71,131 +68,4 @@ export interface PlanOverrides {
   /** Instead of what the seed draws. */
   readonly settings?: Partial<Settings> | undefined;
   readonly tuning?: Partial<RaftTuningNumbers & Pick<RaftTuning, 'enableReadIndex'>> | undefined;
-}
-
-/** Faults that destroy storage. */
-export const harms: readonly string[] = ['damage', 'lost-logs', 'rot', 'wipes', 'old-copies'];
-
-/** What may follow the run: a new cluster from the storage of one member, or from a backup. Named like kinds of faults. */
-const disasters = [
-  { name: 'recoveries', chance: 0.2 },
-  { name: 'restores', chance: 0.5 },
-];
-
-/** A swarm: each seed has other kinds of faults, rates, sizes and limits. */
-export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
-  const rng = new Rng(seed, 'plan');
-  const nodes = drawNodes(rng.stream('nodes'));
-  const faults = rng.stream('faults');
-  const drawn = [...faultKinds, ...disasters].filter(({ chance }) => faults.chance(chance)).map(({ name }) => name);
-  const { beyondBudget = false } = overrides;
-  const wanted = overrides.only ?? (beyondBudget ? [...new Set([...drawn, ...harms])] : drawn);
-  const excluded = excludedFrom(wanted, overrides, faults);
-  const on = wanted.filter((name) => !excluded.includes(name) && overrides.without?.includes(name) !== true);
-  const workload = rng.stream('workload');
-  const clients = workload.int(2, 6);
-  const sessions = rng.stream('sessions');
-  const { tuningOf, tuning, leases } = drawTuning(rng.stream('tuning'), on);
-  const otherBlocks = drawOtherBlocks(rng.stream('blocks'));
-  const care = drawCare(rng.stream('care'), tuning.electionTimeoutMaxMs, on);
-  return {
-    seed,
-    nodes: overrides.nodes ?? nodes,
-    spares: on.includes('membership') ? rng.stream('spares').int(1, 2) : 0,
-    faults: on,
-    beyondBudget,
-    safetyMs: overrides.safetyMs ?? 600_000,
-    clients,
-    // Enough calls in the time there is, whatever the number of clients.
-    thinkMs: clients * workload.between(400, 700),
-    readShare: workload.between(0.15, 0.6),
-    padShare: workload.pick([0, 0.05, 0.3]),
-    padBytes: workload.pick([64, 1_000, 5_000]),
-    snapshotPieceBytes: workload.pick([64, 500, 100_000]),
-    encoded: workload.chance(0.25),
-    sessionClients: sessions.int(0, 3),
-    durableMachines: sessions.chance(0.3),
-    sessionHolders: sessions.int(0, 2),
-    ...overrides.settings,
-    leases,
-    tuning: { ...tuning, ...overrides.tuning },
-    tuningOf: (node) => ({ ...care, ...tuningOf(node), ...(node % 2 === 1 && otherBlocks), ...overrides.tuning }),
-  };
-}
-
-/** Of the seeds that draw both, a third has membership changes, a third destroys storage, and a third does both. */
-function excludedFrom(wanted: readonly string[], { only, beyondBudget }: PlanOverrides, rng: Rng): readonly string[] {
-  if (!wanted.includes('membership') || !wanted.some((name) => harms.includes(name))) return [];
-  if (beyondBudget === true) return ['membership'];
-  // While the voters change, an old copy is not certain to be noticed (docs/internals/identity.md).
-  const forBoth = ['old-copies'];
-  return only === undefined ? rng.pick([harms, ['membership'], forBoth]) : forBoth;
-}
-
-/** Members that cut the log into other pieces than the rest: then a truncation can end in the middle of one. */
-function drawOtherBlocks(rng: Rng): Partial<RaftTuningNumbers> {
-  return rng.chance(0.4)
-    ? { maxAppendEntries: rng.pick([1, 3, 4_096]), maxAppendBytes: rng.pick([500, 1_048_576]) }
-    : {};
-}
-
-function drawNodes(rng: Rng): number {
-  const draw = rng.next();
-  if (draw < 0.02) return 1;
-  if (draw < 0.07) return 2;
-  if (draw < 0.5) return 3;
-  if (draw < 0.6) return 4;
-  return 5;
-}
-
-function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 'tuningOf' | 'leases'> {
-  // Most heartbeats repeat what the one before has said: with long intervals the same faults cost half the steps.
-  const heartbeatIntervalMs = rng.pick([100, 200, 350, 500]);
-  const electionTimeoutMinMs = heartbeatIntervalMs * rng.int(3, 7);
-  const keepsMuch = rng.chance(0.15);
-  const tuning: RaftTuningNumbers = {
-    heartbeatIntervalMs,
-    electionTimeoutMinMs,
-    electionTimeoutMaxMs: electionTimeoutMinMs * rng.between(1.3, 2.2),
-    maxAppendEntries: rng.pick([1, 4, 32, 4_096]),
-    maxAppendBytes: rng.pick([200, 2_000, 1_048_576]),
-    maxInflightAppends: rng.pick([1, 2, 4, 8, 64]),
-    maxInflightBytes: rng.pick([1_000, 20_000, 16_777_216]),
-    maxUncommittedBytes: rng.pick([2_000, 20_000, 67_108_864]),
-    logCacheBytes: rng.pick([0, 500, 5_000, 67_108_864]),
-    snapshotThreshold: keepsMuch ? 10_000 : rng.int(20, 200),
-    snapshotMinBytes: 0,
-    snapshotChunkBytes: rng.pick([100, 700, 4_096, 1_048_576]),
-    trailingLogs: keepsMuch ? 10_000 : rng.pick([0, 1, 10, 50]),
-    trailingBytes: rng.pick([0, 70_000, 67_108_864]),
-    replicationBatchSize: rng.pick([1, 8, 4_096]),
-    sessionTtlMs: rng.pick([5_000, 30_000, 3_600_000]),
-    maxPendingProposals: rng.pick([8, 100_000, 100_000]),
-    identityRenewalMs: rng.pick([0, 20_000, 120_000]),
-    scrubBytesPerSecond: rng.pick([0, 100_000, 10_000_000]),
-  };
-  const preVote = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
-  const drawnQuorum = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
-  const drawnSticky = rng.chance(0.8);
-  // A node that was removed and does not know it disturbs the others for ever unless something keeps it from it.
-  const mustIgnore = faults.includes('membership') && preVote !== 'on';
-  const checkQuorum = mustIgnore ? 'on' : drawnQuorum;
-  const sticky = mustIgnore || drawnSticky;
-  const isOn = (choice: 'on' | 'off' | 'mixed', node: number): boolean =>
-    choice === 'mixed' ? node % 2 === 0 : choice === 'on';
-  const readIndex = rng.chance(0.85);
-  // Leases rest on clocks, and are asked for only where these keep what they promise.
-  const leases = sticky && !faults.includes('clocks');
-  return {
-    tuning,
-    leases,
-    tuningOf: (node) => ({
-      enableLeasedReads: leases,
-      enableReadIndex: readIndex,
-      ...tuning,
-      preVote: isOn(preVote, node),
-      checkQuorum: isOn(checkQuorum, node),
-      leaderStickinessMs: sticky ? electionTimeoutMinMs : 0,
-    }),
-  };
 }

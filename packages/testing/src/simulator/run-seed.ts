@@ -1,17 +1,18 @@
-import type { Application, Workload } from './application.js';
+import { planFor } from './draw-plan.js';
 import type { EngineModule, WireCodec } from './engine/core.js';
 import type { Coverage } from './engine/coverage.js';
 import { runSteps } from './engine/microtasks.js';
 import { Violation } from './engine/violation.js';
 import { startFaults } from './faults/index.js';
 import { heal, livenessPhase } from './liveness.js';
-import { type Plan, type PlanOverrides, planFor } from './plan.js';
+import type { Application, Workload, World } from './model.js';
+import type { Plan, PlanOverrides } from './plan.js';
 import { type Remains, remainsOf } from './recovery/remains.js';
 import { successorOf, successorPhases } from './recovery/successor.js';
 import { Clients } from './workload/clients.js';
 import { DurableMachine } from './workload/durable-machine.js';
 import { Machine } from './workload/machine.js';
-import { World } from './world.js';
+import { SimulatedWorld } from './world.js';
 
 export interface SeedOptions {
   readonly engine: EngineModule;
@@ -51,7 +52,7 @@ export interface SeedResult {
 export async function runSeed(seed: number, options: SeedOptions): Promise<SeedResult> {
   const plan = planFor(seed, options.plan);
   const { engine, wire = null, trace = false, countAssertions = true, slow, application = objects } = options;
-  const world = new World(seed, plan, { engine, wire, countAssertions, verbose: trace, application });
+  const world = new SimulatedWorld(seed, plan, { engine, wire, countAssertions, verbose: trace, application });
   const clients = application.workload(world);
   const disaster: Disaster = { remains: null };
   const violation = await runToVerdict(world, clients, phases(world, clients, disaster), slow);

@@ -1,6 +1,13 @@
-import type { RaftNode } from '@raft/core';
-import type { SimulatedMachine } from './application.js';
-import type { VirtualClock } from './clock.js';
+import type { Clock, RaftNode, StateMachine } from '@raft/core';
+
+/** The state machine of one run of a node, and what the invariants need to know of it. */
+export interface SimulatedMachine extends StateMachine {
+  /** The last entry applied or restored, and a hash of all that was applied up to it. */
+  readonly lastIndex: number;
+  readonly chain: number;
+  /** The whole state; equal for equal states. */
+  state(): string;
+}
 
 /**
  * One life of a node, from start to crash or stop. A dead run's node object still exists, and may even be in the middle
@@ -10,7 +17,7 @@ export class Run {
   dead = false;
   state: 'starting' | 'running' | 'stopping' | 'stopped' | 'failed' = 'starting';
   node!: RaftNode;
-  clock!: VirtualClock;
+  clock!: Clock & { readonly armed: number };
   machine!: SimulatedMachine;
   /** Operations of its storage that the disk has not completed. */
   operations = 0;

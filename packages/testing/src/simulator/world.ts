@@ -1,47 +1,28 @@
-import type { Discovery } from '@raft/core';
-import type { Application } from './application.js';
-import type { EngineModule, WireCodec } from './engine/core.js';
+import type { EngineModule } from './engine/core.js';
 import { type Coverage, emptyCoverage } from './engine/coverage.js';
 import { EventQueue, type Scheduled } from './engine/queue.js';
 import { Rng } from './engine/random.js';
 import { Trace } from './engine/trace.js';
 import { Violation } from './engine/violation.js';
-import { Host } from './host.js';
-import type { Backup } from './invariants/backups.js';
-import type { Duty } from './invariants/duties.js';
+import { SimulatedHost } from './host.js';
 import { Ledger } from './invariants/ledger.js';
-import { Network } from './network/network.js';
+import type { Backup, Duty, Host, Network, World, WorldOptions } from './model.js';
+import { SimulatedNetwork } from './network/network.js';
 import type { Plan } from './plan.js';
 import type { Run } from './run.js';
 
 /** Turns within a virtual second after which a run is taken for one that goes round in circles. */
 const maxStepsPerSecond = 200_000;
 
-export interface WorldOptions {
-  readonly engine: EngineModule;
-  readonly wire: WireCodec | null;
-  /** Whether a failed assertion of the engine counts as a violation. Off in the mutation audit. */
-  readonly countAssertions: boolean;
-  readonly verbose: boolean;
-  readonly application: Application;
-  /** Has the nodes find each other, instead of being told; as many as the plan says found the cluster. */
-  readonly discovery?: (host: Host, run: Run) => Discovery;
-}
-
-/** Everything there is in one run, on one virtual time. */
-export class World {
-  /** Virtual milliseconds since the start. */
+export class SimulatedWorld implements World {
   now = 0;
   steps = 0;
   phase: 'safety' | 'liveness' = 'safety';
   violation: Violation | null = null;
   lastLeader: string | null = null;
   onDuty: Duty | null = null;
-  /** The proposal that the cluster was founded by. */
   founding: string | null = null;
-  /** The latest one that was completed. */
   backup: Backup | null = null;
-  /** How many clusters were lost before this one. Clients put it into their names and numbers. */
   readonly epoch: number;
   readonly rng: Rng;
   readonly streams: { readonly disk: Rng; readonly network: Rng };
@@ -52,9 +33,7 @@ export class World {
   readonly hosts: readonly Host[];
   readonly engine: EngineModule;
   private readonly queue = new EventQueue();
-  /** Puts many commands in at once, on the given node or on any; set by the clients. */
   burst: (count: number, on?: Host) => void = () => {};
-  /** Changes of the membership and transfers that have not settled. */
   administrative = 0;
   private touched: { readonly host: Host; readonly run: Run } | null = null;
   private secondBegan = 0;
@@ -74,8 +53,8 @@ export class World {
     this.streams = { disk: this.rng.stream('disk'), network: this.rng.stream('network') };
     this.trace = new Trace(options.verbose, () => this.now);
     this.ledger = new Ledger(this);
-    this.network = new Network(this);
-    this.hosts = Array.from({ length: plan.nodes + plan.spares }, (_, i) => new Host(this, i, `n${i + 1}`));
+    this.network = new SimulatedNetwork(this);
+    this.hosts = Array.from({ length: plan.nodes + plan.spares }, (_, i) => new SimulatedHost(this, i, `n${i + 1}`));
   }
 
   host(id: string): Host | undefined {
@@ -93,17 +72,14 @@ export class World {
     return this.queue.add(this.now + delayMs, action);
   }
 
-  /** The state of this run may change in this step: it is looked at when the step is over. */
   touch(host: Host, run: Run): void {
     if (run.number > 0) this.touched = { host, run };
   }
 
-  /** Ends the run after this step. The first violation is the one that counts. */
   violate(invariant: string, message: string): void {
     this.violation ??= new Violation(invariant, message, this.now);
   }
 
-  /** Lets everything happen up to the virtual time `until`. Between two steps, the caller settles all promises. */
   *runUntil(until: number): Generator<void, void> {
     for (;;) {
       const event = this.queue.next(until);

@@ -1,8 +1,7 @@
 import { type AppliedEntry, begun, CommandRejected, type StateMachine } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
-import type { SimulatedMachine } from '../simulator/application.js';
-import type { Host } from '../simulator/host.js';
-import type { Run } from '../simulator/run.js';
+import type { Host } from '../simulator/model.js';
+import type { Run, SimulatedMachine } from '../simulator/run.js';
 import { atAnotherTime } from './another-time.js';
 import { answersOf, difference, hashOf } from './answers.js';
 import type { StateMachineSubject } from './subject.js';

@@ -1,6 +1,6 @@
 import * as engine from '@raft/core';
 import { jsonCodec } from '@raft/core';
-import type { Application } from '../simulator/application.js';
+import type { Application } from '../simulator/model.js';
 import { runSeed } from '../simulator/run-seed.js';
 import { type Parcel, WatchedMachine } from './machine.js';
 import type { StateMachineSubject } from './subject.js';

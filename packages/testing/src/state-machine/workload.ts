@@ -1,9 +1,7 @@
 import { CommandRejected, type RaftError, type StateMachine } from '@raft/core';
-import type { Workload } from '../simulator/application.js';
 import type { Rng } from '../simulator/engine/random.js';
-import type { Host } from '../simulator/host.js';
 import { membersOf } from '../simulator/liveness.js';
-import type { World } from '../simulator/world.js';
+import type { Host, Workload, World } from '../simulator/model.js';
 import { answersOf, difference } from './answers.js';
 import type { Applied, Parcel, WatchedMachine } from './machine.js';
 import type { StateMachineSubject } from './subject.js';

@@ -1,10 +1,11 @@
-import type { Workload } from '../application.js';
+import { planFor } from '../draw-plan.js';
 import type { Rng } from '../engine/random.js';
 import { Violation } from '../engine/violation.js';
 import { livenessPhase, membersOf } from '../liveness.js';
-import { type Plan, planFor } from '../plan.js';
+import type { Workload, World } from '../model.js';
+import type { Plan } from '../plan.js';
 import { objects, runToVerdict, type SeedOptions, type SeedResult } from '../run-seed.js';
-import { World } from '../world.js';
+import { SimulatedWorld } from '../world.js';
 import { changes, newcomersFor, type Situation } from './changes.js';
 
 export interface AvailabilityResult {
@@ -34,7 +35,7 @@ export async function runAvailability(
   { engine, wire = null, trace = false }: Pick<SeedOptions, 'engine' | 'wire' | 'trace'>,
 ): Promise<AvailabilityResult> {
   const settings = { engine, wire, countAssertions: true, verbose: trace, application: objects };
-  const world = new World(seed, calmPlan(seed), settings);
+  const world = new SimulatedWorld(seed, calmPlan(seed), settings);
   const clients = objects.workload(world);
   const rng = world.rng.stream('availability');
   const gapsMs: Record<string, number> = {};

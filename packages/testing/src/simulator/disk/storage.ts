@@ -1,5 +1,5 @@
 import type { BatchOp, KeyValue, RaftErrorCode, RangeOptions, Storage, WriteOptions } from '@raft/core';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 import { latency, strikes } from './faults.js';
 import type { DiskOp } from './image.js';

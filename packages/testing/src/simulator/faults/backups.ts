@@ -1,7 +1,7 @@
 import type { RaftError } from '@raft/core';
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
 import { checkBackup } from '../invariants/backups.js';
+import type { Host } from '../model.js';
 import { expectedFailures } from '../workload/expected-failures.js';
 import type { FaultKind } from './kind.js';
 

@@ -1,4 +1,4 @@
-import type { World } from '../world.js';
+import type { World } from '../model.js';
 import { backups } from './backups.js';
 import { diskErrors, hangs, outOfOrderDisks, slowDisks } from './disk.js';
 import { contextOf, type FaultKind } from './kind.js';

@@ -1,6 +1,5 @@
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
-import type { World } from '../world.js';
+import type { Host, World } from '../model.js';
 
 /** What a kind of fault works with. */
 export interface FaultContext {

@@ -1,5 +1,4 @@
-import type { Host } from '../host.js';
-import type { World } from '../world.js';
+import type { Host, World } from '../model.js';
 import type { FaultKind } from './kind.js';
 
 /** Many commands at once. */

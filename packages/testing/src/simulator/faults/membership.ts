@@ -1,8 +1,7 @@
 import type { Configuration, MembershipResult, RaftError, RaftNode } from '@raft/core';
 import { inspect } from '../engine/inspect.js';
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
-import type { World } from '../world.js';
+import type { Host, World } from '../model.js';
 import type { FaultKind } from './kind.js';
 
 /** Members come and go, change their roles, and hand leadership to each other, asked for on any node. */

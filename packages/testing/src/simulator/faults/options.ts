@@ -1,4 +1,4 @@
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { FaultKind } from './kind.js';
 
 /** Nodes are given another timing while they run: one for itself, or all of them at once. */

@@ -1,4 +1,4 @@
-import { crashPoints } from '../host.js';
+import { crashPoints } from '../crash-points.js';
 import type { FaultKind } from './kind.js';
 
 export const crashes: FaultKind = {

@@ -1,7 +1,6 @@
 import { bootOf } from '../disk/records.js';
 import { hasIntactQuorum, isBeyondBudget } from '../harm.js';
-import type { Host } from '../host.js';
-import type { World } from '../world.js';
+import type { Host, World } from '../model.js';
 import type { FaultContext, FaultKind } from './kind.js';
 
 /*

@@ -1,8 +1,7 @@
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '@raft/core';
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
+import type { Host, World } from '../model.js';
 import type { Run } from '../run.js';
-import type { World } from '../world.js';
 
 /** How long registrations are kept that nobody renews, and how long news takes. Milliseconds, of the worst case. */
 const longestTtlMs = 15_000;

@@ -1,14 +1,14 @@
 import { formationOf } from '../disk/records.js';
+import { planFor } from '../draw-plan.js';
 import type { EngineModule, WireCodec } from '../engine/core.js';
 import { inspect } from '../engine/inspect.js';
 import { Violation } from '../engine/violation.js';
 import { faultKinds } from '../faults/index.js';
 import { contextOf } from '../faults/kind.js';
-import type { Host } from '../host.js';
 import { heal, livenessPhase } from '../liveness.js';
-import { planFor } from '../plan.js';
+import type { Host, World } from '../model.js';
 import { objects, runToVerdict, type SeedResult } from '../run-seed.js';
-import { World } from '../world.js';
+import { SimulatedWorld } from '../world.js';
 import { Registry } from './registry.js';
 
 export interface FormationOptions {
@@ -59,7 +59,10 @@ export async function runFormation(seed: number, options: FormationOptions): Pro
   const drawn = planFor(seed, { nodes: founders, without: faultKinds.map(({ name }) => name) });
   const plan = { ...drawn, spares: 1, safetyMs: 60_000 };
   const settings = { engine, wire, countAssertions: true, verbose: trace, application: objects };
-  const world = new World(seed, plan, { ...settings, discovery: (host, run) => registry.discovery(host, run) });
+  const world = new SimulatedWorld(seed, plan, {
+    ...settings,
+    discovery: (host, run) => registry.discovery(host, run),
+  });
   const registry = new Registry(world);
   const clients = objects.workload(world);
   const acceptances = new Acceptances(world.hosts);

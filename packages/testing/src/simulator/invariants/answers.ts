@@ -1,5 +1,5 @@
 import { inspect } from '../engine/inspect.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 
 interface SessionTable {
   readonly sessions: readonly { readonly outcomes: readonly (readonly [number, { readonly index: number }])[] }[];

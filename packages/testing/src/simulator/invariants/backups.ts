@@ -1,12 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { SnapshotRecord } from '../disk/records.js';
-import type { Host } from '../host.js';
-
-/** A complete backup, and the last entry whose effects it contains. */
-export interface Backup {
-  readonly bytes: Buffer;
-  readonly index: number;
-}
+import type { Backup, Host } from '../model.js';
 
 const magicBytes = 8;
 const frameHeaderBytes = 8;

@@ -2,7 +2,7 @@ import type { AppendRequest, Message, VoteRequest } from '@raft/core';
 import { blockOf } from '../disk/records.js';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import { missingOf } from '../harm.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 import { ReadIndexWatch } from './read-indexes.js';
 import { StickinessWatch } from './stickiness.js';

@@ -1,12 +1,5 @@
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
-
-/** Who does the work that exactly one node shall do. */
-export interface Duty {
-  readonly host: Host;
-  readonly run: Run;
-  readonly signal: AbortSignal;
-}
 
 /** Faults under which a node may hear too late that its lease has ended. */
 const delaying: readonly string[] = ['clocks', 'late-timers', 'slow-nodes'];

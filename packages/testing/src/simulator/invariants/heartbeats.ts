@@ -1,6 +1,6 @@
 import type { HeartbeatRequest } from '@raft/core';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 
 interface Round {

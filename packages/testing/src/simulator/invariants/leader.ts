@@ -1,7 +1,7 @@
 import type { Configuration } from '@raft/core';
 import { lifeOf } from '../disk/records.js';
 import { inspect, type ProgressView, type ReplicaView } from '../engine/inspect.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 
 interface Leading {

@@ -1,6 +1,12 @@
 import type { Configuration } from '@raft/core';
 import type { BlockRecord, SnapshotRecord } from '../disk/records.js';
-import type { World } from '../world.js';
+
+/** What the ledger needs of the world. */
+interface LedgerContext {
+  readonly options: { readonly application: { readonly snapshotsMayDiffer?: boolean } };
+  readonly hosts: readonly { readonly disk: { readonly hasLostAnswers: boolean } }[];
+  violate(invariant: string, message: string): void;
+}
 
 interface EntrySeen {
   readonly checksum: number;
@@ -33,7 +39,7 @@ export class Ledger {
   /** The terms of a recovered cluster are too large to share one number with an index. */
   private readonly termNumbers = new Map<number, number>();
 
-  constructor(private readonly world: World) {}
+  constructor(private readonly world: LedgerContext) {}
 
   /** Takes over what a lost cluster had committed up to `last`: the recovered one must have exactly that. */
   inherit(old: Ledger, last: number): void {

@@ -2,7 +2,7 @@ import type { Message, VoteRequest } from '@raft/core';
 import { blockOf } from '../disk/records.js';
 import { inspect } from '../engine/inspect.js';
 import { missingOf } from '../harm.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 
 type Fail = (what: string) => void;
 

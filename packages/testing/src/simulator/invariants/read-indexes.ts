@@ -1,6 +1,6 @@
 import type { Message, ReadIndexResponse } from '@raft/core';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 
 /** By so much a follower's clock may be faster, and end its promise earlier: the default of `maxClockDrift`. */

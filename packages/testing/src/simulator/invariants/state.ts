@@ -1,7 +1,7 @@
 import type { Configuration } from '@raft/core';
 import type { ReplicaView, RuntimeView } from '../engine/inspect.js';
 import { missingOf } from '../harm.js';
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 import { LeaderWatch } from './leader.js';
 

@@ -1,10 +1,8 @@
 import type { Message } from '@raft/core';
-import type { SimulatedMachine } from '../application.js';
-import type { LogWatcher } from '../disk/log-image.js';
 import { type BlockRecord, formationOf, incarnationOf, type SnapshotRecord } from '../disk/records.js';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
-import type { Host } from '../host.js';
-import type { Run } from '../run.js';
+import type { Host, HostChecks } from '../model.js';
+import type { Run, SimulatedMachine } from '../run.js';
 import { DeliveryWatch } from './deliveries.js';
 import { HeartbeatWatch } from './heartbeats.js';
 import { checkPromise } from './promises.js';
@@ -14,7 +12,7 @@ import { StateWatch } from './state.js';
 const formationKey = 'f';
 
 /** Everything that one machine does, on its way to the invariants. */
-export class HostWatch implements LogWatcher {
+export class HostWatch implements HostChecks {
   /** By term and incarnation. */
   private readonly votes = new Map<number, Map<string, string>>();
   readonly deliveries: DeliveryWatch;
@@ -31,7 +29,6 @@ export class HostWatch implements LogWatcher {
     this.heartbeats = new HeartbeatWatch(host);
   }
 
-  /** Looks at the node after a step that may have changed it. */
   check(run: Run): void {
     const runtime = inspect(run.node);
     if (runtime === null) return;
@@ -88,7 +85,6 @@ export class HostWatch implements LogWatcher {
     return latest.isVoter;
   }
 
-  /** The node takes its cluster for founded: then every member has accepted that, durably, and there is no other. */
   formed(members: readonly string[]): void {
     const { id: self, disk, world } = this.host;
     const founding = formationOf(disk.durably(formationKey))?.id ?? '';
@@ -100,12 +96,10 @@ export class HostWatch implements LogWatcher {
     }
   }
 
-  /** Whether this machine has voted for the candidate in `term`, on the wire. */
   votedFor(candidate: string, term: number): boolean {
     return [...(this.votes.get(term)?.values() ?? [])].includes(candidate);
   }
 
-  /** A vote leaves: one per term, for ever (§5.2). A member that goes on with other data is another voter. */
   granted(term: number, candidate: string): void {
     this.deliveries.granted(term, candidate);
     const incarnation = incarnationOf(this.host.disk.durably('i'));
@@ -135,7 +129,6 @@ export class HostWatch implements LogWatcher {
 
   // The log on the disk.
 
-  /** A leader replaces the entries from `from` on: the disk may hear of it much later. */
   replaces(run: Run, from: number): void {
     const { ledger } = this.host.world;
     this.givenUp.push({ run, from, committed: ledger.lastCommitted, removedAt: Number.POSITIVE_INFINITY });

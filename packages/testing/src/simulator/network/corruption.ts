@@ -1,6 +1,6 @@
 import type { Message } from '@raft/core';
 import type { Rng } from '../engine/random.js';
-import type { World } from '../world.js';
+import type { World } from '../model.js';
 
 /**
  * Bytes that were changed on the way. The checksum of the frame keeps them from ever being delivered; the codec is

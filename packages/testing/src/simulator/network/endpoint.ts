@@ -1,10 +1,8 @@
-import type { Message, PeerAddress, Transport, TransportContext } from '@raft/core';
-import type { Host } from '../host.js';
+import type { Message, PeerAddress, TransportContext } from '@raft/core';
+import type { Endpoint, Host, Network } from '../model.js';
 import type { Run } from '../run.js';
-import type { Network } from './network.js';
 
-/** The transport of one run of a node. Dead with the run. */
-export class Endpoint implements Transport {
+export class SimulatedEndpoint implements Endpoint {
   context: TransportContext | null = null;
   private readonly peers = new Map<string, PeerAddress>();
   /** The addresses that others stated when they connected: where a peer is answered that was never added. */
@@ -38,7 +36,6 @@ export class Endpoint implements Transport {
     host.crashPoint('afterSend');
   }
 
-  /** Where messages to the peer go; null when nobody knows. */
   addressOf(peerId: string): PeerAddress | null {
     return this.peers.get(peerId) ?? this.heard.get(peerId) ?? null;
   }

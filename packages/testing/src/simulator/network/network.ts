@@ -1,39 +1,11 @@
 import type { Lane, Message, Sender } from '@raft/core';
-import type { Host } from '../host.js';
-import type { World } from '../world.js';
+import type { Endpoint, Host, Network, World } from '../model.js';
 import { Archive, isReplayable } from './archive.js';
+import { calm, type NetworkBehaviour } from './behaviour.js';
 import { damaged } from './corruption.js';
 import { describe } from './describe.js';
-import type { Endpoint } from './endpoint.js';
 import { laneOf } from './lanes.js';
 import type { Cut } from './topology.js';
-
-/** How the network behaves at the moment. Changed by the faults of a seed, and put right for the liveness phase. */
-export interface NetworkBehaviour {
-  minDelayMs: number;
-  /** Of an exponential part that is added. */
-  meanDelayMs: number;
-  dropRate: number;
-  /** Share of losses that the sender's transport notices. */
-  noticed: number;
-  duplicateRate: number;
-  /** Share of messages that overtake others of their lane, which no stream does: replays of what was sent before. */
-  reorderRate: number;
-  corruptRate: number;
-  /** Messages as bytes, through the wire codec. */
-  encoded: boolean;
-}
-
-export const calm: NetworkBehaviour = Object.freeze({
-  minDelayMs: 0.2,
-  meanDelayMs: 0.5,
-  dropRate: 0,
-  noticed: 1,
-  duplicateRate: 0,
-  reorderRate: 0,
-  corruptRate: 0,
-  encoded: false,
-});
 
 /** A connection whose messages take longer than this is given up when the network is put right. */
 const sluggishMs = 1_000;
@@ -55,7 +27,7 @@ interface Link {
 }
 
 /** Carries messages between hosts, and loses, delays and repeats them. */
-export class Network {
+export class SimulatedNetwork implements Network {
   behaviour: NetworkBehaviour = { ...calm };
   readonly archive = new Archive();
   private readonly links = new Map<string, Link>();
@@ -110,7 +82,6 @@ export class Network {
     }
   }
 
-  /** Delivers something that was sent long ago once more. */
   replay(): void {
     const letter = this.archive.draw(this.world.streams.network);
     if (letter === undefined) return;
@@ -144,7 +115,6 @@ export class Network {
     link.filteredUntil = this.world.now + forMs;
   }
 
-  /** The connection breaks: what is on its way is lost, and the sender is told. */
   reset(from: string, to: string): void {
     const link = this.link(from, to);
     link.epoch++;

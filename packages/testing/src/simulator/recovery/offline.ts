@@ -2,8 +2,7 @@ import type { Clock, RaftError, Storage } from '@raft/core';
 import { VirtualClock } from '../clock.js';
 import { VirtualStorage } from '../disk/storage.js';
 import { Violation } from '../engine/violation.js';
-import type { Host } from '../host.js';
-import type { Backup } from '../invariants/backups.js';
+import type { Backup, Host } from '../model.js';
 import { Run } from '../run.js';
 
 type Work = (storage: Storage, clock: Clock) => Promise<void>;

@@ -1,9 +1,7 @@
 import type { DiskCopy } from '../disk/disk.js';
 import { inspect } from '../engine/inspect.js';
-import type { Host } from '../host.js';
-import type { Backup } from '../invariants/backups.js';
+import type { Backup, Host, World } from '../model.js';
 import { DurableMachine } from '../workload/durable-machine.js';
-import type { World } from '../world.js';
 
 /** What a power cut leaves of one machine. */
 export interface StoredHost {

@@ -1,10 +1,9 @@
-import type { Workload } from '../application.js';
+import { harms } from '../draw-plan.js';
 import { startFaults } from '../faults/index.js';
-import type { Host } from '../host.js';
 import { heal, livenessPhase } from '../liveness.js';
+import type { Host, Workload, World } from '../model.js';
 import { Operator } from '../operator.js';
-import { harms } from '../plan.js';
-import { World } from '../world.js';
+import { SimulatedWorld } from '../world.js';
 import { recover, restore } from './offline.js';
 import type { Remains, StoredHost } from './remains.js';
 
@@ -20,7 +19,7 @@ export function successorOf(old: World, remains: Remains): World {
   const faults = old.plan.faults.filter((name) => name !== 'membership' && !harms.includes(name));
   const tuningOf = (node: number) => ({ ...old.plan.tuningOf(node), deadServerCleanup: false });
   const plan = { ...old.plan, faults, safetyMs, tuningOf, beyondBudget: false };
-  const world = new World(old.seed, plan, old.options, old);
+  const world = new SimulatedWorld(old.seed, plan, old.options, old);
   world.ledger.inherit(old.ledger, remains.committed);
   for (const host of world.hosts) {
     host.forgetsPeers = true;

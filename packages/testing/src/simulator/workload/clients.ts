@@ -1,9 +1,7 @@
 import type { ApplyResult, RaftError } from '@raft/core';
-import type { Workload } from '../application.js';
 import { inspect } from '../engine/inspect.js';
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
-import type { World } from '../world.js';
+import type { Host, Workload, World } from '../model.js';
 import { expectedFailures } from './expected-failures.js';
 import { Histories, type Kind } from './histories.js';
 import type { Command, Value } from './objects.js';

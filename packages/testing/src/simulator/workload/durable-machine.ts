@@ -1,4 +1,4 @@
-import type { Host } from '../host.js';
+import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 import { Machine } from './machine.js';
 import { type Command, Objects, type Value } from './objects.js';

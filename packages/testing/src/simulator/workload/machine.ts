@@ -1,7 +1,6 @@
 import type { AppliedEntry } from '@raft/core';
-import type { SimulatedMachine } from '../application.js';
-import type { Host } from '../host.js';
-import type { Run } from '../run.js';
+import type { Host } from '../model.js';
+import type { Run, SimulatedMachine } from '../run.js';
 import { type Command, Objects, type Query, type Value } from './objects.js';
 
 interface Image {

@@ -1,9 +1,8 @@
 import type { ApplyResult, RaftError } from '@raft/core';
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
 import { checkAnswer } from '../invariants/answers.js';
-import type { World } from '../world.js';
-import type { Clients } from './clients.js';
+import type { Host, World } from '../model.js';
+import type { ClientContext } from './client-context.js';
 import type { Recorded } from './histories.js';
 import type { Command, Value } from './objects.js';
 
@@ -48,7 +47,7 @@ export class SessionClients {
 
   constructor(
     private readonly world: World,
-    private readonly clients: Clients,
+    private readonly clients: ClientContext,
   ) {
     this.rng = world.rng.stream('session clients');
   }

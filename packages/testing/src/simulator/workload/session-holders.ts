@@ -1,9 +1,8 @@
 import type { Command as AnyCommand, ApplyResult, ClientSession, RaftError } from '@raft/core';
 import type { Rng } from '../engine/random.js';
-import type { Host } from '../host.js';
+import type { Host, World } from '../model.js';
 import type { Run } from '../run.js';
-import type { World } from '../world.js';
-import type { Clients } from './clients.js';
+import type { ClientContext } from './client-context.js';
 import { expectedFailures } from './expected-failures.js';
 import type { Recorded } from './histories.js';
 import type { Command, Value } from './objects.js';
@@ -34,7 +33,7 @@ export class SessionHolders {
 
   constructor(
     private readonly world: World,
-    private readonly clients: Clients,
+    private readonly clients: ClientContext,
   ) {
     this.rng = world.rng.stream('session holders');
   }
