@@ -19,7 +19,7 @@ process.exitCode = await run(process.argv.slice(2), {
   env: process.env,
   signal: stop.signal,
   async ask(question) {
-    if (process.stdin.isTTY !== true) throw new Error('nobody can be asked');
+    if (process.stdin.isTTY !== true) throw new Error('stdin is not a terminal');
     const terminal = createInterface({ input: process.stdin, output: process.stderr });
     try {
       return await terminal.question(question, { signal: stop.signal });

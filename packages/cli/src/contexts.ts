@@ -43,7 +43,8 @@ export function readContexts(env: Io['env']): Contexts {
 
 function requiredFileOf(env: Io['env']): string {
   const file = fileOf(env);
-  if (file === null) throw new RaftError('RAFT_VALIDATION', 'contexts need a home: set HOME or XDG_CONFIG_HOME');
+  if (file === null)
+    throw new RaftError('RAFT_VALIDATION', 'cannot locate the contexts file: set HOME or XDG_CONFIG_HOME');
   return file;
 }
 

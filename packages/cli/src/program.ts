@@ -24,17 +24,15 @@ import { cliVersion } from './version.js';
 
 function makeProgram(shell: Shell): Command {
   const { io } = shell;
-  const program = new Command('raft').description('Runs, shows and changes Raft clusters.');
+  const program = new Command('raft').description('Runs, inspects and administers Raft clusters.');
   program
     .option('-e, --endpoint <urls>', `the admin API of any node; RAFT_ENDPOINT (else ${defaultEndpoint})`, endpoints)
-    .option('--context <name>', 'a cluster that `raft context add` has named; RAFT_CONTEXT')
+    .option('--context <name>', 'a context saved with `raft context add`; RAFT_CONTEXT')
     .addOption(new Option('-o, --output <format>', 'RAFT_OUTPUT (else table)').choices([...formats]))
-    .addOption(
-      new Option('--timeout <duration>', 'how long an answer may take').argParser(milliseconds).default(30_000, '30s'),
-    )
-    .option('-y, --yes', 'do not ask', false)
+    .addOption(new Option('--timeout <duration>', 'request timeout').argParser(milliseconds).default(30_000, '30s'))
+    .option('-y, --yes', 'skip confirmation prompts', false)
     .option('--dry-run', 'run the checks, and change nothing', false)
-    .version(cliVersion(), '-V, --version', 'the version of this program')
+    .version(cliVersion(), '-V, --version', 'print the version')
     .exitOverride()
     .configureOutput({ writeOut: io.out, writeErr: io.note });
   addClusterCommands(program, shell);
@@ -52,7 +50,7 @@ function makeProgram(shell: Shell): Command {
   addCompletionCommand(program, shell);
   program.addHelpText(
     'after',
-    '\nRAFT_TOKEN is the token for the admin API.\nExit codes: 0 healthy, 1 error, 2 degraded, 3 no quorum, 4 no node answers.\nData go to the output, notes to the error output.',
+    '\nRAFT_TOKEN is the token for the admin API.\nExit codes: 0 healthy, 1 error, 2 degraded, 3 no quorum, 4 no node reachable.\nData goes to stdout, diagnostics to stderr.',
   );
   return program;
 }

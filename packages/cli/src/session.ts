@@ -99,8 +99,7 @@ export class Session {
         return { client, status: await client.status() };
       } catch (error) {
         if (i === urls.length - 1) {
-          if (url === defaultEndpoint)
-            this.io.note('say where a node is with --endpoint, RAFT_ENDPOINT or a context\n');
+          if (url === defaultEndpoint) this.io.note('specify a node with --endpoint, RAFT_ENDPOINT or a context\n');
           throw error;
         }
         this.io.note(`${url}: ${RaftError.from(error).message}\n`);
@@ -120,7 +119,7 @@ export class Session {
     if (this.isDry(what)) return false;
     if (this.options.yes) return true;
     const answer = await this.io.ask(`${what}? [y/N] `).catch(() => {
-      throw new RaftError('RAFT_VALIDATION', `${what}? Say --yes: nobody is there to answer`);
+      throw new RaftError('RAFT_VALIDATION', `${what}? Cannot prompt for confirmation: pass --yes`);
     });
     const isYes = /^y(es)?$/i.test(answer.trim());
     if (!isYes) this.io.note('nothing was changed\n');

@@ -79,11 +79,11 @@ describe('changing', () => {
     const target = cluster.members.find(({ node }) => !node.isLeader)!.node.nodeId;
     expect((await raft(['leader', 'transfer', '--to', target], env, ['no'])).code).toBe(0);
     expect((await raft(['leader', 'transfer', '--to', target, '--dry-run'], env)).notes).toContain(
-      `would hand leadership to ${target}`,
+      `would transfer leadership to ${target}`,
     );
     expect((await raft(['leader', 'transfer', '--to', target], env)).notes).toContain('--yes');
     expect(cluster.leader.node.nodeId).toBe(before);
-    expect((await raft(['leader', 'transfer', '--to', target, '-y'], env)).out).toBe(`${target} leads\n`);
+    expect((await raft(['leader', 'transfer', '--to', target, '-y'], env)).out).toBe(`${target} is the leader\n`);
   });
 
   it('--dry-run changes nothing, whatever the command', async () => {
@@ -127,9 +127,9 @@ it('the exit code says how the cluster is, also without a leader', async () => {
   await gone!.node.stop({ graceful: false });
   const here = { RAFT_ENDPOINT: leader.server.url };
   await expect.poll(async () => (await raft(['status'], here)).code, { timeout: 30_000 }).toBe(2);
-  expect((await raft(['status'], here)).notes).toContain('2 of 3 voters heard, 0 more may fail');
+  expect((await raft(['status'], here)).notes).toContain('2 of 3 voters reachable, 0 more may fail');
   await Promise.all(others.map(({ node }) => node.stop({ graceful: false })));
   await expect.poll(async () => (await raft(['status'], here)).code, { timeout: 30_000 }).toBe(3);
-  expect((await raft(['status'], here)).notes).toContain('may be old');
+  expect((await raft(['status'], here)).notes).toContain('may be stale');
   expect((await raft(['status'], { RAFT_ENDPOINT: 'http://127.0.0.1:1/consensus' })).code).toBe(4);
 });

@@ -11,7 +11,7 @@ it('certificates are made, renewed and shown', async () => {
   const dir = ['--dir', join(folder, 'certs')];
   expect((await raft(['certs', 'init', ...dir])).code).toBe(0);
   expect((await raft(['certs', 'issue', 'node-1', '10.0.0.1', ...dir])).code).toBe(0);
-  expect((await raft(['certs', 'init', ...dir])).notes).toContain('is there already');
+  expect((await raft(['certs', 'init', ...dir])).notes).toContain('already exists');
   expect((await raft(['certs', 'renew', 'node-1', ...dir])).code).toBe(0);
   const { out, code } = await raft(['certs', 'inspect', join(folder, 'certs', 'node-1.crt')]);
   expect([code, out]).toEqual([0, expect.stringMatching(/CN=node-1 +\d+/)]);

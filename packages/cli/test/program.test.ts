@@ -126,7 +126,7 @@ it('the log of a stopped node is shown and checked, and a damaged one is not bel
     expect.objectContaining({ nodeId: 'solo', firstIndex: 1, voters: 'solo' }),
   ]);
   const verified = await inTerminal(['log', 'verify', ...config]);
-  expect(verified).toEqual({ code: 0, text: expect.stringContaining(`PASS: entries 1 to ${lastIndex} are whole`) });
+  expect(verified).toEqual({ code: 0, text: expect.stringContaining(`PASS: entries 1 to ${lastIndex} are intact`) });
 
   const dumped = await inPipe(['log', 'dump', ...config]);
   const lines = dumped.text
@@ -156,8 +156,8 @@ it('a terminal shows colours and how far long work is, unless it is asked for no
   const backup = join(folder, 'a.backup');
   const shown = await inTerminal(['backup', backup]);
   const steps = shown.text.split('\u001b[K');
-  expect([shown.code, steps]).toEqual([0, ['', expect.stringMatching(/^[\d.]+ MiB$/), `${backup} is whole\n`]]);
-  expect((await inPipe(['backup', backup])).text).toBe(`${backup} is whole\n`);
+  expect([shown.code, steps]).toEqual([0, ['', expect.stringMatching(/^[\d.]+ MiB$/), `${backup} is intact\n`]]);
+  expect((await inPipe(['backup', backup])).text).toBe(`${backup} is intact\n`);
   expect((await inTerminal(['members'], { NO_COLOR: undefined })).text).toContain('\u001b[32mactive\u001b[0m');
   expect((await inTerminal(['members'])).text).not.toContain('\u001b');
 }, 120_000);
@@ -188,7 +188,7 @@ it.each([
   ['perf', /^(PASS|FAIL): \d+ writes per second.*\n(PASS|FAIL): the slowest took/],
   ['disk', /^(PASS|FAIL): a synced write takes/],
   ['clock', /^PASS: the clocks differ by 0 ms/],
-  ['network', /^(PASS|FAIL): a answers in [\d.]+ ms/],
+  ['network', /^(PASS|FAIL): a responds in [\d.]+ ms/],
 ])(
   'check %s says PASS or FAIL, and so does the exit code',
   async (what, line) => {

@@ -21,7 +21,7 @@ it('what a cluster holds goes into a file, and from there into the storage of a 
   await using cluster = await Cluster.start(['a', 'b', 'c']);
   const env = { RAFT_ENDPOINT: cluster.members[0]!.server.url };
   await expect.poll(async () => (await raft(['apply', 'set', '{"key":"x","value":7}'], env)).code).toBe(0);
-  expect(await raft(['backup', backup], env)).toMatchObject({ code: 0, out: `${backup} is whole\n` });
+  expect(await raft(['backup', backup], env)).toMatchObject({ code: 0, out: `${backup} is intact\n` });
   expect(readdirSync(folder)).toEqual(['cluster.backup']);
   expect(statSync(backup).mode & 0o077, 'others cannot read it').toBe(0);
 
@@ -31,7 +31,7 @@ it('what a cluster holds goes into a file, and from there into the storage of a 
   const restored = await raft(['restore', backup, ...config, '-y']);
   expect(restored).toMatchObject({ code: 0, notes: '', out: expect.stringContaining('d has the state of entry') });
   expect((await raft(['restore', backup, ...config, '-y'])).code).toBe(1);
-  expect(await raft(['storage', 'check', ...config])).toMatchObject({ code: 0, out: 'no damage was found\n' });
+  expect(await raft(['storage', 'check', ...config])).toMatchObject({ code: 0, out: 'no corruption was found\n' });
   expect(await raft(['storage', 'compact', ...config])).toMatchObject({ code: 0, out: 'compacted\n' });
   expect((await raft(['storage', 'rekey', ...config])).notes).toContain('encrypt');
 

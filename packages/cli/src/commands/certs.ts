@@ -32,34 +32,34 @@ async function read(dir: string, name: string): Promise<CertificateAndKey> {
 async function checkNew(dir: string, name: string): Promise<void> {
   const present = Object.values(fileNames(dir, name)).find((path) => existsSync(path));
   if (present !== undefined)
-    throw new RaftError('RAFT_VALIDATION', `nothing was written: ${present} is there already; choose another --dir`);
+    throw new RaftError('RAFT_VALIDATION', `nothing was written: ${present} already exists; choose another --dir`);
   await checkWritable(dir, { mayCreate: true });
 }
 
 /** Commands for the certificates of a cluster: they work on files. */
 export function addCertificateCommands(program: Command, { io, act }: Shell): void {
   const certs = program.command('certs').description('certificates for TLS between nodes');
-  const withDir = (command: Command): Command => command.option('--dir <folder>', 'where the files are', 'certs');
+  const withDir = (command: Command): Command => command.option('--dir <folder>', 'the certificate directory', 'certs');
   withDir(certs.command('init'))
-    .description('make an authority: ca.crt and ca.key')
+    .description('create a certificate authority: ca.crt and ca.key')
     .action(
       act(async ({ dir }: Folder, command: Command) => {
         await checkNew(dir, 'ca');
-        if (isDry(command, io, `make an authority in ${dir}`)) return ExitCode.healthy;
+        if (isDry(command, io, `create a certificate authority in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(fileNames(dir, 'ca'), await createAuthority());
-        io.out(`${dir}/ca.crt and ${dir}/ca.key: give the first to every node, and the second to nobody\n`);
+        io.out(`${dir}/ca.crt and ${dir}/ca.key: copy ca.crt to every node, and keep ca.key secret\n`);
         return ExitCode.healthy;
       }),
     );
   withDir(certs.command('issue'))
     .argument('<node-id>')
-    .argument('[hosts...]', 'names and addresses under which it is reached')
-    .description('make the certificate of a node')
+    .argument('[hosts...]', 'host names and IP addresses of the node')
+    .description('issue the certificate of a node')
     .action(
       act(async (nodeId: string, hosts: string[], { dir }: Folder, command: Command) => {
         const issued = await issueCertificate({ authority: await read(dir, 'ca'), nodeId, hosts });
         await checkNew(dir, nodeId);
-        if (isDry(command, io, `make the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
+        if (isDry(command, io, `issue the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(fileNames(dir, nodeId), issued);
         io.out(`${dir}/${nodeId}.crt and ${dir}/${nodeId}.key\n`);
         return ExitCode.healthy;
@@ -67,22 +67,22 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     );
   withDir(certs.command('renew'))
     .argument('<node-id>')
-    .description('replace the certificate of a node by one that lives longer; a running node takes it over')
+    .description('renew the certificate of a node; a running node reloads it')
     .action(
       act(async (nodeId: string, { dir }: Folder, command: Command) => {
         const [authority, current] = await Promise.all([read(dir, 'ca'), read(dir, nodeId)]);
         const renewed = await renewCertificate({ authority, ...current });
         await checkWritable(dir);
-        if (isDry(command, io, `replace the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
+        if (isDry(command, io, `renew the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(fileNames(dir, nodeId), renewed, { replace: true });
-        io.out(`${dir}/${nodeId}.crt is new\n`);
+        io.out(`${dir}/${nodeId}.crt was renewed\n`);
         return ExitCode.healthy;
       }),
     );
   certs
     .command('inspect')
     .argument('<file>')
-    .description('whose a certificate is, and for how long')
+    .description('show the subject and validity of a certificate')
     .action(
       act(async (file: string, _, command: Command) => {
         const found = inspectCertificates(await readFile(file, 'utf8'));

@@ -43,15 +43,15 @@ const slowWriteMs = 500;
 
 /** Whether the surroundings are good enough: a line with PASS or FAIL for each. */
 export function addCheckCommands(program: Command, { io, act }: Shell): void {
-  const check = program.command('check').description('whether disk, network and clocks are good enough');
+  const check = program.command('check').description('check disk, network, clock and write performance');
   const tell = (verdicts: readonly Verdict[]): ExitCode => {
     for (const { pass, text } of verdicts) io.out(`${painted(pass ? 'PASS' : 'FAIL', io)}: ${text}\n`);
     return verdicts.every(({ pass }) => pass) ? ExitCode.healthy : ExitCode.degraded;
   };
   check
     .command('disk')
-    .argument('[folder]', 'on the disk that a node will use', '.')
-    .description('how long a small synced write takes')
+    .argument('[folder]', 'a directory on the disk that the node will use', '.')
+    .description('measure the latency of a small synced write')
     .action(
       act(async (folder: string, _, command: Command) => {
         await checkWritable(folder);
@@ -75,7 +75,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     );
   check
     .command('network')
-    .description('how long each member takes to answer')
+    .description('measure the response time of each member')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
@@ -83,15 +83,15 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
         const verdicts = status.cluster.nodes.map(async ({ id, adminUrl }) => {
           if (adminUrl === null) return { pass: false, text: `${id}: its URL is not known` };
           if ((await session.statusOf({ id, adminUrl })) === null) {
-            return { pass: false, text: `${id} does not answer at ${adminUrl}` };
+            return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           }
           const client = session.client(adminUrl);
           const times = await timed(10, () => client.send('GET', '/livez')).catch(() => null);
-          if (times === null) return { pass: false, text: `${id} does not answer at ${adminUrl}` };
+          if (times === null) return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           const ms = median(times);
           return {
             pass: ms <= slowAnswerMs,
-            text: `${id} answers in ${ms.toFixed(1)} ms (up to ${slowAnswerMs} is good)`,
+            text: `${id} responds in ${ms.toFixed(1)} ms (up to ${slowAnswerMs} is good)`,
           };
         });
         return tell(await Promise.all(verdicts));
@@ -99,7 +99,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     );
   check
     .command('clock')
-    .description("how far the node's clock is from this one")
+    .description('measure the clock skew between the node and this machine')
     .action(
       act(async (_, command: Command) => {
         const { client } = await Session.of(command, io).anyNode();
@@ -115,7 +115,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     );
   check
     .command('perf')
-    .description('how fast the cluster writes: empty entries, which change nothing')
+    .description('measure write throughput with empty entries, which change no state')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
@@ -127,7 +127,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
         const times = (await Promise.all(each)).flat();
         const perSecond = Math.round((times.length * 1_000) / (performance.now() - startedAt));
         const slowest = Math.max(...times);
-        const rate = `${perSecond} writes per second from ${clients} clients (from ${fewWrites} on is good)`;
+        const rate = `${perSecond} writes per second from ${clients} clients (${fewWrites} or more is good)`;
         return tell([
           { pass: perSecond >= fewWrites, text: rate },
           {

@@ -55,18 +55,18 @@ function codeOf({ cluster }: NodeStatus, rows: readonly MemberRow[]): ExitCode {
 
 function summaryOf({ cluster }: NodeStatus): string {
   const { leader, term, healthyNodes, clusterSize, quorumSize, hasQuorum } = cluster;
-  if (!hasQuorum) return 'WITHOUT A QUORUM: nothing can be written, and what follows may be old';
+  if (!hasQuorum) return 'WITHOUT A QUORUM: nothing can be written, and this status may be stale';
   const led = `led by ${leader} in term ${term}`;
   if (healthyNodes === null) return led;
-  return `${led}; ${healthyNodes} of ${clusterSize} voters heard, ${healthyNodes - quorumSize} more may fail`;
+  return `${led}; ${healthyNodes} of ${clusterSize} voters reachable, ${healthyNodes - quorumSize} more may fail`;
 }
 
 /** Commands that look at the cluster. */
 export function addClusterCommands(program: Command, { io, act }: Shell): void {
   program
     .command('status')
-    .description('the cluster and its members, as they see themselves')
-    .option('--watch [seconds]', 'look again and again')
+    .description('show the status of the cluster, as each member reports it')
+    .option('--watch [seconds]', 'refresh periodically')
     .action(
       act((options: { watch?: string | true }, command: Command) => {
         const session = Session.of(command, io);
@@ -82,7 +82,9 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
           }
           session.print.rows('members', rows, memberView);
           if (rows.some(({ own, status: heard }) => own === null && heard === null))
-            io.note('how a member does that cannot be asked itself is known to the leader: name it with --endpoint\n');
+            io.note(
+              'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint\n',
+            );
           session.exitCode = codeOf(status, rows);
           return session.exitCode;
         });
@@ -90,7 +92,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('members')
-    .description('the members, as the cluster knows them')
+    .description('list the members of the cluster')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
@@ -100,7 +102,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('health')
-    .description('what the checks of the node have found')
+    .description('show the health checks of the node')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
@@ -124,7 +126,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('why')
-    .description('why the node is not ready, does not lead or refuses writes')
+    .description('explain why the node is not ready, is not the leader or rejects writes')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
@@ -135,8 +137,8 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('events')
-    .description('what has happened on the node lately')
-    .option('--follow', 'go on with what happens from now on, until Ctrl-C', false)
+    .description('show recent events of the node')
+    .option('--follow', 'stream new events until Ctrl-C', false)
     .action(
       act(async ({ follow }: { follow: boolean }, command: Command) => {
         const session = Session.of(command, io);
@@ -156,7 +158,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('metrics')
-    .description('the metrics of the node, as Prometheus reads them')
+    .description('print the metrics of the node in Prometheus format')
     .action(
       act(async (_, command: Command) => {
         io.out(await (await Session.of(command, io).anyNode()).client.metrics());

@@ -44,7 +44,7 @@ export function addCompletionCommand(program: Command, { io, act }: Shell): void
   program
     .command('completion')
     .argument('<shell>', 'bash, zsh or fish')
-    .description('what your shell needs to complete these commands')
+    .description('print a shell completion script')
     .action(
       act((shell: string) => {
         const all = words(program);

@@ -12,7 +12,7 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
   config
     .command('validate')
     .argument('<file>')
-    .description('say everything that is wrong with a file')
+    .description('report every problem in a configuration file')
     .action(
       act(async (file: string) => {
         const { warnings } = await loadConfig(file, { env: io.env });
@@ -24,7 +24,7 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
   config
     .command('show')
     .argument('<file>')
-    .description('what a file, the environment and the defaults come to; secrets masked')
+    .description('show the effective configuration (file, environment and defaults), with secrets masked')
     .action(
       act(async (file: string, _, command: Command) => {
         const shown = describeConfig((await loadConfig(file, { env: io.env })).config);
@@ -44,13 +44,13 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     );
   config
     .command('reload')
-    .description('have the node read its configuration again')
+    .description('reload the configuration of the node')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
         const { client } = await session.anyNode();
         const result = await (session.options.dryRun ? client.checkReload().catch(unlessNoRoute) : client.reload());
-        session.isDry('have the node read its configuration again');
+        session.isDry('reload the configuration of the node');
         if (result !== undefined) session.print.one('reload', result as object);
         return ExitCode.healthy;
       }),

@@ -7,18 +7,19 @@ import type { Shell } from '../shell.js';
 
 /** Commands for the names of clusters: they change a file of the user's, and no cluster. */
 export function addContextCommands(program: Command, { io, act }: Shell): void {
-  const context = program.command('context').description('names for the clusters that you look after');
+  const context = program.command('context').description('manage contexts: saved endpoints and tokens');
   context
     .command('add')
     .argument('<name>')
-    .description('keep --endpoint, and the token in RAFT_TOKEN, under a name; the first one is used from then on')
+    .description('save --endpoint and RAFT_TOKEN as a context; the first context becomes the current one')
     .action(
       act(async (name: string, _, command: Command) => {
         const { endpoint } = command.optsWithGlobals<Flags>();
         const token = io.env.RAFT_TOKEN;
-        if (endpoint === undefined) throw new RaftError('RAFT_VALIDATION', 'say --endpoint URL: where the cluster is');
+        if (endpoint === undefined)
+          throw new RaftError('RAFT_VALIDATION', 'pass --endpoint URL: the admin API of the cluster');
         const { current, contexts } = await contextsToChange(io.env);
-        if (isDry(command, io, `keep ${endpoint.join(', ')} as ${name}`)) return ExitCode.healthy;
+        if (isDry(command, io, `save ${endpoint.join(', ')} as ${name}`)) return ExitCode.healthy;
         const added = { endpoint, ...(token !== undefined && { token }) };
         writeContexts(io.env, { current: current ?? name, contexts: { ...contexts, [name]: added } });
         io.out(`${name} is ${endpoint.join(', ')}${token === undefined ? '' : ', with a token'}\n`);
@@ -28,20 +29,20 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
   context
     .command('use')
     .argument('<name>')
-    .description('have commands go to this one')
+    .description('set the current context')
     .action(
       act(async (name: string, _, command: Command) => {
         const known = await contextsToChange(io.env);
         contextNamed(known, name);
-        if (isDry(command, io, `have commands go to ${name}`)) return ExitCode.healthy;
+        if (isDry(command, io, `switch to context ${name}`)) return ExitCode.healthy;
         writeContexts(io.env, { ...known, current: name });
-        io.out(`commands go to ${name}\n`);
+        io.out(`switched to context ${name}\n`);
         return ExitCode.healthy;
       }),
     );
   context
     .command('list')
-    .description('the names that there are')
+    .description('list the contexts')
     .action(
       act((_, command: Command) => {
         const { current, contexts } = readContexts(io.env);
@@ -62,15 +63,15 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
   context
     .command('remove')
     .argument('<name>')
-    .description('forget a name, and its token')
+    .description('remove a context and its token')
     .action(
       act(async (name: string, _options: object, command: Command) => {
         const known = await contextsToChange(io.env);
         contextNamed(known, name);
-        if (isDry(command, io, `forget ${name}, and its token`)) return ExitCode.healthy;
+        if (isDry(command, io, `remove context ${name} and its token`)) return ExitCode.healthy;
         const { [name]: _, ...contexts } = known.contexts;
         writeContexts(io.env, { current: known.current === name ? null : known.current, contexts });
-        io.out(`${name} is forgotten\n`);
+        io.out(`removed context ${name}\n`);
         return ExitCode.healthy;
       }),
     );

@@ -27,10 +27,10 @@ async function stored(path: string, { env }: Io): Promise<Storage> {
 
 /** What is wrong with a storage, a sentence each. */
 export function problemsOf({ damaged, lostUpTo, lastIndex, nodeId }: StoredNode): string[] {
-  if (nodeId === null && damaged.length === 0) return ['no node has kept anything here'];
+  if (nodeId === null && damaged.length === 0) return ['the storage holds no node data'];
   const records = damaged.map((name) => `damaged: ${name}`);
   if (lostUpTo === null) return records;
-  return [...records, `the log can be read up to entry ${lastIndex}, and went on to ${lostUpTo}`];
+  return [...records, `the log can be read up to entry ${lastIndex}, but extended to entry ${lostUpTo}`];
 }
 
 /** Text where the bytes are text, as commands in JSON are; else in hexadecimal. */
@@ -60,12 +60,14 @@ function shown({ command, configuration, session, ...entry }: StoredEntry, withC
 
 /** Commands for the log of a node that does not run: they change nothing. */
 export function addLogCommands(program: Command, { io, act }: Shell): void {
-  const log = program.command('log').description('look at the log of a node that does not run; nothing is changed');
+  const log = program.command('log').description('inspect the log of a stopped node (read-only)');
   const configured = (name: string): Command => {
-    return log.command(name).requiredOption('-c, --config <file>', 'of the node, which must not run');
+    return log
+      .command(name)
+      .requiredOption('-c, --config <file>', 'the configuration file of the node, which must be stopped');
   };
   configured('inspect')
-    .description('whose the storage is, where its log begins and ends, its snapshot and its members')
+    .description('show the node identity, log range, snapshot and members')
     .action(
       act(async ({ config }: WithConfig, command: Command) => {
         const found = await RaftNode.inspect(await stored(config, io));
@@ -83,7 +85,7 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
       }),
     );
   configured('verify')
-    .description('read every record of the log and the snapshot, and check it')
+    .description('verify every record of the log and the snapshot')
     .action(
       act(async ({ config }: WithConfig) => {
         const found = await RaftNode.inspect(await stored(config, io));
@@ -92,20 +94,20 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
         if (problems.length > 0) return ExitCode.degraded;
         const { firstIndex, lastIndex, snapshot } = found;
         const pass = painted('PASS', io);
-        io.out(`${pass}: entries ${firstIndex} to ${lastIndex} are whole and follow each other\n`);
+        io.out(`${pass}: entries ${firstIndex} to ${lastIndex} are intact and contiguous\n`);
         io.out(
           snapshot === null
             ? `${pass}: there is no snapshot\n`
-            : `${pass}: the snapshot of entry ${snapshot.index} is whole\n`,
+            : `${pass}: the snapshot of entry ${snapshot.index} is intact\n`,
         );
         return ExitCode.healthy;
       }),
     );
   configured('dump')
     .option('--from <index>', 'the first entry', wholeNumber)
-    .option('--limit <count>', 'how many at most', wholeNumber)
-    .option('--commands', 'also what the commands say')
-    .description('a line of JSON for each entry')
+    .option('--limit <count>', 'the maximum number of entries', wholeNumber)
+    .option('--commands', 'include the command payloads')
+    .description('print one line of JSON for each entry')
     .action(
       act(async ({ config, from, limit, commands = false }: DumpOptions) => {
         const range = { ...(from !== undefined && { from }), ...(limit !== undefined && { limit }) };

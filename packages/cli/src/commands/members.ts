@@ -11,7 +11,7 @@ function addressOf(text: string): { readonly address: string; readonly port: num
   const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+)):(\d+)$/.exec(text) ?? [];
   const address = bracketed ?? plain;
   if (address !== undefined && Number(port) > 0 && Number(port) < 65_536) return { address, port: Number(port) };
-  throw new RaftError('RAFT_VALIDATION', `'${text}' must be HOST:PORT, where the others reach the node`);
+  throw new RaftError('RAFT_VALIDATION', `'${text}' must be HOST:PORT, the advertised address of the node`);
 }
 
 const waitHelp = 'wait for an unreachable node until --timeout, instead of 5 seconds';
@@ -37,16 +37,16 @@ async function change<T>(
   return (await session.confirms(what)) ? call({ dryRun: false }) : null;
 }
 
-/** Commands that change who takes part. */
+/** Commands that change the cluster membership. */
 export function addMemberCommands(program: Command, { io, act }: Shell): void {
-  const member = program.command('member').description('change who takes part');
+  const member = program.command('member').description('change the cluster membership');
   member
     .command('add')
     .argument('<id>')
-    .argument('<address>', 'HOST:PORT, where the others reach it')
-    .option('--learner', 'it stays without a vote until it is promoted')
+    .argument('<address>', 'the advertised address, as HOST:PORT')
+    .option('--learner', 'keep it a learner (non-voting) until it is promoted')
     .option('--wait', waitHelp)
-    .description('add a member: it catches up, and then votes')
+    .description('add a member: it catches up as a learner, then becomes a voter')
     .action(
       act(
         async (
@@ -69,7 +69,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
   member
     .command('update')
     .argument('<id>')
-    .argument('<address>', 'HOST:PORT, where the others reach it from now on')
+    .argument('<address>', 'the new advertised address, as HOST:PORT')
     .description('change the address of a member')
     .action(
       act(async (id: string, where: string, _, command: Command) => {
@@ -89,9 +89,9 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
       }),
     );
   const changes = {
-    remove: ['take a member out', (id: string) => `remove ${id} from the cluster`, 'removeNode', 'was removed'],
-    promote: ['give a learner a vote', (id: string) => `give ${id} a vote`, 'promoteNode', 'votes'],
-    demote: ['take the vote of a member', (id: string) => `take the vote of ${id}`, 'demoteNode', 'votes no longer'],
+    remove: ['remove a member', (id: string) => `remove ${id} from the cluster`, 'removeNode', 'was removed'],
+    promote: ['promote a learner to voter', (id: string) => `promote ${id} to voter`, 'promoteNode', 'is a voter'],
+    demote: ['demote a voter to learner', (id: string) => `demote ${id} to learner`, 'demoteNode', 'is a learner'],
   } as const;
   for (const [name, [description, what, method, text]] of Object.entries(changes)) {
     member
@@ -121,7 +121,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .command('replace')
     .argument('<old>')
     .argument('<new>', 'the same id for a member that has lost its disk')
-    .argument('<address>', 'HOST:PORT of the new one')
+    .argument('<address>', 'the address of the new member, as HOST:PORT')
     .option('--wait', waitHelp)
     .description('reset a member that has lost its disk, or add a member and then remove another')
     .action(
@@ -135,7 +135,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
           const reset = await change(session, `reset ${id} for empty storage at ${where}`, (guard) =>
             client.replaceNode(target, { ...guard, wait }),
           );
-          const next = reset?.pending ? `: start it at ${where} with empty storage, and it gets its vote back` : '';
+          const next = reset?.pending ? `: start it at ${where} with empty storage, and it becomes a voter again` : '';
           if (reset !== null) session.print.one('change', reset, `${id} was reset${next}`);
           return ExitCode.healthy;
         }
@@ -146,10 +146,10 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
         const done = await change(session, `replace ${old} by ${id} at ${where}`, async (guard) => {
           const added = await client.addNode(target, { ...guard, wait });
           if (guard.dryRun) return added;
-          io.note(`${id} votes; removing ${old}\n`);
+          io.note(`${id} is a voter; removing ${old}\n`);
           return client.removeNode(old);
         });
-        if (done !== null) session.print.one('change', done, `${id} has taken the place of ${old}`);
+        if (done !== null) session.print.one('change', done, `${id} has replaced ${old}`);
         return ExitCode.healthy;
       }),
     );
@@ -166,10 +166,10 @@ function checkTransfer(status: NodeStatus, to: string | undefined): void {
 }
 
 function addLeaderCommands(program: Command, { io, act }: Shell): void {
-  const leader = program.command('leader').description('who leads, and hand leadership over');
+  const leader = program.command('leader').description('show the leader, or transfer leadership');
   leader
     .command('show', { isDefault: true })
-    .description('who leads')
+    .description('show the leader')
     .action(
       act(async (_, command: Command) => {
         const session = Session.of(command, io);
@@ -184,18 +184,19 @@ function addLeaderCommands(program: Command, { io, act }: Shell): void {
       await checkRole(client, 'admin');
       checkTransfer(status, to);
     }
-    if (!(await session.confirms(`hand leadership to ${to ?? 'the member that is furthest'}`))) return ExitCode.healthy;
+    if (!(await session.confirms(`transfer leadership to ${to ?? 'the most up-to-date member'}`)))
+      return ExitCode.healthy;
     const result = await client.transferLeadership(to);
-    session.print.one('leader', result, `${result.leader} leads`);
+    session.print.one('leader', result, `${result.leader} is the leader`);
     return ExitCode.healthy;
   };
   leader
     .command('transfer')
-    .option('--to <id>', 'who shall lead; without it, whoever is furthest')
-    .description('hand leadership over')
+    .option('--to <id>', 'the new leader (default: the most up-to-date member)')
+    .description('transfer leadership')
     .action(act((options: { to?: string }, command: Command) => handOver(Session.of(command, io), options.to)));
   leader
     .command('stepdown')
-    .description('have the leader hand over to whoever is furthest')
+    .description('transfer leadership to the most up-to-date member')
     .action(act((_, command: Command) => handOver(Session.of(command, io), undefined)));
 }

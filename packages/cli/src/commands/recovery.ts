@@ -18,7 +18,7 @@ interface WithConfig {
 }
 
 const configFlag = '-c, --config <file>';
-const configHelp = 'of the node, which must not run';
+const configHelp = 'the configuration file of the node, which must be stopped';
 
 /** Commands for the day on which something is gone. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
@@ -46,14 +46,14 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         } finally {
           await rm(partial, { force: true });
         }
-        io.out(`${file} is whole\n`);
+        io.out(`${file} is intact\n`);
         return ExitCode.healthy;
       }),
     );
   backups
     .command('verify')
     .argument('<file>')
-    .description('read a backup to its end and check it; needs no cluster')
+    .description('verify a whole backup file; needs no cluster')
     .action(
       act(async (file: string, _, command: Command) => {
         const { size } = await stat(file);
@@ -68,7 +68,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .command('restore')
     .argument('<file>')
     .requiredOption(configFlag, configHelp)
-    .description('fill an empty storage from a backup; nodes restored from the same backup form one cluster')
+    .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
       act(async (file: string, { config: path }: WithConfig, command: Command) => {
         const session = Session.of(command, io);
@@ -100,7 +100,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
   program
     .command('recover')
     .requiredOption(configFlag, configHelp)
-    .description('after a majority is lost for good: go on with this member alone, and say what may be lost')
+    .description('after permanent loss of a majority: continue with this member alone, and report what may be lost')
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
         const session = Session.of(command, io);
@@ -123,7 +123,10 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
 /** What cannot be taken back takes more than one key. */
 async function confirmByName({ io, options }: Session, nodeId: string): Promise<void> {
   if (options.yes) return;
-  const typed = await io.ask(`This cannot be taken back. Type the node's id to go on: `).catch(() => '');
+  const typed = await io.ask(`This cannot be undone. Type the node's id to continue: `).catch(() => '');
   if (typed.trim() === nodeId) return;
-  throw new RaftError('RAFT_VALIDATION', `nothing was changed: '${typed.trim()}' is not '${nodeId}'; or say --yes`);
+  throw new RaftError(
+    'RAFT_VALIDATION',
+    `nothing was changed: '${typed.trim()}' is not '${nodeId}'; to skip the prompt, pass --yes`,
+  );
 }

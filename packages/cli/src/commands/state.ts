@@ -15,7 +15,7 @@ function parsed(text: string): unknown {
 }
 
 function example(line: string): string {
-  return `\nWhat there is to say depends on the state machine. To the replicated map of \`raft start\`:\n  ${line}`;
+  return `\nThe format depends on the state machine. For the replicated map of \`raft start\`:\n  ${line}`;
 }
 
 const levels = ['linearizable', 'lease', 'bounded', 'local'] as const;
@@ -44,7 +44,7 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
     .command('read')
     .argument('[query]', 'JSON')
     .option('--consistency <level>', `one of ${levels.join(', ')}`, 'linearizable')
-    .description('ask the state machine')
+    .description('query the state machine')
     .addHelpText('after', example(`raft read '{"type":"get","key":"greeting"}'`))
     .action(
       act(async (query: string | undefined, options: { consistency: string }, command: Command) => {

@@ -19,7 +19,7 @@ interface Upkeep {
 
 /** Commands for the storage of a node that does not run. */
 export function addStorageCommands(program: Command, { io, act }: Shell): void {
-  const storage = program.command('storage').description('look after the storage of a node that does not run');
+  const storage = program.command('storage').description('maintain the storage of a stopped node');
   const withStore = async (path: string, work: (store: Storage & Upkeep) => Promise<ExitCode>): Promise<ExitCode> => {
     const { storage: store } = await createStorage(path, { env: io.env, existing: true });
     await store.open();
@@ -31,10 +31,10 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
   };
   const needs = (what: string): RaftError => new RaftError('RAFT_VALIDATION', `this kind of storage has no ${what}`);
   const configured = (command: Command): Command => {
-    return command.requiredOption('-c, --config <file>', 'of the node, which must not run');
+    return command.requiredOption('-c, --config <file>', 'the configuration file of the node, which must be stopped');
   };
   configured(storage.command('check'))
-    .description('look for damage; nothing is changed')
+    .description('check for corruption (read-only)')
     .action(
       act(async ({ config: path }: WithConfig) => {
         const problems = await withStoreProblems(path).catch((error: unknown) => {
@@ -42,17 +42,17 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
           throw error;
         });
         for (const problem of problems) io.out(`${forOperators(problem)}\n`);
-        if (problems.length === 0) io.out('no damage was found\n');
+        if (problems.length === 0) io.out('no corruption was found\n');
         return problems.length === 0 ? ExitCode.healthy : ExitCode.degraded;
       }),
     );
   configured(storage.command('compact'))
-    .description('give free space back to the file system')
+    .description('return free space to the file system')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
         return withStore(path, async (store) => {
           if (store.compact === undefined) throw needs('compaction: it frees space by itself');
-          if (isDry(command, io, 'write the storage anew without its free space')) return ExitCode.healthy;
+          if (isDry(command, io, 'rewrite the storage to reclaim free space')) return ExitCode.healthy;
           await store.compact();
           io.out('compacted\n');
           return ExitCode.healthy;
@@ -60,14 +60,14 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
       }),
     );
   configured(storage.command('rekey'))
-    .description('encrypt everything under the present key, so that previous keys are no longer needed')
+    .description('re-encrypt all records with the current key, so that previous keys are no longer needed')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
         return withStore(path, async (store) => {
           if (store.rekey === undefined) throw needs('encryption: set security.enable_encryption');
-          if (isDry(command, io, 'encrypt every record under the present key')) return ExitCode.healthy;
+          if (isDry(command, io, 're-encrypt every record with the current key')) return ExitCode.healthy;
           await store.rekey();
-          io.out('every record is under the present key\n');
+          io.out('every record is encrypted with the current key\n');
           return ExitCode.healthy;
         });
       }),

@@ -28,7 +28,7 @@ export async function raft(
     env,
     ask: async () => {
       const answer = left.shift();
-      if (answer === undefined) throw new Error('nobody can be asked');
+      if (answer === undefined) throw new Error('stdin is not a terminal');
       return answer;
     },
     signal,
