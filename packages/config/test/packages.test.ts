@@ -38,7 +38,7 @@ async function refusalOf(config: Config): Promise<string> {
   return (await promisify(execFile)(process.execPath, ['program.mjs'], { cwd: directory })).stdout;
 }
 
-it('a package that is named and not installed is told with the command that installs it', async () => {
+it('a package that is named and not installed is told with where to read how to install it', async () => {
   const observability = { metrics: { enabled: false } };
   const refusal = await refusalOf({
     node_id: 'a',
@@ -47,11 +47,11 @@ it('a package that is named and not installed is told with the command that inst
     observability,
   });
   expect(refusal).toContain('RAFT_INVALID_CONFIG "transport.type: grpc" needs @raft/transport-grpc');
-  expect(refusal).toMatch(/to install it: npm install @raft\/transport-grpc @raft\/storage-lmdb\n$/);
+  expect(refusal).toMatch(/install\.md#from-tarballs to install @raft\/transport-grpc @raft\/storage-lmdb\n$/);
 });
 
 it('the README names the packages that the defaults need', async () => {
-  const [, missing = ''] = /npm install (.+)/.exec(await refusalOf({ node_id: 'a' }))!;
+  const [, missing = ''] = /to install (.+)/.exec(await refusalOf({ node_id: 'a' }))!;
   const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
   const named = readme.slice(0, readme.indexOf('## Quick start')).match(/@[\w-]+\/[\w-]+/g);
   expect(named).toEqual(expect.arrayContaining(missing.split(' ')));

@@ -7,6 +7,7 @@ import { checkBundles, programText } from './bundles.mjs';
 import { runGettingStarted } from './getting-started.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
+import { nodeOf } from './site.mjs';
 import { checkImportsAndTypes, entryPoints } from './types.mjs';
 
 /** @typedef {'npm' | 'pnpm'} Manager */
@@ -80,7 +81,7 @@ export async function alone({ site, node, manager }, source) {
 }
 
 /**
- * The getting-started program under other runtimes, and with the newest SQLite driver.
+ * The getting-started program under other runtimes, and with the newest SQLite driver, which Node 20 must decline.
  * @param {Route} route
  */
 export async function otherRuntimes(route) {
@@ -89,6 +90,8 @@ export async function otherRuntimes(route) {
   for (const runtime of ['bun', 'deno run -A']) await runGettingStarted(project, { runtime });
   await project.run(`${add(route.manager)} better-sqlite3@13`);
   await runGettingStarted(project, { runtime: 'node --no-experimental-sqlite' });
+  const onNode20 = await project.run(`! "${nodeOf(20).file}" "${join(route.site.tools, 'tsx')}" node.mts 1`);
+  if (!onNode20.includes('npm install better-sqlite3@12')) throw new Error(`Node 20 got no advice:\n${onNode20}`);
 }
 
 /**

@@ -110,7 +110,7 @@ export function load<N extends PackageName>(name: N): ReturnType<Packages[N]['lo
 }
 
 /**
- * Rejects unless every package is installed that `config` names, with the one command that installs what is missing.
+ * Rejects unless every package is installed that `config` names, and lists all that is missing.
  * A part that is `given` is not needed from a package.
  */
 export async function checkPackages(
@@ -127,9 +127,9 @@ export async function checkPackages(
   const missing = names.filter((_, index) => !found[index]);
   if (missing.length === 0) return;
   const reasons = missing.map((name) => `"${packages[name].by}" needs ${name}`).join(', ');
-  throw new RaftError('RAFT_INVALID_CONFIG', `${reasons}; to install it: npm install ${missing.join(' ')}`, {
-    details: { packages: missing },
-  });
+  // Not `npm install NAME`: a package of that name on a registry is not ours.
+  const message = `${reasons}; see docs/install.md#from-tarballs to install ${missing.join(' ')}`;
+  throw new RaftError('RAFT_INVALID_CONFIG', message, { details: { packages: missing } });
 }
 
 async function isInstalled(name: PackageName): Promise<boolean> {

@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import type Database from 'better-sqlite3';
 import type { SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
 import { importNative } from './import-native.js';
@@ -24,8 +25,20 @@ function connect(database: Database.Database): SqliteConnection {
   };
 }
 
+/** Version 13 needs Node 22. An older Node dies of a segmentation fault at its first connection, which cannot be caught. */
+function crashesThisNode(): boolean {
+  if (Number.parseInt(process.versions.node, 10) >= 22) return false;
+  try {
+    const { version } = createRequire(import.meta.url)('better-sqlite3/package.json') as { readonly version: string };
+    return Number.parseInt(version, 10) >= 13;
+  } catch {
+    return false;
+  }
+}
+
 /** The synchronous driver over the npm package `better-sqlite3`. Rejects when it is not installed or not built. */
 export async function loadBetterSqlite3(): Promise<SqliteDriver> {
+  if (crashesThisNode()) throw new Error(`better-sqlite3 13 and newer do not run on Node ${process.version}`);
   const { default: BetterSqlite3 } = await importNative<{ default: typeof Database }>('better-sqlite3');
   // The package loads its native part with the first connection: find out now, while another driver can be picked.
   new BetterSqlite3(':memory:').close();

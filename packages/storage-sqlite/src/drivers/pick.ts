@@ -14,7 +14,7 @@ interface Candidate {
 /** In order of preference: nothing to install, then the faster of the two to install. */
 const candidates = {
   'node:sqlite': { load: loadNodeSqlite, remedy: 'run Node 22.13 or newer' },
-  'better-sqlite3': { load: loadBetterSqlite3, remedy: 'npm install better-sqlite3' },
+  'better-sqlite3': { load: loadBetterSqlite3, remedy: 'npm install better-sqlite3@12' },
   sqlite3: { load: loadSqlite3, remedy: 'npm install sqlite3' },
 } as const satisfies Record<string, Candidate>;
 
