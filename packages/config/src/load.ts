@@ -85,7 +85,7 @@ const isList = (source: ConfigSource | readonly ConfigSource[]): source is reado
   Array.isArray(source);
 
 export function missingFile(file: string, verb: 'must' | 'should'): ConfigProblem {
-  const message = `${file}: the file does not exist, but ${verb}; without it there are only the environment and the defaults`;
+  const message = `${file}: the file does not exist, but ${verb}; only the environment and the defaults apply`;
   return { path: '', source: file, line: null, value: null, rule: 'exist', nearest: null, message };
 }
 

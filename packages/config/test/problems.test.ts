@@ -136,7 +136,7 @@ describe('the keys of a configuration', () => {
       'when there are peers',
     ],
     ['bootstrap_expect', { bootstrap_expect: 3 }, 'when discovery.type (static) is static'],
-    ['advertise_addr', { discovery: { type: 'consul' } }, 'no address that others can dial'],
+    ['advertise_addr', { discovery: { type: 'consul' } }, 'not an address that other nodes can dial'],
     ['discovery.token', { discovery: { type: 'dns', token: 'x' } }, 'unless discovery.type (dns) is consul'],
     ['discovery.password', { discovery: { type: 'etcd', username: 'x' }, bind_addr: 'a' }, 'together with'],
     ['raft.election_timeout_min', { raft: { heartbeat_interval: 501 } }, 'twice raft.heartbeat_interval (501ms)'],

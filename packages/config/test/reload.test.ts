@@ -142,10 +142,10 @@ describe('a configuration that is read again', () => {
     const { node, write } = await running('', { write: (line) => text.push(line) });
     write('observability: { logging: { enable_structured: false } }');
     expect((await node.reload()).applied).toEqual(['observability.logging.enable_structured']);
-    expect(text.at(-1)).toMatch(/^\[.+\] INFO: the configuration was read again/);
+    expect(text.at(-1)).toMatch(/^\[.+\] INFO: the configuration was reloaded/);
     write('');
     await node.reload();
-    expect(JSON.parse(text.at(-1)!)).toMatchObject({ message: 'the configuration was read again' });
+    expect(JSON.parse(text.at(-1)!)).toMatchObject({ message: 'the configuration was reloaded' });
   });
 
   it('begins and ends metrics, whose counters go on when something else changes', async () => {
@@ -173,7 +173,7 @@ describe('a configuration that is read again', () => {
     write('raft: { apply_timeout: never }');
     const refused = expect.objectContaining({
       level: 'error',
-      message: expect.stringMatching(/^a changed configuration was refused/),
+      message: expect.stringMatching(/^the changed configuration was rejected/),
     });
     await vi.waitFor(() => expect(lines).toContainEqual(refused), 30_000);
     expect(node.config.raft.apply_timeout).toBe(5_000);

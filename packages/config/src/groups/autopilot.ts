@@ -2,19 +2,19 @@ import { defaultTuning as defaults } from '@raft/core';
 import { type GroupConfig, group, key } from '../schema/key.js';
 import { count, duration, flag } from '../schema/value-type.js';
 
-export const autopilot = group('When a new member may vote, and what becomes of dead ones.', {
+export const autopilot = group('Promotion of learners and removal of dead members.', {
   stabilization_time: key(
-    'How long a learner must have been healthy before it gets a vote.',
+    'How long a learner must have been healthy before it is promoted to voter.',
     duration(),
     defaults.stabilizationTimeMs,
   ),
   max_trailing_entries: key(
-    'A learner further behind the leader is not healthy.',
+    'A learner that lags the leader by more than this is unhealthy.',
     count({ min: 1 }),
     defaults.maxTrailingEntries,
   ),
   last_contact_threshold: key(
-    'A learner whose answer is overdue by more is not healthy.',
+    'A learner whose response is overdue by more than this is unhealthy.',
     duration({ min: 1 }),
     defaults.lastContactThresholdMs,
   ),

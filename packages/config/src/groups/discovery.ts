@@ -3,7 +3,7 @@ import { choice, duration, flag, list, secret, text } from '../schema/value-type
 
 export const discovery = group('How nodes find each other. It never decides who is a member.', {
   type: key(
-    '`static` knows only `peers`; the others ask a registry for addresses.',
+    '`static` knows only `peers`; the others query a registry for addresses.',
     choice(['static', 'dns', 'consul', 'etcd', 'kubernetes']),
     'static',
   ),
@@ -12,24 +12,24 @@ export const discovery = group('How nodes find each other. It never decides who 
     list(text()),
     [],
   ),
-  namespace: optionalKey('For `kubernetes` and `etcd`: what keeps the nodes apart from those of others.', text(), {
+  namespace: optionalKey('For `kubernetes` and `etcd`: the namespace that separates these nodes from others.', text(), {
     otherwise: "`default`, in Kubernetes the pod's own",
   }),
   service_name: key(
-    'Under which the nodes are registered: one name for each cluster. For `dns` the name that is looked up.',
+    'The name under which the nodes register, one for each cluster. For `dns` the name that is looked up.',
     text(),
     'raft',
   ),
   refresh_interval: key(
-    'The longest time between two looks, also where changes are told.',
+    'The maximum interval between polls of the registry, even when changes are watched.',
     duration({ min: 1 }),
     30_000,
   ),
-  timeout: key('How long an answer may take.', duration({ min: 1 }), 10_000),
+  timeout: key('The timeout of a registry request.', duration({ min: 1 }), 10_000),
   ttl: key('For `consul` and `etcd`: how long a registration outlives its node.', duration({ min: 1_000 }), 60_000),
-  enable_watch: key('Be told of changes at once. `false`: look every `refresh_interval`.', flag(), true),
+  enable_watch: key('Watch the registry for changes. `false`: poll every `refresh_interval`.', flag(), true),
   auto_join: key(
-    'A node that belongs to no cluster asks the one that it finds to be added. `false`: it waits for an operator.',
+    'A node that belongs to no cluster requests to join the one that it discovers. `false`: it waits for an operator.',
     flag(),
     true,
   ),
@@ -38,7 +38,7 @@ export const discovery = group('How nodes find each other. It never decides who 
   username: optionalKey('For `etcd`: the user.', text()),
   password: optionalKey('For `etcd`: the password of `username`.', secret()),
   label_selector: optionalKey('For `kubernetes`: only endpoint slices with these labels.', text()),
-  port_name: optionalKey('For `kubernetes`: the name of the port at which nodes talk.', text(), {
+  port_name: optionalKey('For `kubernetes`: the name of the port for traffic between nodes.', text(), {
     otherwise: '`raft`, or the only port',
   }),
   kubeconfig: optionalKey('For `kubernetes`: a kubeconfig file.', text(), {

@@ -14,7 +14,7 @@ const peer = z.strictObject({
 /** The keys that stand in no group. */
 export const nodeKeys = {
   node_id: requiredKey('The name of this node: unique in the cluster, and the same at every start.', id),
-  cluster_id: key('The name of the cluster. Nodes of another one are refused.', text(), 'default'),
+  cluster_id: key('The name of the cluster. Nodes of other clusters are rejected.', text(), 'default'),
   bind_addr: key('The address to listen on for other nodes; `0.0.0.0` is every IPv4 address.', address(), '0.0.0.0'),
   bind_port: optionalKey('The port to listen on for other nodes; 0 is any free one.', listeningPort(), {
     otherwise: "this node's entry in `peers`, else 7000",
@@ -22,12 +22,12 @@ export const nodeKeys = {
   advertise_addr: optionalKey('The address at which other nodes reach this one.', address(), {
     otherwise: "this node's entry in `peers`, else `bind_addr`",
   }),
-  advertise_port: optionalKey('The port that goes with it.', port(), {
+  advertise_port: optionalKey('The port at which other nodes reach this one.', port(), {
     otherwise: "this node's entry in `peers`, else `bind_port`",
   }),
   peers: key(
-    'The founding members, this node among them, the same list on each. Only the first start uses it: afterwards the ' +
-      'stored members hold. Empty: wait to be added to an existing cluster.',
+    'The initial members, including this node; the same list on every node. Used only at bootstrap: afterwards the ' +
+      'stored membership applies. Empty: wait to be added to an existing cluster.',
     {
       schema: z.array(peer, { error: () => 'a list of members, each with id, address and port' }),
       name: 'list of members',
@@ -40,7 +40,7 @@ export const nodeKeys = {
     [],
   ),
   bootstrap_expect: optionalKey(
-    'Instead of `peers`: form the cluster once exactly this many nodes have registered in the discovery.',
+    'Instead of `peers`: bootstrap the cluster once exactly this many nodes have registered with discovery.',
     count({ min: 1 }),
   ),
 };

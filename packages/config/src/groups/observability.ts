@@ -4,49 +4,44 @@ import { choice, duration, flag, ratio, text } from '../schema/value-type.js';
 
 const live = { live: true };
 
-const metrics = group("Numbers for Prometheus, at `GET /metrics` of the administrators' interface.", {
-  enabled: key('Collect them.', flag(), true, live),
+const metrics = group('Prometheus metrics, at `GET /metrics` of the admin API.', {
+  enabled: key('Collect metrics.', flag(), true, live),
   collection_interval: key(
-    'The time that speeds and percentiles are about: best as long as between two looks of Prometheus.',
+    'The window for rates and percentiles. Set it to the scrape interval of Prometheus.',
     duration({ min: 1 }),
     defaults.statsPeriodMs,
     live,
   ),
   prefix: key(
-    'What the names begin with.',
+    'The prefix of metric names.',
     text('letters, digits and underscores', /^[a-zA-Z_][a-zA-Z0-9_]*$/),
     'raft_',
     live,
   ),
-  enable_detailed_metrics: key('Also those of each peer, and the histograms.', flag(), true, live),
+  enable_detailed_metrics: key('Also collect per-peer metrics and histograms.', flag(), true, live),
 });
 
-const tracing = group('Spans for OpenTelemetry, by the SDK that the program has set up.', {
-  enabled: key('Make them.', flag(), false, live),
+const tracing = group('OpenTelemetry spans, through the SDK that the application has set up.', {
+  enabled: key('Create spans.', flag(), false, live),
   service_name: key('The name of the tracer.', text(), 'raft', live),
   sample_rate: key(
-    'The share of the writes outside of any trace that begin one. Those within one are always part of it.',
+    'The fraction of untraced writes that start a trace. Writes within an existing trace are always traced.',
     ratio(),
     0.1,
     live,
   ),
 });
 
-const logging = group('What the node says about itself.', {
-  level: key(
-    'The least important lines that are written.',
-    choice(['trace', 'debug', 'info', 'warn', 'error', 'silent']),
-    'info',
-    live,
-  ),
+const logging = group('The log output of the node.', {
+  level: key('The minimum log level.', choice(['trace', 'debug', 'info', 'warn', 'error', 'silent']), 'info', live),
   enable_structured: key(
-    'One JSON object a line. `false`: text for people. A `logger` of your own writes as it does.',
+    'One JSON object per line. `false`: human-readable text. Does not affect a custom `logger`.',
     flag(),
     true,
     live,
   ),
   log_raft_details: key(
-    'Also every message between nodes, and whatever else is at the level `debug`.',
+    'Also log every message between nodes, and everything else at level `debug`.',
     flag(),
     false,
     live,

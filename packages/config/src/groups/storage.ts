@@ -19,7 +19,7 @@ const sqlite = group('Only for `type: sqlite`.', {
   page_cache: key('Bytes of the database kept in memory.', size({ min: 64 * KiB }), 16 * MiB),
   mmap_size: key('Bytes of the file that are read through a memory map.', size({ max: 0x7fff0000 }), 0),
   wal_checkpoint_size: key(
-    'Bytes of the write-ahead log after which they are moved into the database.',
+    'Bytes of the write-ahead log that trigger a checkpoint into the database.',
     size({ min: 64 * KiB }),
     4 * MiB,
   ),
@@ -30,23 +30,19 @@ const mergeTree = (type: string) =>
   group(`Only for \`type: ${type}\`.`, {
     cache_size: key('Bytes of the database kept in memory.', size({ min: 64 * KiB, max: maxBufferBytes }), 16 * MiB),
     write_buffer: key(
-      'Bytes that gather in memory before they become a sorted file. More: faster under load, slower to start after a crash.',
+      'Bytes buffered in memory before they are flushed to a sorted file. Larger is faster under load, but slower to start after a crash.',
       size({ min: 64 * KiB, max: maxBufferBytes }),
       16 * MiB,
     ),
   });
 
 const lmdb = group('Only for `type: lmdb`.', {
-  map_size: key(
-    'Bytes of address space that the file is mapped to at first. It grows by itself.',
-    size({ min: MiB }),
-    256 * MiB,
-  ),
+  map_size: key('The initial size of the memory map. It grows automatically.', size({ min: MiB }), 256 * MiB),
 });
 
 const postgres = group('Only for `type: postgres`.', {
   dsn: optionalKey(
-    'Where the database is: `postgres://user:password@host/database`.',
+    'The connection URL: `postgres://user:password@host/database`.',
     secret('an address that begins with postgres://', /^postgres(ql)?:\/\//),
   ),
   schema: optionalKey(
@@ -57,7 +53,7 @@ const postgres = group('Only for `type: postgres`.', {
     },
   ),
   timeout: key(
-    'How long the server may be away before a write fails, and the node stops.',
+    'How long the server may be unreachable before a write fails and the node stops.',
     duration({ min: 100, max: 3_600_000 }),
     30_000,
   ),
@@ -70,13 +66,13 @@ const postgres = group('Only for `type: postgres`.', {
 
 export const storage = group('Where the log, the votes and the snapshots of this node are kept.', {
   type: key(
-    'The store. `memory` forgets everything when the process ends. `badger`, `boltdb` and `pebble` are taken for ' +
-      '`level`, `lmdb` and `rocksdb`, their kin.',
+    'The store. `memory` loses all data when the process exits. `badger`, `boltdb` and `pebble` are aliases of ' +
+      '`level`, `lmdb` and `rocksdb`.',
     choice([...storageTypes, ...aliases]),
     'sqlite',
   ),
   path: key(
-    'The directory of the store, on a local disk. It is created, and belongs to one node alone. `postgres` and ' +
+    'The directory of the store, on a local disk. It is created if missing, and must not be shared between nodes. `postgres` and ' +
       '`memory` need none.',
     text(),
     './data/consensus',
@@ -92,16 +88,12 @@ export const storage = group('Where the log, the votes and the snapshots of this
     true,
   ),
   max_batch_size: key(
-    'Entries in one write; the smaller one of this and `raft.replication_batch_size` counts.',
+    'The maximum entries per write; the smaller of this and `raft.replication_batch_size` applies.',
     count({ min: 1 }),
     5_000,
   ),
-  max_batch_delay: key(
-    'How long a write waits for more entries. 0: it takes what is there.',
-    duration({ max: 1_000 }),
-    0,
-  ),
-  compact_on_start: key('Give free space back to the file system at every start.', flag(), false),
+  max_batch_delay: key('How long a write waits for more entries. 0: no wait.', duration({ max: 1_000 }), 0),
+  compact_on_start: key('Return free space to the file system at every start.', flag(), false),
   sqlite,
   level: mergeTree('level'),
   rocksdb: mergeTree('rocksdb'),

@@ -96,7 +96,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   reload(): Promise<ReloadResult> {
     const reload = this.#reloaded.then(() => this.#reload());
     this.#reloaded = reload.catch((error: unknown) => {
-      this.#logger.error({ err: error }, 'a changed configuration was refused, and what was in effect stays');
+      this.#logger.error({ err: error }, 'the changed configuration was rejected; the previous one stays in effect');
     });
     return reload;
   }
@@ -154,7 +154,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     for (const companion of this.#companions) companion.adopt?.(next);
     this.tellOfConfig(changes, applied);
     for (const { path, message } of warnings) this.#logger.warn({ key: path }, message);
-    this.#logger.info({ applied, restart }, 'the configuration was read again');
+    this.#logger.info({ applied, restart }, 'the configuration was reloaded');
     if (restart.length > 0) this.#logger.warn({ restart }, 'some changed keys take effect after a restart');
     return { applied, restart };
   }

@@ -41,7 +41,8 @@ function requireData(config: ResolvedConfig): void {
   rejectChangedType(config);
   const kind = storageKind(config.storage);
   if (kind === 'postgres') return;
-  if (kind === 'memory') throw new RaftError('RAFT_INVALID_CONFIG', 'storage.type is memory: it keeps nothing');
+  if (kind === 'memory')
+    throw new RaftError('RAFT_INVALID_CONFIG', 'storage.type is memory: it stores nothing on disk');
   const { path } = storageOptions(config)[kind];
   if (existsSync(path)) return;
   throw new RaftError('RAFT_INVALID_CONFIG', `there is no ${path}: correct storage.path, or start the node once`);

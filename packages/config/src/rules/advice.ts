@@ -10,7 +10,7 @@ export const advice: readonly Rule[] = [
   },
   {
     key: 'peers',
-    must: 'have an odd number of members: one more that makes it even lets no more of them fail',
+    must: 'have an odd number of members: an even number tolerates no more failures than one member fewer',
     holds: ({ peers }) => peers.length % 2 === 1 || peers.length === 0,
   },
   {
@@ -20,7 +20,7 @@ export const advice: readonly Rule[] = [
   },
   {
     key: 'storage.type',
-    must: 'not be memory: a node that forgets its votes and its log may not return to its cluster',
+    must: 'not be memory: a node that loses its votes and its log cannot rejoin its cluster',
     holds: ({ storage }) => storage.type !== 'memory',
   },
   ...Object.entries(storageAliases).map(([alias, type]) => ({
@@ -30,17 +30,17 @@ export const advice: readonly Rule[] = [
   })),
   {
     key: 'security.skip_verify',
-    must: 'be false: anybody can pose as a node',
+    must: 'be false: anyone can impersonate a node',
     holds: ({ security }) => !security.skip_verify,
   },
   {
     key: 'security.enable_mtls',
-    must: 'be true where `security.enable_tls` is, or there be a `security.cluster_secret`: anybody can pose as a node',
+    must: 'be true where `security.enable_tls` is, or there be a `security.cluster_secret`: anyone can impersonate a node',
     holds: ({ security }) => !security.enable_tls || security.enable_mtls || security.cluster_secret !== undefined,
   },
   {
     key: 'security.cluster_secret',
-    must: 'have 16 characters or more: a shorter one can be found by trying them all on one recorded handshake',
+    must: 'have 16 characters or more: a shorter one can be brute-forced from one recorded handshake',
     holds: ({ security: { cluster_secret } }) => cluster_secret === undefined || cluster_secret.reveal().length >= 16,
   },
   {
@@ -55,7 +55,7 @@ export const advice: readonly Rule[] = [
   },
   {
     key: 'admin_api.enable_auth',
-    must: 'be true when there is an `admin_api.api_key` or `admin_api.tokens`: nobody is asked for it',
+    must: 'be true when there is an `admin_api.api_key` or `admin_api.tokens`: no token is required',
     holds: ({ admin_api }) =>
       admin_api.enable_auth || (admin_api.api_key === undefined && admin_api.tokens.length === 0),
   },

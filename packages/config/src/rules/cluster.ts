@@ -41,12 +41,12 @@ export const clusterRules: readonly Rule[] = [
   },
   {
     key: 'bootstrap_expect',
-    must: 'be left out when `discovery.type` is static: nobody registers there',
+    must: 'be left out when `discovery.type` is static, which has no registry',
     holds: ({ discovery, bootstrap_expect }) => bootstrap_expect === undefined || discovery.type !== 'static',
   },
   {
     key: 'advertise_addr',
-    must: 'be set when this node registers at `discovery.type` and `bind_addr` is no address that others can dial',
+    must: 'be set when this node registers at `discovery.type` and `bind_addr` is not an address that other nodes can dial',
     holds: (config) => !registersItself(config) || !isWildcard(config.bind_addr) || config.advertise_addr !== undefined,
   },
   ...Object.entries(ownKeys).map(([name, types]) => ({
