@@ -55,7 +55,7 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     app.all(pattern, () => notAllowed(atPath));
   }
   app.notFound(({ req }) => {
-    const message = `there is nothing at ${req.path}; GET ${base}/openapi.json lists what there is`;
+    const message = `there is nothing at ${req.path}; GET ${base}/openapi.json lists the routes`;
     return refusal(node, new RaftError('RAFT_NODE_NOT_FOUND', message));
   });
   app.onError((error) => refusal(node, reworded(error, options)));

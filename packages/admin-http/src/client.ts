@@ -184,7 +184,7 @@ export class AdminClient {
     const timeout = new AbortController();
     const timeoutMs = this.options.timeoutMs ?? 30_000;
     // The node gives up first, and says why.
-    const late = (): void => timeout.abort(new Error(`no answer within ${timeoutMs} ms`));
+    const late = (): void => timeout.abort(new Error(`no response within ${timeoutMs} ms`));
     const timer = setTimeout(late, timeoutMs + answerMs);
     try {
       const limited = `${path}${path.includes('?') ? '&' : '?'}timeout=${Math.ceil(timeoutMs)}ms`;
@@ -237,7 +237,7 @@ export class AdminClient {
   private async contentOf(response: Response, method: string): Promise<Response> {
     if (response.ok || typeOf(response).startsWith('application/json')) return response;
     await response.body?.cancel();
-    throw unreachable(this.url, method, new Error(`HTTP ${response.status}, and not as a node says it`));
+    throw unreachable(this.url, method, new Error(`HTTP ${response.status}, but not a response of the admin API`));
   }
 }
 
@@ -266,5 +266,5 @@ function errorOf({ code, detail, details, retryable, indeterminate, leader, lead
 function unreachable(url: string, method: string, cause: unknown): RaftError {
   const why = cause instanceof Error ? ((cause.cause as Error | undefined)?.message ?? cause.message) : String(cause);
   const outcome = method === 'GET' ? { retryable: true } : { indeterminate: true };
-  return new RaftError('RAFT_CONNECTION_FAILED', `no answer from ${url}: ${why}`, { cause, ...outcome });
+  return new RaftError('RAFT_CONNECTION_FAILED', `no response from ${url}: ${why}`, { cause, ...outcome });
 }

@@ -16,8 +16,8 @@ const problem: Json = {
     code: { type: 'string', description: 'Stable: RAFT_NOT_LEADER and the like.' },
     leader: { type: ['string', 'null'] },
     leaderUrl: { type: ['string', 'null'] },
-    retryable: { type: 'boolean', description: 'Repeating the request may help and cannot do the work twice.' },
-    indeterminate: { type: 'boolean', description: 'The work may have been done.' },
+    retryable: { type: 'boolean', description: 'A retry may succeed, and cannot apply the request twice.' },
+    indeterminate: { type: 'boolean', description: 'The request may have taken effect.' },
     details: { type: 'object' },
   },
 };
@@ -43,7 +43,10 @@ function operationOf({ path, role, summary, query, body, status = 200 }: Route):
     ...(query === undefined ? [] : queryParameters(query)),
     ...queryParameters(timeoutQuery),
   ];
-  const refusals = { description: 'Refused, or failed.', content: { 'application/problem+json': { schema: problem } } };
+  const refusals = {
+    description: 'The request was rejected or failed.',
+    content: { 'application/problem+json': { schema: problem } },
+  };
   return {
     summary,
     parameters,

@@ -27,7 +27,7 @@ export interface AdminServer {
 export function adminServer(node: AnyNode, options: AdminServerOptions = {}): AdminServer {
   const { host = '127.0.0.1', access, allowUnauthenticated = false } = options;
   if (access === undefined && !isLoopback(host) && !allowUnauthenticated) {
-    const what = `the admin API would listen on ${host} and let everybody do everything`;
+    const what = `the admin API would listen on ${host} without authentication`;
     throw new RaftError(
       'RAFT_INVALID_CONFIG',
       `${what}: set the option access, listen on 127.0.0.1, or set allowUnauthenticated`,
@@ -67,7 +67,7 @@ class Server implements AdminServer {
     const { host = '127.0.0.1', tls, pathPrefix = '/consensus' } = this.options;
     const bound = this.server.address();
     if (bound === null || typeof bound === 'string') {
-      throw new RaftError('RAFT_NOT_STARTED', 'the URL of the admin API is known once it was started');
+      throw new RaftError('RAFT_NOT_STARTED', 'the URL of the admin API is not known until it has started');
     }
     const name = host === '0.0.0.0' || host === '::' ? 'localhost' : isIP(host) === 6 ? `[${host}]` : host;
     return `${tls === undefined ? 'http' : 'https'}://${name}:${bound.port}${pathPrefix}`;
@@ -77,7 +77,7 @@ class Server implements AdminServer {
     const { host = '127.0.0.1', port = 8_080 } = this.options;
     return new Promise((resolve, reject) => {
       this.server.once('error', (cause: NodeJS.ErrnoException) => {
-        const why = cause.code === 'EADDRINUSE' ? 'another program has the port; choose another one' : cause.message;
+        const why = cause.code === 'EADDRINUSE' ? 'the port is in use; choose another one' : cause.message;
         reject(
           new RaftError('RAFT_TRANSPORT_UNAVAILABLE', `the admin API cannot listen on ${host}:${port}: ${why}`, {
             cause,
@@ -122,7 +122,7 @@ class Server implements AdminServer {
     } catch (error) {
       // Mostly the fault of the client, which chooses both the URL and the error that quotes it.
       const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));
-      this.logger.warn({ path, reason }, 'a request could not be answered');
+      this.logger.warn({ path, reason }, 'a request failed');
       if (!response.headersSent) response.writeHead(400);
       response.end();
     }

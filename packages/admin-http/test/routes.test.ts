@@ -49,7 +49,7 @@ describe('what a node says about itself', () => {
   });
 
   it('the probes list their checks when asked, and leave some out', async () => {
-    expect((await ask('GET', '/readyz?verbose')).body).toMatch(/\[\+\] leader: . leads[\s\S]*ok\n$/);
+    expect((await ask('GET', '/readyz?verbose')).body).toMatch(/\[\+\] leader: . is the leader[\s\S]*ok\n$/);
     expect((await ask('GET', '/readyz?verbose&exclude=leader,applied')).body).not.toContain('leader');
   });
 

@@ -15,7 +15,7 @@ export function refuseForeignPages({ method, headers, url }: Request, allowedOri
   if (allowedOrigins.includes(origin) || allowedOrigins.includes('*')) return;
   throw new RaftError(
     'RAFT_FORBIDDEN',
-    `pages of ${origin} may change nothing here; add it to corsOrigins if they shall`,
+    `the origin ${origin} is not allowed to make changes; to allow it, add it to corsOrigins`,
   );
 }
 
@@ -26,6 +26,6 @@ export function refuseForeignPages({ method, headers, url }: Request, allowedOri
 export function refuseForeignNames({ url }: Request): void {
   const { hostname } = new URL(url);
   if (hostname === 'localhost' || hostname.endsWith('.localhost') || isIP(hostname.replace(/[[\]]/g, '')) !== 0) return;
-  const next = 'ask 127.0.0.1, or set the option access, or set allowUnauthenticated behind a proxy';
-  throw new RaftError('RAFT_FORBIDDEN', `this machine is not asked under the name ${hostname}: ${next}`);
+  const next = 'use 127.0.0.1, or set the option access, or set allowUnauthenticated behind a proxy';
+  throw new RaftError('RAFT_FORBIDDEN', `the host name ${hostname} is not allowed: ${next}`);
 }

@@ -13,5 +13,5 @@ export const duration = z
 
 /** What every route takes besides its own. */
 export const timeoutQuery = z.object({
-  timeout: duration.optional().describe('How long to wait at most: 500ms, 2s, 1m.'),
+  timeout: duration.optional().describe('The timeout: 500ms, 2s, 1m.'),
 });

@@ -19,7 +19,10 @@ export async function bodyOf(request: Request, maxBytes: number): Promise<unknow
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new RaftError('RAFT_VALIDATION', `the body is no JSON: ${(cause as Error).message}`, { fatal: false, cause });
+    throw new RaftError('RAFT_VALIDATION', `the body is not valid JSON: ${(cause as Error).message}`, {
+      fatal: false,
+      cause,
+    });
   }
 }
 
@@ -29,7 +32,7 @@ async function textOf(request: Request, maxBytes: number): Promise<string> {
   for await (const chunk of request.body ?? []) {
     bytes += chunk.length;
     if (bytes > maxBytes) {
-      const message = `the body has more than ${maxBytes} bytes; send less`;
+      const message = `the body has more than ${maxBytes} bytes; send a smaller body`;
       throw new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { maxBodyBytes: maxBytes } });
     }
     chunks.push(chunk);

@@ -21,7 +21,7 @@ function readiness(node: AnyNode): readonly Check[] {
   const storage = node.health().checks.find(({ name }) => name === 'storage');
   return [
     { name: 'running', ok: node.state === 'running', message: `the node is ${node.state}` },
-    { name: 'leader', ok: isLed, message: isLed ? `${node.leader} leads` : node.why() },
+    { name: 'leader', ok: isLed, message: isLed ? `${node.leader} is the leader` : node.why() },
     {
       name: 'applied',
       ok: commitIndex - lastApplied <= maxBehind,
@@ -41,7 +41,7 @@ function probe(checks: readonly Check[], verbose: boolean): Response {
 }
 
 const probeQuery = z.strictObject({
-  verbose: z.string().optional().describe('Lists the checks also when all is well.'),
+  verbose: z.string().optional().describe('Lists the checks even when all pass.'),
   exclude: z.string().optional().describe('Checks to leave out, separated by commas.'),
 });
 
@@ -58,7 +58,7 @@ export const healthRoutes: readonly Route[] = [
     method: 'GET',
     path: '/livez',
     role: null,
-    summary: 'Whether the process lives. Never fails because others are away: restarting would not help.',
+    summary: 'Liveness. Never fails because other nodes are unreachable: a restart would not help.',
     query: probeQuery,
     handle: ({ node, query, options }) => {
       const isAlive = node.state !== 'failed' && node.state !== 'stopped';
@@ -70,7 +70,7 @@ export const healthRoutes: readonly Route[] = [
     method: 'GET',
     path: '/readyz',
     role: null,
-    summary: 'Whether requests should come here: a leader is known, the state is up to date, the storage works.',
+    summary: 'Readiness: a leader is known, the state is up to date, the storage works.',
     query: probeQuery,
     handle: ({ node, query, options }) => {
       const excluded = query.exclude?.split(',') ?? [];
@@ -93,9 +93,9 @@ export const healthRoutes: readonly Route[] = [
     method: 'GET',
     path: '/health/detailed',
     role: 'read',
-    summary: 'Every check with what it found, how long it took, and what to do.',
+    summary: 'Every check with its result, duration and next step.',
     query: z.strictObject({
-      latest: z.enum(['true']).optional().describe('Checks nothing anew, and says what the last round has found.'),
+      latest: z.enum(['true']).optional().describe('Returns the results of the last run, without running the checks.'),
     }),
     handle: async ({ node, query, options }) => {
       const status = query.latest === undefined ? await node.healthCheck() : node.health();
@@ -111,7 +111,7 @@ export const healthRoutes: readonly Route[] = [
     method: 'GET',
     path: '/why',
     role: 'read',
-    summary: 'Why this node is not ready, does not lead or refuses writes, in a sentence with the next step.',
+    summary: 'Why this node is not ready, is not the leader or rejects writes, in a sentence with the next step.',
     handle: ({ node, options }) => ({ why: worded(node.why(), options) }),
   }),
 ];

@@ -41,7 +41,7 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'GET',
     path: '/leader',
     role: 'read',
-    summary: 'Who leads, and where its interface is; 503 while nobody does.',
+    summary: 'The leader and the URL of its admin API; 503 while there is no leader.',
     handle: ({ node }) => {
       const { leader: leaderId, isLeader, term } = node;
       if (leaderId === null) throw new RaftError('RAFT_NO_LEADER', node.why());
@@ -52,7 +52,7 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'GET',
     path: '/nodes',
     role: 'read',
-    summary: 'The members and how they do.',
+    summary: 'The members and their status.',
     handle: ({ node }) => node.clusterInfo().nodes,
   }),
   route({
@@ -88,7 +88,13 @@ export const inspectionRoutes: readonly Route[] = [
     summary: "Entries of this node's log, without the commands in them.",
     query: z.strictObject({
       from: z.coerce.number().int().min(1).optional().describe('The first index. Default: the last entries.'),
-      limit: z.coerce.number().int().min(1).max(10_000).optional().describe('How many at most. Default 100.'),
+      limit: z.coerce
+        .number()
+        .int()
+        .min(1)
+        .max(10_000)
+        .optional()
+        .describe('The maximum number of entries. Default 100.'),
     }),
     handle: async ({ node, query: { from, limit } }) => {
       const entries = await node.readLog({
@@ -109,7 +115,7 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'GET',
     path: '/configuration',
     role: 'read',
-    summary: 'Who takes part: the configuration in effect, and the index of its entry.',
+    summary: 'The current membership configuration, and the index of its entry.',
     handle: ({ node }) => node.configuration(),
   }),
   route({
@@ -118,7 +124,8 @@ export const inspectionRoutes: readonly Route[] = [
     role: 'read',
     summary: 'How the node is configured, secrets masked.',
     handle: ({ options }) => {
-      if (options.config === undefined) throw missing('configuration to show', 'it was not made from a file');
+      if (options.config === undefined)
+        throw missing('configuration to show', 'it was not created from a configuration file');
       return options.config();
     },
   }),
@@ -126,10 +133,10 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'POST',
     path: '/config/reload',
     role: 'admin',
-    summary:
-      'Reads the configuration again, and applies what can be applied while the node runs, all of it or nothing.',
+    summary: 'Reloads the configuration, and applies all changes to live keys or none.',
     handle: async ({ options }) => {
-      if (options.reload === undefined) throw missing('configuration to reload', 'it was not made from a file');
+      if (options.reload === undefined)
+        throw missing('configuration to reload', 'it was not created from a configuration file');
       return (await options.reload()) ?? {};
     },
   }),
@@ -138,9 +145,10 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'POST',
     path: '/config/check',
     role: 'admin',
-    summary: 'Reads the configuration again and says what a reload would do. Changes nothing.',
+    summary: 'Reads the configuration and reports what a reload would do. Changes nothing.',
     handle: async ({ options }) => {
-      if (options.checkReload === undefined) throw missing('configuration to check', 'it was not made from a file');
+      if (options.checkReload === undefined)
+        throw missing('configuration to check', 'it was not created from a configuration file');
       return (await options.checkReload()) ?? {};
     },
   }),
@@ -148,7 +156,7 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'GET',
     path: '/events',
     role: 'read',
-    summary: 'Server-sent events; `Last-Event-ID` goes on where a connection broke.',
+    summary: 'Server-sent events; `Last-Event-ID` resumes after a broken connection.',
     query: z.strictObject({
       recent: z.coerce
         .number()
@@ -156,8 +164,8 @@ export const inspectionRoutes: readonly Route[] = [
         .min(1)
         .max(100)
         .optional()
-        .describe('Begins with up to so many that have been, and leaves out those of every write.'),
-      follow: z.enum(['false']).optional().describe('With `recent`: ends after those.'),
+        .describe('Starts with up to this many past events, and omits per-write events.'),
+      follow: z.enum(['false']).optional().describe('With `recent`: ends after the past events.'),
     }),
     handle: ({ events, request, query: { recent, follow } }) => {
       const last = request.headers.get('last-event-id') ?? undefined;

@@ -4,10 +4,10 @@ import { type Route, route } from '../route.js';
 
 const nodeId = z.string().min(1).describe('The id of the member.');
 const expected = z.number().int().min(0).optional();
-const expectedIndex = expected.describe('Refuse with 412 unless this is the index of the configuration in effect.');
+const expectedIndex = expected.describe('Reject with 412 unless this is the index of the configuration in effect.');
 const dryRun = z.boolean().optional().describe('Runs the checks on the leader, and changes nothing.');
 const change = z.strictObject({ node_id: nodeId, expected_index: expectedIndex, dry_run: dryRun });
-const address = z.string().min(1).describe('Where the others reach it.');
+const address = z.string().min(1).describe('The advertised address of the member.');
 const port = z.number().int().min(1).max(65_535);
 const wait = z.boolean().optional().describe('Waits for an unreachable node until the timeout, instead of 5 seconds.');
 
@@ -27,7 +27,7 @@ export const memberRoutes: readonly Route[] = [
     path: '/nodes/add',
     aliases: ['/add-node'],
     role: 'admin',
-    summary: 'Adds a member: it catches up as a learner, and then votes.',
+    summary: 'Adds a member: it catches up as a learner, then becomes a voter.',
     status: 201,
     body: change.extend({
       address,
@@ -45,7 +45,7 @@ export const memberRoutes: readonly Route[] = [
     path: '/nodes/remove',
     aliases: ['/remove-node'],
     role: 'admin',
-    summary: 'Removes a member. One that is none already stays so.',
+    summary: 'Removes a member. Does nothing if it is not a member.',
     body: change,
     handle: ({ node, body, limits }) => node.removeNode(body.node_id, guarded(body, limits)),
   }),
@@ -79,7 +79,7 @@ export const memberRoutes: readonly Route[] = [
     method: 'POST',
     path: '/nodes/promote',
     role: 'admin',
-    summary: 'Gives a learner a vote.',
+    summary: 'Promotes a learner to voter.',
     body: change.extend({ wait }),
     handle: ({ node, body, limits }) => node.promoteNode(body.node_id, reaching(body, limits)),
   }),
@@ -87,7 +87,7 @@ export const memberRoutes: readonly Route[] = [
     method: 'POST',
     path: '/nodes/demote',
     role: 'admin',
-    summary: "Takes a voter's vote; it stays a learner.",
+    summary: 'Demotes a voter to learner.',
     body: change,
     handle: ({ node, body, limits }) => node.demoteNode(body.node_id, guarded(body, limits)),
   }),
@@ -96,7 +96,7 @@ export const memberRoutes: readonly Route[] = [
     path: '/leadership/transfer',
     aliases: ['/transfer-leadership'],
     role: 'admin',
-    summary: 'Hands leadership to a member, or to the one that is furthest; answers when it leads.',
+    summary: 'Transfers leadership to the given member, or the most up-to-date one; responds once it is the leader.',
     body: z.strictObject({ target_node_id: nodeId.optional() }),
     handle: ({ node, body, limits }) => node.transferLeadership(body.target_node_id, limits),
   }),
@@ -104,7 +104,7 @@ export const memberRoutes: readonly Route[] = [
     method: 'POST',
     path: '/leadership/stepdown',
     role: 'admin',
-    summary: 'Has the leader hand over to whoever is furthest.',
+    summary: 'Transfers leadership to the most up-to-date member.',
     body: z.strictObject({}),
     handle: ({ node, limits }) => node.transferLeadership(undefined, limits),
   }),

@@ -24,12 +24,15 @@ export const stateRoutes: readonly Route[] = [
     method: 'POST',
     path: '/apply',
     role: 'write',
-    summary: 'Applies a command, on the leader, whichever node is asked; answers when it is applied here.',
+    summary: 'Applies a command through the leader, from any node; responds once it is applied on this node.',
     body: z
       .strictObject({
-        type: z.string().describe('What shall happen.'),
-        payload: z.unknown().optional().describe('With what.'),
-        session: z.string().optional().describe('With `sequence`: repeated under the same number, it is applied once.'),
+        type: z.string().describe('The type of the command.'),
+        payload: z.unknown().optional().describe('The payload of the command.'),
+        session: z
+          .string()
+          .optional()
+          .describe('With `sequence`: a command retried with the same sequence number is applied once.'),
         sequence: z.number().int().min(1).optional().describe('1, 2, 3, … within the session.'),
       })
       .refine(({ session, sequence }) => (session === undefined) === (sequence === undefined), {
@@ -46,7 +49,8 @@ export const stateRoutes: readonly Route[] = [
     method: 'POST',
     path: '/barrier',
     role: 'write',
-    summary: 'Writes an empty entry; answers when it and everything before it are applied here. Changes no state.',
+    summary:
+      'Writes an empty entry; responds once it and all earlier entries are applied on this node. Changes no state.',
     body: z.strictObject({}),
     handle: async ({ node, limits }) => ({ index: await node.barrier(limits) }),
   }),
@@ -54,14 +58,14 @@ export const stateRoutes: readonly Route[] = [
     method: 'POST',
     path: '/read',
     role: 'read',
-    summary: 'Asks the state machine.',
+    summary: 'Queries the state machine.',
     body: z.strictObject({
       query: z.unknown().optional(),
       consistency: z.enum(['linearizable', 'lease', 'bounded', 'local']).optional(),
       max_staleness: z
         .union([z.number().min(0), duration])
         .optional()
-        .describe('For `bounded`: how old the answer may be.'),
+        .describe('For `bounded`: the maximum staleness of the result.'),
     }),
     handle: ({ node, body, limits }) => {
       const { query, consistency, max_staleness: maxStalenessMs } = body;
