@@ -103,8 +103,8 @@ export const calls = [
   {
     name: 'the last entry that the state machine has kept is applied again',
     file: 'node/apply/applier.ts',
-    find: 'if (entry.index <= this.machineAt) return this.replayEntry(entry);',
-    replace: 'if (entry.index < this.machineAt) return this.replayEntry(entry);',
+    find: 'if (entry.index <= this.machineApplied) return this.replayEntry(entry);',
+    replace: 'if (entry.index < this.machineApplied) return this.replayEntry(entry);',
   },
   {
     name: 'the rest of a batch is forgotten when its first part is applied',

@@ -3,7 +3,7 @@ export const identity = [
   {
     name: 'an old copy of the data takes part',
     file: 'node/identity/known-boots.ts',
-    find: 'if (known.speaker.incarnation !== incarnation) return known.formerly.includes(incarnation);',
+    find: 'if (known.peerIdentity.incarnation !== incarnation) return known.formerly.includes(incarnation);',
     replace: 'if (boot >= 0) return false;',
     only: ['old-copies', 'crashes', 'stops', 'handovers', 'bursts'],
   },

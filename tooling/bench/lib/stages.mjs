@@ -3,9 +3,9 @@ const stages = [
   ['the clients that measure', /\/tooling\/bench\//],
   ['disk', /\/packages\/storage-|\/better-sqlite3\/|\/core\/dist\/(disk|storage)\//],
   ['network', /\/packages\/(transport-|wire\/)|\/protobufjs\//],
-  ['log: entries and their checksums', /\/core\/dist\/log\//],
+  ['log: entries and their checksums', /\/core\/dist\/(log\/|contracts\/entry-block)/],
   ['consensus', /\/core\/dist\/consensus\//],
-  ['apply and answer', /\/core\/dist\/node\/(raft-node|command|codec|appl|proposal|call|forward)/],
+  ['apply and answer', /\/core\/dist\/node\/(raft-node|writes\/|apply\/|config\/codecs|loop\/pending-calls)/],
   ['the rest of the node', /\/core\/dist\//],
 ];
 

@@ -12,7 +12,7 @@ import { isFromOtherCluster } from './rules/cluster-epoch.js';
 import { compact, compactFurther } from './rules/compaction.js';
 import { campaignTimedOut, countOwnVote } from './rules/election.js';
 import { tickLeader } from './rules/heartbeats.js';
-import { isImpostor } from './rules/incarnation-check.js';
+import { hasOtherIncarnation } from './rules/incarnation-check.js';
 import { snapshotChunkStored, snapshotInstalled } from './rules/install-snapshot.js';
 import { leaseUntil, tasksUntil } from './rules/lease.js';
 import {
@@ -24,13 +24,13 @@ import {
 } from './rules/membership.js';
 import { advanceReads, requestRead } from './rules/read-index.js';
 import { advanceCommit, appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
-import { regain } from './rules/restore-entries.js';
+import { restoreEntries } from './rules/restore-entries.js';
 import { becomeFollower } from './rules/roles.js';
 import { retime, type Timing } from './rules/timing.js';
-import { advanceTransfer, beginTransfer, standIfAsked, type TransferOutcome } from './rules/transfer.js';
+import { advanceTransfer, beginTransfer, campaignIfAsked, type TransferOutcome } from './rules/transfer.js';
 import type { Effects } from './state/effects.js';
 import type { Time } from './state/options.js';
-import type { Speaker } from './state/peer-identity.js';
+import type { PeerIdentity } from './state/peer-identity.js';
 import { RaftState } from './state/raft-state.js';
 
 /**
@@ -88,9 +88,9 @@ export class Replica extends RaftState {
     this.electionDeadline = time.now;
   }
 
-  receive(from: Speaker, message: ConsensusMessage, time: Time): void {
+  receive(from: PeerIdentity, message: ConsensusMessage, time: Time): void {
     this.advance(time);
-    if (isFromOtherCluster(this, message) || isImpostor(this, from, message)) return;
+    if (isFromOtherCluster(this, message) || hasOtherIncarnation(this, from, message)) return;
     // What is of another term says nothing about the life that follows this leader.
     if (message.term === this.term) this.leadership?.heard(from, this.log.lastIndex + 1, time.now);
     dispatch(this, from.id, message);
@@ -126,7 +126,7 @@ export class Replica extends RaftState {
     this.writes.complete(id, (position) => this.log.matches(position.index, position.term));
     compactFurther(this);
     countOwnVote(this);
-    standIfAsked(this);
+    campaignIfAsked(this);
     if (this.leadership !== null) this.leadership.commitMayAdvance = true;
   }
 
@@ -141,8 +141,8 @@ export class Replica extends RaftState {
   }
 
   /** Entries after `end` that this node had until its storage was damaged, from another member. */
-  regain(end: LogPosition, blocks: readonly EntryBlock[]): void {
-    regain(this, end, blocks);
+  restoreEntries(end: LogPosition, blocks: readonly EntryBlock[]): void {
+    restoreEntries(this, end, blocks);
   }
 
   /** Messages to `peer` were lost. */

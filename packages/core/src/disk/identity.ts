@@ -7,7 +7,7 @@ import { recordFormat } from './readable.js';
 import { setRecord } from './record.js';
 
 /** One run of a node, from the first start in which the others accepted it to its end. */
-export interface Life {
+export interface Boot {
   /** What handshakes state: different for every life of every node. */
   readonly name: string;
   /** Higher than that of the life before, and raised now and then: an older copy of the data has a lower one. */
@@ -22,10 +22,10 @@ export interface Identity {
   readonly incarnation: string;
   /** Incarnations of the same data that had forgotten what they promised. */
   readonly formerly: readonly string[];
-  readonly life: Life | null;
+  readonly life: Boot | null;
   /** The others have accepted the life, and it may have made promises: the next start begins another one. */
   readonly admitted: boolean;
-  readonly previous: Life | null;
+  readonly previous: Boot | null;
 }
 
 /** Data of another node or cluster are refused. */
@@ -44,7 +44,7 @@ export function checkIdentity(stored: Identity, expected: Pick<Identity, 'cluste
  * The identity for a start: in a new life, unless the last one has never been accepted. An old copy that is refused and
  * started again and again must not reach the number that the others know.
  */
-export function nextLife(identity: Identity, random: Random): Identity & { readonly life: Life } {
+export function nextLife(identity: Identity, random: Random): Identity & { readonly life: Boot } {
   const { incarnation, life: last, admitted } = identity;
   if (last !== null && !admitted) return { ...identity, life: last };
   const boot = (last?.boot ?? 0) + 1;

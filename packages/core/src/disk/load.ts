@@ -37,7 +37,7 @@ export interface StoredStateParts {
   readonly snapshots: SnapshotStore;
   readonly logCacheBytes: number;
   /** The last entry whose effects the state machine keeps by itself. */
-  readonly machineAt: number;
+  readonly machineApplied: number;
   /** See `OpenedStorage`: terms, votes and entries may be missing without a trace in the records. */
   readonly lostWrites: boolean;
 }
@@ -118,7 +118,7 @@ export class StoredStateReader {
     const { index } = snapshot.metadata;
     const stream = this.parts.snapshots.stream(snapshot);
     try {
-      if (this.parts.machineAt >= index) await splitState(stream);
+      if (this.parts.machineApplied >= index) await splitState(stream);
       else await readThrough(stream);
       return true;
     } catch (error) {

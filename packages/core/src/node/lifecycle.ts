@@ -75,11 +75,11 @@ export class Lifecycle<C, R, Q, A> {
 
   /** See `RaftNode.onLeadership`. */
   onLeadership(task: LeadershipTask): () => void {
-    if (this.current !== 'created' && this.current !== 'starting') return this.running().duties.tasks.add(task);
+    if (this.current !== 'created' && this.current !== 'starting') return this.running().leaderService.tasks.add(task);
     this.early.add(task);
     return () => {
       this.early.delete(task);
-      this.loaded?.duties.tasks.remove(task);
+      this.loaded?.leaderService.tasks.remove(task);
     };
   }
 
@@ -144,7 +144,7 @@ export class Lifecycle<C, R, Q, A> {
       this.current = 'running';
       this.startedWall = clock.wallNow();
       this.startedNow = clock.now();
-      for (const task of this.early) this.loaded.duties.tasks.add(task);
+      for (const task of this.early) this.loaded.leaderService.tasks.add(task);
       if (!syncWrites) logger.warn({}, 'syncWrites is off: a power cut can lose acknowledged writes');
       await this.loaded.start();
     } catch (error) {
@@ -210,7 +210,7 @@ export class Lifecycle<C, R, Q, A> {
   private async handOver(timeoutMs: number): Promise<void> {
     if (this.loaded?.replica.leadership === null) return;
     const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
-    await this.loaded!.duties.transfers.transfer(null, limit).catch((error: unknown) => {
+    await this.loaded!.leaderService.transfers.transfer(null, limit).catch((error: unknown) => {
       this.options.logger.info({ err: error }, 'stopping without a successor');
     });
   }

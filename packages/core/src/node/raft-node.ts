@@ -313,7 +313,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /** Has the leader hand over to whoever is furthest, like `transferLeadership()`; only on the leader itself. */
   async stepDown(options?: CallOptions): Promise<TransferResult> {
-    const { transfers } = this.lifecycle.running().duties;
+    const { transfers } = this.lifecycle.running().leaderService;
     const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
     options?.signal?.throwIfAborted();
     return transfers.transfer(null, timeoutMs, options);
@@ -386,7 +386,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   ): Promise<MembershipResult> {
     if (options?.dryRun === true)
       return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
-    if (method === 'addNode') this.lifecycle.running().rendezvous.restoredStart.choose();
+    if (method === 'addNode') this.lifecycle.running().bootstrapper.restoredStart.choose();
     const repeatable = options?.expectedIndex === undefined;
     return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;
   }
@@ -398,7 +398,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     options: CallOptions | undefined,
   ): Promise<unknown> {
     const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
-    return this.lifecycle.running().duties.calls.call(method, args, timeoutMs, repeatable, options);
+    return this.lifecycle.running().leaderService.calls.call(method, args, timeoutMs, repeatable, options);
   }
 
   private indexCall(

@@ -20,7 +20,7 @@ export async function withStorage<T>(storage: Storage, use: (opened: OpenedStora
 /** Everything that a node would find at its start, as far as it is whole. */
 export function readState(storage: Storage, { lostWrites }: OpenedStorage): Promise<StoredState> {
   const parts = { storage, durable: new DurableLog(storage, true), snapshots: new SnapshotStore(storage) };
-  return new StoredStateReader({ ...parts, lostWrites, logCacheBytes: 0, machineAt: 0 }).read();
+  return new StoredStateReader({ ...parts, lostWrites, logCacheBytes: 0, machineApplied: 0 }).read();
 }
 
 /** Whether an open storage belongs to a member of a cluster, or to one that has voted: damaged records count too. */

@@ -1,7 +1,7 @@
 import type { Session } from './session.js';
 
 /** Sessions in the order in which they were last heard of: adding, removing and moving cost the same however many. */
-export class Recency {
+export class LruList {
   private first: Session | null = null;
   private last: Session | null = null;
 

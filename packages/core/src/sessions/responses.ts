@@ -3,7 +3,7 @@ import { RaftError, type RaftErrorCode, type RaftErrorJson } from '../contracts/
 import type { Codec } from '../contracts/state-machine.js';
 import type { SessionRequest } from '../log/session-entry.js';
 import type { Outcome } from './session.js';
-import type { Verdict } from './session-table.js';
+import type { DeduplicationResult } from './session-table.js';
 
 export interface Question extends Pick<SessionRequest, 'id' | 'sequence'> {
   /** An earlier attempt may have been applied, for all that the caller knows. */
@@ -11,7 +11,7 @@ export interface Question extends Pick<SessionRequest, 'id' | 'sequence'> {
 }
 
 /** What a client is told: the same for every repetition, index and term included. Throws what went against it. */
-export function answerOf<R>(verdict: Verdict, question: Question, codec: Codec<R>): ApplyResult<R> {
+export function answerOf<R>(verdict: DeduplicationResult, question: Question, codec: Codec<R>): ApplyResult<R> {
   const name = `session '${question.id}'`;
   const { mayBeDone } = question;
   const before = mayBeDone ? 'an earlier attempt may have been applied' : 'the command was not applied';

@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import type { SessionRequest } from '../log/session-entry.js';
-import { Recency } from './lru.js';
+import { LruList } from './lru.js';
 import { type Outcome, Session } from './session.js';
-import { EndedIds } from './tombstones.js';
+import { Tombstones } from './tombstones.js';
 
 /**
  * What a session entry came to.
@@ -15,7 +15,7 @@ import { EndedIds } from './tombstones.js';
  * - `mismatched`: the number belongs to another command.
  * - `full`: no session can be opened without forgetting one that a client may still retry.
  */
-export type Verdict =
+export type DeduplicationResult =
   | { readonly type: 'opened'; readonly next: number }
   | { readonly type: 'done'; readonly outcome: Outcome }
   | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'full' };
@@ -37,9 +37,9 @@ type SessionImage = Pick<
 };
 
 interface TableImage {
-  readonly ended: EndedIds['generations'];
+  readonly ended: Tombstones['generations'];
   /** Present once the table keeps evicted sessions. */
-  readonly keptUntil?: EndedIds['keptUntil'];
+  readonly keptUntil?: Tombstones['keptUntil'];
   /** The one that was heard of longest ago first. */
   readonly sessions: readonly SessionImage[];
 }
@@ -57,8 +57,8 @@ export class SessionTable {
   private readonly sessions = new Map<string, Session>();
   /** Cluster time of the entry being applied. */
   private time = 0;
-  private readonly recency = new Recency();
-  private readonly ended: EndedIds;
+  private readonly recency = new LruList();
+  private readonly ended: Tombstones;
   private sessionBytes = 0;
   private answerBytes = 0;
 
@@ -68,7 +68,7 @@ export class SessionTable {
     text?: string,
   ) {
     const image = text === undefined ? undefined : (JSON.parse(text) as TableImage);
-    this.ended = new EndedIds(image?.ended, image?.keptUntil);
+    this.ended = new Tombstones(image?.ended, image?.keptUntil);
     this.keepsEvicted = image?.keptUntil !== undefined;
     for (const session of image?.sessions ?? []) this.add(restored(session));
   }
@@ -104,7 +104,7 @@ export class SessionTable {
   }
 
   /** Decides about a request; null for a new command: it is to be applied, and then recorded. */
-  decide(request: SessionRequest, time: number): Verdict | null {
+  decide(request: SessionRequest, time: number): DeduplicationResult | null {
     const { holder, sequence, acknowledged, command } = request;
     this.time = time;
     this.keepsEvicted ||= request.keepsEvicted === true;

@@ -8,7 +8,7 @@ import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
 import { commandRejected, Rejection } from './rejection.js';
 import type { Outcome } from './session.js';
-import { SessionTable, type Verdict } from './session-table.js';
+import { type DeduplicationResult, SessionTable } from './session-table.js';
 
 type MaybePromise<T> = T | Promise<T>;
 
@@ -55,13 +55,13 @@ export class Sessions<R> {
   }
 
   /** `run` has a new command applied by the state machine. */
-  apply(entry: LogEntry, run: (command: Uint8Array) => MaybePromise<R | Rejection>): MaybePromise<Verdict> {
+  apply(entry: LogEntry, run: (command: Uint8Array) => MaybePromise<R | Rejection>): MaybePromise<DeduplicationResult> {
     const request = decodeRequest(entry.data);
     const verdict = this.table.decide(request, entry.clusterTime);
     if (verdict !== null) return verdict;
     // Before the state machine runs: it may change the bytes of the command.
     const position = positionOf(entry, request);
-    const done = (result: R | Rejection): Verdict => {
+    const done = (result: R | Rejection): DeduplicationResult => {
       const outcome = this.outcomeOf(position, result);
       this.table.record(request, outcome);
       this.journal?.add(outcome);

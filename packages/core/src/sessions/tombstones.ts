@@ -17,7 +17,7 @@ interface Generation {
  *
  * The last 50,000 are always kept. A tombstone with a `keepUntil` also stays until that time.
  */
-export class EndedIds {
+export class Tombstones {
   /** The oldest first; at least two. */
   private readonly list: Generation[];
 

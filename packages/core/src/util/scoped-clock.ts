@@ -3,7 +3,7 @@ import type { Clock, Timer } from '../contracts/clock.js';
 const none: Timer = Object.freeze({ cancel: () => {} });
 
 /** The clock of a node, whose timers end with the node: one that nobody waits for must not keep a process alive. */
-export class OwnTimers implements Clock {
+export class ScopedClock implements Clock {
   private readonly armed = new Set<Timer>();
   private ended = false;
 

@@ -15,9 +15,9 @@ function asks(id: string, log: RaftLog, afterMs: number): boolean {
   const replica = new Replica(options, log, { term: 1, vote: null }, { now: started, wall: 0 });
   let asked = false;
   const formation = { askMembership: () => (asked = true) };
-  const rendezvous = { formation, members: {} };
+  const bootstrapper = { formation, members: {} };
   const admission = { askAgain: () => {} };
-  const events = new ReplicaEvents({ replica, rendezvous, admission } as unknown as ReplicaEventsParts);
+  const events = new ReplicaEvents({ replica, bootstrapper, admission } as unknown as ReplicaEventsParts);
   replica.time = { now: started + afterMs, wall: 0 };
   events.handle({ type: 'electionTimeout' });
   return asked;

@@ -3,9 +3,9 @@ import type { Replica } from '../../src/consensus/replica.js';
 import { type Clock, memoryStorage, type RaftError, silentLogger } from '../../src/index.js';
 import { votersOnly } from '../../src/log/configuration.js';
 import { Admission } from '../../src/node/identity/admission-client.js';
-import { type Answer, type Application, Rulings } from '../../src/node/identity/admission-server.js';
-import { Registry } from '../../src/node/identity/known-boots.js';
-import type { PeerCalls } from '../../src/node/loop/peer-rpc.js';
+import { AdmissionServer, type Answer, type Application } from '../../src/node/identity/admission-server.js';
+import { KnownBoots } from '../../src/node/identity/known-boots.js';
+import type { PeerRpc } from '../../src/node/loop/peer-rpc.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { addressOf } from '../node/support/cluster.js';
 
@@ -22,9 +22,9 @@ it('a node goes on when its former boot number arrives after the present one', (
   const admission = new Admission({
     capabilities,
     replica: { id: 'a', admitted: true, configuration, log, term: 2, others: () => ['b'] } as unknown as Replica,
-    peerCalls: {
+    peerRpc: {
       ask: (_: string, __: string, ___: unknown, answered: (answer: Answer) => void) => answers.push(answered),
-    } as unknown as PeerCalls,
+    } as unknown as PeerRpc,
     clock: { setTimer: () => ({ cancel: () => {} }) } as unknown as Clock,
     logger: silentLogger,
     life,
@@ -60,14 +60,20 @@ it('what others have said of the former boot number is not passed on as said of 
   const log = { lastIndex: 1, isWhole: true, termAt: () => 1 };
   const replica = { id: 'b', admitted: true, configuration, log, term: 2, leadership: null, others: () => ['a', 'c'] };
   let rule: (application: Application) => Promise<Answer> = () => Promise.reject(new Error('no rules'));
-  const peerCalls = {
+  const peerRpc = {
     on: (_: string, answer: (from: null, application: Application) => Promise<Answer>) =>
       (rule = (application) => answer(null, application)),
     ask: (_: string, __: string, { boot }: Application, answered: (answer: Pick<Answer, 'ruling'>) => void) =>
       answered({ ruling: boot === 4 ? 'outdated' : 'accepted' }),
-  } as unknown as PeerCalls;
-  const registry = new Registry({ storage, replica: replica as unknown as Replica, onFailure: () => {} });
-  new Rulings({ capabilities, replica: replica as unknown as Replica, registry, peerCalls, onForgotten: () => {} });
+  } as unknown as PeerRpc;
+  const registry = new KnownBoots({ storage, replica: replica as unknown as Replica, onFailure: () => {} });
+  new AdmissionServer({
+    capabilities,
+    replica: replica as unknown as Replica,
+    registry,
+    peerRpc,
+    onForgotten: () => {},
+  });
   const data = { id: 'a', life: 'data.4.run', previous: null, term: 2, formerly: [], memberSince: null, origin: '' };
   expect((await rule({ ...data, boot: 4, relay: true })).others).toEqual({ c: 'outdated' });
   expect((await rule({ ...data, boot: 5, relay: false })).others).toEqual({});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Watches } from '../../src/node/loop/conditions.js';
-import { LeaderCalls, type LeaderCallsParts } from '../../src/node/loop/leader-rpc.js';
+import { Conditions } from '../../src/node/loop/conditions.js';
+import { LeaderRpc, type LeaderRpcParts } from '../../src/node/loop/leader-rpc.js';
 import { Calls } from '../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../src/node/loop/request-ids.js';
 import { capabilities } from '../node/support/capabilities.js';
@@ -14,21 +14,21 @@ it('a call is repeated when the leader it was made to has been elected again', a
   const calls = new Calls(clock);
   const replica = { id: 'b', leader: 'a', term: 1 };
   const terms: number[] = [];
-  const leaderCalls = new LeaderCalls({
+  const leaderRpc = new LeaderRpc({
     capabilities,
     replica,
     transport: { send: (_: string, { body }: { body: string }) => terms.push(JSON.parse(body).term) },
     calls,
-    watches: new Watches(calls),
+    conditions: new Conditions(calls),
     methods: {},
     clock,
     ids: new RequestIds(() => 0),
     options: { electionTimeoutMinMs: 100 },
-  } as unknown as LeaderCallsParts);
-  const call = leaderCalls.call('removeNode', {}, 5_000, true).catch(() => {});
+  } as unknown as LeaderRpcParts);
+  const call = leaderRpc.call('removeNode', {}, 5_000, true).catch(() => {});
   await after(10);
   replica.term = 2;
-  leaderCalls.leaderChanged();
+  leaderRpc.leaderChanged();
   await after(500);
   expect(terms).toEqual([1, 2]);
   await after(5_000);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { speakerOf } from '../../src/consensus/state/peer-identity.js';
-import { follower, fromB } from '../node/support/rulings.js';
+import { follower, fromB } from '../node/support/admission-server.js';
 
 /**
  * Found by the simulator (seed 500): a member had forgotten what it promised, and was let in anew. One that had missed that

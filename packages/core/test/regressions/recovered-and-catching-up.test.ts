@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { isSameEpoch, nextEpochTerm } from '../../src/consensus/rules/cluster-epoch.js';
 import { memoryStorage, memoryTransport, RaftNode } from '../../src/index.js';
+import { follower, fromB } from '../node/support/admission-server.js';
 import { after } from '../node/support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';
-import { follower, fromB } from '../node/support/rulings.js';
 
 /**
  * Who joins a cluster that was recovered gets the entries of the time before first. As long as it had only those, it took the

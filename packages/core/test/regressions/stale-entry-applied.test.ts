@@ -4,10 +4,10 @@ import type { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { type AppliedEntry, EntryBlock, EntryType, type StateMachine, systemClock } from '../../src/index.js';
 import { RaftLog } from '../../src/log/raft-log.js';
 import { Applier } from '../../src/node/apply/applier.js';
-import { Checkpoints } from '../../src/node/apply/state-hashes.js';
+import { StateHashes } from '../../src/node/apply/state-hashes.js';
 import { jsonCodec, rawCodec } from '../../src/node/config/codecs.js';
 import { AppliedIndex } from '../../src/node/loop/applied-index.js';
-import type { Observing } from '../../src/node/telemetry/instrumentation.js';
+import type { Instrumentation } from '../../src/node/telemetry/instrumentation.js';
 import type { Proposals } from '../../src/node/writes/proposer.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 import { until } from '../node/support/clock.js';
@@ -46,8 +46,8 @@ it('never applies an entry that was replaced while the one before it was being a
     proposals: { concerns: () => false } as unknown as Proposals<void>,
     applied: new AppliedIndex(),
     clock: systemClock,
-    checkpoints: new Checkpoints(stateMachine, () => {}),
-    observing: { applying: () => {}, applied: () => {} } as unknown as Observing,
+    stateHashes: new StateHashes(stateMachine, () => {}),
+    instrumentation: { applying: () => {}, applied: () => {} } as unknown as Instrumentation,
     onApplied: () => {},
     onRestored: () => {},
     onFailure: (error) => {

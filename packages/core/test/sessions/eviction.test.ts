@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SessionTable } from '../../src/sessions/session-table.js';
-import { EndedIds } from '../../src/sessions/tombstones.js';
+import { Tombstones } from '../../src/sessions/tombstones.js';
 import { TestCluster } from '../node/support/cluster.js';
 
 const command = Buffer.from('pay');
@@ -30,7 +30,7 @@ it('tombstones are bounded: when all must stay there is no room, until the oldes
   expect([run(table, 'new', 99), run(table, 'id 0', 99)]).toEqual(['full', 'expired']);
   table.expire(100);
   expect([run(table, 'new', 100), run(table, 'id 1', 100)]).toEqual(['applied', 'expired']);
-  const ended = new EndedIds(generations, keptUntil);
+  const ended = new Tombstones(generations, keptUntil);
   ended.expire(1_000);
   expect(ended.generations).toHaveLength(2);
 });

@@ -3,13 +3,13 @@ import { RaftError } from '../../contracts/errors.js';
 import type { AppendRequest } from '../../contracts/messages.js';
 import { checkCommitted } from '../rules/check-committed.js';
 import { commitTo } from '../rules/commit.js';
-import { hearLeader } from '../rules/leader-contact.js';
+import { onLeaderMessage } from '../rules/leader-contact.js';
 import { appendToLog, configurationChanged } from '../rules/replication.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /** Appends what fits, and says so once it is durable (§5.3). */
 export function handleAppendRequest(replica: RaftState, from: string, message: AppendRequest): void {
-  hearLeader(replica, from);
+  onLeaderMessage(replica, from);
   const { log } = replica;
   const { prevIndex, prevTerm, blocks, term, round } = message;
   replica.leaderCommit = message.commit;

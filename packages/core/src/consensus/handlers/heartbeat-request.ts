@@ -1,6 +1,6 @@
 import type { HeartbeatRequest } from '../../contracts/messages.js';
 import { commitTo } from '../rules/commit.js';
-import { hearLeader } from '../rules/leader-contact.js';
+import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
@@ -8,7 +8,7 @@ import type { RaftState } from '../state/raft-state.js';
  * and brought back older entries. So it counts only at an entry of the leader's own term; appends carry the rest.
  */
 export function handleHeartbeatRequest(replica: RaftState, from: string, message: HeartbeatRequest): void {
-  hearLeader(replica, from);
+  onLeaderMessage(replica, from);
   const commit = Math.min(message.commit, replica.log.lastIndex);
   if (replica.installing === null && replica.log.matches(commit, message.term)) commitTo(replica, commit);
   const { term, round } = message;

@@ -1,11 +1,11 @@
 import type { SnapshotRequest } from '../../contracts/messages.js';
 import { answerSnapshot, hasSnapshotEntries } from '../rules/install-snapshot.js';
-import { hearLeader } from '../rules/leader-contact.js';
+import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /** A chunk of the leader's snapshot: kept, unless this node has its entries already (§7). */
 export function handleSnapshotRequest(replica: RaftState, from: string, message: SnapshotRequest): void {
-  hearLeader(replica, from);
+  onLeaderMessage(replica, from);
   if (hasSnapshotEntries(replica, message.snapshot)) {
     answerSnapshot(replica, from, message.snapshot.index, message.snapshot.size, true);
     return;

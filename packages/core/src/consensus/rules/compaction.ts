@@ -6,14 +6,14 @@ const maxBytes = 16 * 1024 * 1024;
 
 /** The entries up to `index` are no longer wanted. What no snapshot stands for stays. */
 export function compact(replica: RaftState, index: number): void {
-  replica.unwantedTo = Math.min(index, replica.log.snapshot?.index ?? 0);
+  replica.compactableTo = Math.min(index, replica.log.snapshot?.index ?? 0);
   compactFurther(replica);
 }
 
 /** Removes the next part of what is no longer wanted. */
-export function compactFurther({ log, writes, unwantedTo }: RaftState): void {
+export function compactFurther({ log, writes, compactableTo }: RaftState): void {
   const { index } = log.start;
-  if (unwantedTo <= index) return;
-  log.compactTo(Math.min(unwantedTo, index + maxEntries, log.sizes.indexAfter(maxBytes)));
+  if (compactableTo <= index) return;
+  log.compactTo(Math.min(compactableTo, index + maxEntries, log.sizes.indexAfter(maxBytes)));
   writes.compact(log.start);
 }

@@ -1,6 +1,6 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
 import { memberOf } from '../../log/configuration.js';
-import type { Speaker } from '../state/peer-identity.js';
+import type { PeerIdentity } from '../state/peer-identity.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
@@ -8,7 +8,7 @@ import type { RaftState } from '../state/raft-state.js';
  * what it promised. It is never counted. But this node's configuration may be an old one, and the member may have been
  * added again since: then it can lead, and where nobody leads it has to be answered.
  */
-export function isImpostor(replica: RaftState, from: Speaker, message: ConsensusMessage): boolean {
+export function hasOtherIncarnation(replica: RaftState, from: PeerIdentity, message: ConsensusMessage): boolean {
   const expected = memberOf(replica.configuration, from.id)?.incarnation;
   if (expected === undefined || expected === '' || expected === from.incarnation) return false;
   if (comesFromLeader(message) || (message.type === 'voteRequest' && replica.leader === null)) return false;

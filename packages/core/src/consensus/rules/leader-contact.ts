@@ -3,7 +3,7 @@ import type { RaftState } from '../state/raft-state.js';
 import { becomeFollower } from './roles.js';
 
 /** The leader of the current term was heard: follow it, and do not campaign or vote for a while. */
-export function hearLeader(replica: RaftState, leader: string): void {
+export function onLeaderMessage(replica: RaftState, leader: string): void {
   if (replica.leadership !== null) {
     throw RaftError.internal(`${leader} and ${replica.id} both lead in term ${replica.term}`);
   }

@@ -37,7 +37,7 @@ export function becomeFollower(replica: RaftState, term: number, leader: string 
     replica.resetElectionDeadline();
   }
   if (term > replica.term) {
-    replica.askedToStand = false;
+    replica.askedToCampaign = false;
     replica.setLeader(null);
     replica.setHardState(term, null);
   }

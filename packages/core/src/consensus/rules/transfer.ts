@@ -75,9 +75,9 @@ function leadAnew(replica: RaftState): void {
 }
 
 /** Campaigns when the leader has asked for it and everything this node would claim is durable. */
-export function standIfAsked(replica: RaftState): void {
-  if (!replica.askedToStand || !replica.writes.allDurable) return;
-  replica.askedToStand = false;
+export function campaignIfAsked(replica: RaftState): void {
+  if (!replica.askedToCampaign || !replica.writes.allDurable) return;
+  replica.askedToCampaign = false;
   if (replica.role !== 'follower' || !mayStand(replica)) return;
   stand(replica, true, replica.time.now);
 }

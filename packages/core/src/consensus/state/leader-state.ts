@@ -1,7 +1,7 @@
 import type { Member } from '../../contracts/configuration.js';
 import type { AppendRequest } from '../../contracts/messages.js';
 import type { ReplicaOptions } from './options.js';
-import { type Speaker, speakerOf } from './peer-identity.js';
+import { type PeerIdentity, speakerOf } from './peer-identity.js';
 import { InflightWindow, Progress } from './progress.js';
 import { ReadQueue } from './read-queue.js';
 import { RoundStarts } from './round-starts.js';
@@ -117,7 +117,7 @@ export class Leadership {
   }
 
   /** A follower in another life may have lost what it acknowledged: where the logs agree is found out anew. */
-  heard({ id, life, incarnation }: Speaker, next: number, now: number): void {
+  heard({ id, life, incarnation }: PeerIdentity, next: number, now: number): void {
     const progress = this.progress.get(id);
     if (progress === undefined || progress.life === life) return;
     // Whoever has come in the place of one that left is not told that it was removed.

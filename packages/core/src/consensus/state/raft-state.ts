@@ -30,7 +30,7 @@ export class RaftState {
   committedConfiguration: Configuration;
   committedConfigurationIndex: number;
   /** Up to here the log is no longer wanted. */
-  unwantedTo = 0;
+  compactableTo = 0;
   electionDeadline: number;
   /** When a leader was last heard; before that, when the node started. */
   leaderHeardAt: number;
@@ -41,7 +41,7 @@ export class RaftState {
   /** A damaged record of the log is being written again: until then this node does not stand, and is not spoken to. */
   repairing = false;
   /** The leader of this term has asked this node to stand for election, once its disk has caught up. */
-  askedToStand = false;
+  askedToCampaign = false;
   /** How often in a row this node has stepped down because it could not commit. */
   commitStalls = 0;
   pausedPeers: ReadonlySet<string> = new Set();

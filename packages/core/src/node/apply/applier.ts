@@ -12,9 +12,9 @@ import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Observing } from '../telemetry/instrumentation.js';
+import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { Proposals } from '../writes/proposer.js';
-import type { Checkpoints } from './state-hashes.js';
+import type { StateHashes } from './state-hashes.js';
 
 /** How long applies may hold the event loop before timers and sockets get their turn. */
 const sliceMs = 10;
@@ -47,8 +47,8 @@ export interface ApplierParts<C, R, Q, A> {
   readonly proposals: Proposals<R>;
   readonly applied: AppliedIndex;
   readonly clock: Clock;
-  readonly checkpoints: Checkpoints;
-  readonly observing: Observing;
+  readonly stateHashes: StateHashes;
+  readonly instrumentation: Instrumentation;
   /** Whether the log cache alone refers to the blocks up to `index`. Absent: never. */
   mayLend?(index: number): boolean;
   onApplied(index: number): void;
@@ -66,7 +66,7 @@ export class Applier<C, R, Q, A> {
   rejectedCommands = 0;
   private target = 0;
   /** The state machine keeps what it applies, and has these entries already: only the sessions still need them. */
-  private machineAt = 0;
+  private machineApplied = 0;
   private restore: StoredSnapshot | null = null;
   /** The log was replaced by a snapshot that is not durable yet: nothing is applied until it is restored. */
   private awaitsRestore = false;
@@ -75,18 +75,18 @@ export class Applier<C, R, Q, A> {
   /** Something is being applied, captured or restored: at once, or in `running`. */
   private busy = false;
   private stopped = false;
-  private breathesAt = 0;
+  private yieldsAt = 0;
   /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
   private exclusiveUntil = 0;
   private clusterTime = 0;
 
   constructor(private readonly parts: ApplierParts<C, R, Q, A>) {}
 
-  /** Everything up to `index` has been applied already, and by the state machine itself up to `machineAt`. */
-  startAt(index: number, clusterTime: number, machineAt: number): void {
+  /** Everything up to `index` has been applied already, and by the state machine itself up to `machineApplied`. */
+  startAt(index: number, clusterTime: number, machineApplied: number): void {
     this.target = index;
-    this.machineAt = machineAt;
-    this.parts.checkpoints.startAt(index, machineAt > index);
+    this.machineApplied = machineApplied;
+    this.parts.stateHashes.startAt(index, machineApplied > index);
     this.clusterTime = clusterTime;
     this.parts.applied.advance(index);
   }
@@ -181,21 +181,21 @@ export class Applier<C, R, Q, A> {
 
   private async work(first: Promise<void> | undefined): Promise<void> {
     await first;
-    this.breathesAt = this.parts.clock.now() + sliceMs;
+    this.yieldsAt = this.parts.clock.now() + sliceMs;
     while (this.hasWork) {
       if (this.restore !== null) await this.restoreNow(this.restore);
       else if (this.captures.length > 0) await this.captureNow();
       else await this.applyNext();
-      await this.breathe();
+      await this.yieldIfDue();
     }
   }
 
   /** Everybody else has a turn after each slice of time: heartbeats among them. */
-  private async breathe(): Promise<void> {
+  private async yieldIfDue(): Promise<void> {
     const { clock } = this.parts;
-    if (clock.now() < this.breathesAt) return;
+    if (clock.now() < this.yieldsAt) return;
     await new Promise<void>((resolve) => clock.defer(resolve));
-    this.breathesAt = clock.now() + sliceMs;
+    this.yieldsAt = clock.now() + sliceMs;
   }
 
   /** The applier then has the state for as long as it waited, so that neither slow queries nor writes starve the other. */
@@ -228,7 +228,7 @@ export class Applier<C, R, Q, A> {
         if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
         if (this.stopped || this.restore !== null || this.awaitsRestore) return;
         await this.applyBlock(block, limit);
-        await this.breathe();
+        await this.yieldIfDue();
       }
     }
   }
@@ -238,13 +238,13 @@ export class Applier<C, R, Q, A> {
    * something to await.
    */
   private applyBlock(block: EntryBlock, limit: number): Promise<void> | undefined {
-    const { applied, checkpoints } = this.parts;
-    const last = Math.min(block.lastIndex, limit, Math.max(checkpoints.next, applied.current + 1));
+    const { applied, stateHashes } = this.parts;
+    const last = Math.min(block.lastIndex, limit, Math.max(stateHashes.next, applied.current + 1));
     const first = Math.max(block.firstIndex, applied.current + 1);
     const entries = this.entriesOf(block, first, last);
-    checkpoints.applying(block, first, last);
+    stateHashes.applying(block, first, last);
     const results: (R | Rejection)[] = [];
-    this.parts.observing.applying(block);
+    this.parts.instrumentation.applying(block);
     for (const entry of entries) {
       const result = this.applyEntry(entry);
       if (isPromiseLike(result)) return this.applyRest(block, entries, results, result);
@@ -296,13 +296,13 @@ export class Applier<C, R, Q, A> {
 
   /** Callers get their results, and whoever waits for the index goes on. */
   private done(block: EntryBlock, entries: readonly LogEntry[], results: readonly (R | Rejection)[]): void {
-    const { applied, proposals, observing, checkpoints, clock, onApplied } = this.parts;
+    const { applied, proposals, instrumentation, stateHashes, clock, onApplied } = this.parts;
     const first = entries[0]!.index;
     const last = entries.at(-1)!.index;
     this.clusterTime = block.clusterTime;
-    observing.applied(block, first, last);
-    if (first > this.machineAt) checkpoints.applied(entries.at(-1)!, results.at(-1));
-    else checkpoints.startAt(last, true);
+    instrumentation.applied(block, first, last);
+    if (first > this.machineApplied) stateHashes.applied(entries.at(-1)!, results.at(-1));
+    else stateHashes.startAt(last, true);
     if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results);
     if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;
     if (this.exclusiveUntil > 0) applied.advanceHeld(last);
@@ -312,7 +312,7 @@ export class Applier<C, R, Q, A> {
 
   private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
     this.parts.sessions.expire(entry);
-    if (entry.index <= this.machineAt) return this.replayEntry(entry);
+    if (entry.index <= this.machineApplied) return this.replayEntry(entry);
     if (entry.type === EntryType.normal) return this.applyCommand(entry, entry.data);
     if (entry.type !== EntryType.session) return undefined as R;
     // A verdict instead of a result: it goes to a call of `SessionCalls`, which knows what to make of it.
@@ -358,8 +358,8 @@ export class Applier<C, R, Q, A> {
     if (this.stopped) return;
     await stateMachine.restore(state.machine);
     sessions.restore(state.sessions);
-    this.machineAt = 0;
-    this.parts.checkpoints.startAt(snapshot.metadata.index);
+    this.machineApplied = 0;
+    this.parts.stateHashes.startAt(snapshot.metadata.index);
     if (this.restore === snapshot) this.restore = null;
     const { index, clusterTime } = snapshot.metadata;
     this.clusterTime = clusterTime;
@@ -379,7 +379,7 @@ export class Applier<C, R, Q, A> {
           resolve(null);
           continue;
         }
-        if (index < this.machineAt) {
+        if (index < this.machineApplied) {
           throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the damaged log is not whole again yet: try again later');
         }
         const term = log.termAt(index)!;

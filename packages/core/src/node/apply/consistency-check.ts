@@ -4,8 +4,8 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
 import { replaceAdvice } from '../../util/advice.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
-import type { Checkpoint, Checkpoints } from './state-hashes.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { StateHash, StateHashes } from './state-hashes.js';
 
 /** Results that differ are spoken of this often. */
 const repeatAfterMs = 3_600_000;
@@ -25,10 +25,10 @@ interface Finding {
 
 export interface DivergenceParts {
   readonly replica: Replica;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly clock: Clock;
   readonly options: { readonly logger: Logger; readonly electionTimeoutMinMs: number };
-  readonly checkpoints: Checkpoints;
+  readonly stateHashes: StateHashes;
   onFailure(error: RaftError): void;
 }
 
@@ -44,54 +44,54 @@ export class Divergence {
   private silentUntil = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly parts: DivergenceParts) {
-    const { peerCalls, checkpoints } = parts;
-    peerCalls.on('compare', (_, theirs: Checkpoint) => {
-      const ours = checkpoints.at(theirs.index);
+    const { peerRpc, stateHashes } = parts;
+    peerRpc.on('compare', (_, theirs: StateHash) => {
+      const ours = stateHashes.at(theirs.index);
       const part = ours === undefined ? null : differenceOf(ours, theirs);
       if (part !== null) this.findOut(theirs.index, part);
     });
-    peerCalls.on('checkpoint', (_, index: number) => checkpoints.at(index));
-    peerCalls.on('diverged', (from, finding: Finding) => {
+    peerRpc.on('checkpoint', (_, index: number) => stateHashes.at(index));
+    peerRpc.on('diverged', (from, finding: Finding) => {
       if (from.id === parts.replica.leader) this.heard(finding);
     });
   }
 
   /** This node has reached a checkpoint. */
-  reached(checkpoint: Checkpoint): void {
-    const { replica, peerCalls, clock } = this.parts;
+  reached(checkpoint: StateHash): void {
+    const { replica, peerRpc, clock } = this.parts;
     const { leader, id } = replica;
     if (leader === null || leader === id || clock.now() - this.comparedAt < restMs) return;
     this.comparedAt = clock.now();
-    peerCalls.ask(leader, 'compare', checkpoint, () => {});
+    peerRpc.ask(leader, 'compare', checkpoint, () => {});
   }
 
   /** Has every voter say what it has, and tells all of them who is right. */
   private findOut(index: number, part: Part): void {
-    const { replica, peerCalls, clock, options, checkpoints } = this.parts;
+    const { replica, peerRpc, clock, options, stateHashes } = this.parts;
     if (this.isAsking || replica.leadership === null) return;
     this.isAsking = true;
     const found = new Map<string, string | number>();
     const heard = (id: string, value: string | number | undefined): void => {
       if (value !== undefined && value !== '') found.set(id, value);
     };
-    heard(replica.id, checkpoints.at(index)?.[part]);
+    heard(replica.id, stateHashes.at(index)?.[part]);
     const others = replica.configuration.voters.filter((id) => id !== replica.id);
     for (const id of others) {
-      peerCalls.ask(id, 'checkpoint', index, (theirs: Checkpoint | null) => heard(id, theirs?.[part]));
+      peerRpc.ask(id, 'checkpoint', index, (theirs: StateHash | null) => heard(id, theirs?.[part]));
     }
     clock.setTimer(() => {
       this.isAsking = false;
       const finding = { index, part, agreed: agreeing(found, majority(others.length + 1)) };
-      for (const id of replica.others()) peerCalls.ask(id, 'diverged', finding, () => {});
+      for (const id of replica.others()) peerRpc.ask(id, 'diverged', finding, () => {});
       this.heard(finding);
     }, options.electionTimeoutMinMs);
   }
 
   /** Only what this node has itself says that it is wrong: it may just not have been asked in time, or have started since. */
   private heard({ index, part, agreed }: Finding): void {
-    const { replica, clock, options, onFailure, checkpoints } = this.parts;
+    const { replica, clock, options, onFailure, stateHashes } = this.parts;
     const right = agreed?.ids ?? null;
-    const ours = checkpoints.at(index)?.[part] ?? '';
+    const ours = stateHashes.at(index)?.[part] ?? '';
     if (part === 'result' && clock.now() < this.silentUntil) return;
     if (part === 'result') this.silentUntil = clock.now() + repeatAfterMs;
     if (part === 'result' || right === null || ours === '' || ours === agreed?.value) {
@@ -106,7 +106,7 @@ export class Divergence {
   }
 }
 
-function differenceOf(a: Checkpoint, b: Checkpoint): Part | null {
+function differenceOf(a: StateHash, b: StateHash): Part | null {
   if (a.log !== b.log) return 'log';
   // A version of the application without a digest says nothing.
   if (a.state !== b.state && a.state !== '' && b.state !== '') return 'state';

@@ -20,7 +20,7 @@ export interface RecoverStateParts<R> {
   readonly store: SnapshotStore;
   readonly state: StoredState;
   /** What the state machine has applied and keeps by itself. */
-  readonly machineAt: number;
+  readonly machineApplied: number;
   onExpired(session: string): void;
   onFailure(error: unknown): void;
 }
@@ -32,7 +32,7 @@ export interface RecoveredState<R> {
    * before the last entry that the state machine keeps by itself.
    */
   readonly applied: number;
-  readonly machineAt: number;
+  readonly machineApplied: number;
 }
 
 /**
@@ -40,24 +40,24 @@ export interface RecoveredState<R> {
  * state machine is durable by itself, that of the last entry that it says it has applied.
  */
 export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<RecoveredState<R>> {
-  const { options, store, state, machineAt, onExpired, onFailure } = parts;
+  const { options, store, state, machineApplied, onExpired, onFailure } = parts;
   const { stateMachine, storage, syncWrites, resultCodec } = options;
   const journal = stateMachine.lastApplied === undefined ? null : new OutcomeJournal(storage, syncWrites, onFailure);
   const sessions = new Sessions(resultCodec, journal, onExpired);
   const { snapshot, log } = state;
   const snapshotIndex = snapshot?.metadata.index ?? 0;
-  if (machineAt > log.lastIndex && !state.isDamaged) {
-    const what = `the state machine has applied ${machineAt} entries, and the log ends at ${log.lastIndex}`;
+  if (machineApplied > log.lastIndex && !state.isDamaged) {
+    const what = `the state machine has applied ${machineApplied} entries, and the log ends at ${log.lastIndex}`;
     throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: their data do not belong together`);
   }
   if (snapshot !== null) {
     const { sessions: clients, machine } = await splitState(store.stream(snapshot));
-    if (machineAt < snapshotIndex) await stateMachine.restore(machine);
+    if (machineApplied < snapshotIndex) await stateMachine.restore(machine);
     sessions.restore(clients);
   }
-  const applied = Math.max(snapshotIndex, Math.min(machineAt, log.lastIndex));
+  const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));
   await replaySessions(parts, sessions, snapshotIndex + 1, applied);
-  return { sessions, applied, machineAt };
+  return { sessions, applied, machineApplied };
 }
 
 /** What the state machine had applied since the snapshot, only for what it did to the sessions. */

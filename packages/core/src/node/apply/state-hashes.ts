@@ -8,7 +8,7 @@ const spacing = 128;
 const remembered = 512;
 
 /** What a member had when it had applied the entry at `index`: the same everywhere, or something is wrong. */
-export interface Checkpoint {
+export interface StateHash {
   readonly index: number;
   /** Term of the entry, and a checksum of all entries since the checkpoint before. */
   readonly log: string;
@@ -19,8 +19,8 @@ export interface Checkpoint {
 }
 
 /** Sums up what is applied, at the same entries on every member. */
-export class Checkpoints {
-  private readonly recent = new Map<number, Checkpoint>();
+export class StateHashes {
+  private readonly recent = new Map<number, StateHash>();
   private checksum = 0;
   /** The checksum covers everything since the last checkpoint. */
   private isComplete = false;
@@ -28,7 +28,7 @@ export class Checkpoints {
 
   constructor(
     private readonly stateMachine: Pick<StateMachine, 'digest'>,
-    private readonly reached: (checkpoint: Checkpoint) => void,
+    private readonly reached: (checkpoint: StateHash) => void,
   ) {}
 
   /** The entry of the next checkpoint: entries after it must not be applied in one go with those before. */
@@ -43,7 +43,7 @@ export class Checkpoints {
     this.isComplete = index % spacing === 0 && !ahead;
   }
 
-  at(index: number): Checkpoint | undefined {
+  at(index: number): StateHash | undefined {
     return this.recent.get(index);
   }
 

@@ -1,5 +1,5 @@
 import type { Replica } from '../../consensus/replica.js';
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { Configuration } from '../../contracts/configuration.js';
 import type { Logger } from '../../contracts/logger.js';
@@ -9,7 +9,7 @@ import { isAddress, isDialable } from '../../log/member-checks.js';
 import type { Place } from '../identity/probes.js';
 import type { Emitter } from '../loop/emitter.js';
 import { membershipChanges } from '../membership/diff.js';
-import { isLoopback, isSamePlace, type Neighbours } from './discovered-peers.js';
+import { type DiscoveredPeers, isLoopback, isSamePlace } from './discovered-peers.js';
 
 export interface MembersParts {
   readonly replica: Replica;
@@ -20,7 +20,7 @@ export interface MembersParts {
   /** The initial members that this node has accepted, while there is no configuration. */
   accepted(): readonly PeerAddress[];
   /** Who is registered where: all there is before there is a configuration, and the first to know who has moved. */
-  readonly neighbours: Pick<Neighbours, 'nodes' | 'find'> | null;
+  readonly discoveredPeers: Pick<DiscoveredPeers, 'nodes' | 'find'> | null;
   readonly clock: Pick<Clock, 'now'>;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;
@@ -73,9 +73,9 @@ export class Members {
 
   /** The transport knows the members of the active configuration, and the configured and discovered peers. */
   syncPeers(): void {
-    const { replica, transport, accepted, options, neighbours } = this.parts;
+    const { replica, transport, accepted, options, discoveredPeers } = this.parts;
     const { members } = replica.configuration;
-    const listed = [...(members.length > 0 ? [] : accepted()), ...options.peers, ...(neighbours?.nodes ?? [])];
+    const listed = [...(members.length > 0 ? [] : accepted()), ...options.peers, ...(discoveredPeers?.nodes ?? [])];
     const wanted = new Map<string, PeerAddress>();
     for (const peer of members) wanted.set(peer.id, this.addressOf(peer));
     for (const peer of listed) if (!members.some(({ id }) => id === peer.id)) wanted.set(peer.id, peer);
@@ -102,7 +102,7 @@ export class Members {
   }
 
   /** A node is up, and says where. Only a member's own data are trusted with that, and only while it is not reached. */
-  heardFrom({ id, incarnation }: Speaker, place: Place): void {
+  heardFrom({ id, incarnation }: PeerIdentity, place: Place): void {
     const { replica, clock, isReached } = this.parts;
     const dialled = this.known.get(id);
     const member = memberOf(replica.configuration, id);
@@ -116,17 +116,17 @@ export class Members {
 
   /** Where a member may be: by its stored address, the registry and `peers`. */
   private placesOf(id: string): Place[] {
-    const { options, neighbours } = this.parts;
+    const { options, discoveredPeers } = this.parts;
     const stored = this.stored.get(id);
     if (stored === undefined) return [];
-    return [stored, neighbours?.find(id), options.peers.find((peer) => peer.id === id)].filter(
+    return [stored, discoveredPeers?.find(id), options.peers.find((peer) => peer.id === id)].filter(
       (place) => place !== undefined,
     );
   }
 
   private dial(id: string, { address, port }: Place): void {
-    const { transport, neighbours, clock } = this.parts;
-    const isTrusted = [this.stored.get(id), neighbours?.find(id)].some(
+    const { transport, discoveredPeers, clock } = this.parts;
+    const isTrusted = [this.stored.get(id), discoveredPeers?.find(id)].some(
       (place) => place && isSamePlace(place, { address, port }),
     );
     this.triedUntil.set(id, clock.now() + (isTrusted ? patienceMs : hintPatienceMs));
@@ -142,10 +142,10 @@ export class Members {
 
   /** A registry moves nobody who is reached where it was; a change of the stored address does. */
   private addressOf(member: PeerAddress): PeerAddress {
-    const { neighbours, isReached } = this.parts;
+    const { discoveredPeers, isReached } = this.parts;
     const dialled = this.known.get(member.id);
-    if (neighbours !== null)
-      return (isReached(member.id) ? dialled : undefined) ?? neighbours.find(member.id) ?? member;
+    if (discoveredPeers !== null)
+      return (isReached(member.id) ? dialled : undefined) ?? discoveredPeers.find(member.id) ?? member;
     const before = this.stored.get(member.id);
     return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;
   }

@@ -22,7 +22,7 @@ export function isSamePlace(a: Place, b: Place): boolean {
   return a.address === b.address && a.port === b.port;
 }
 
-export interface NeighboursParts {
+export interface DiscoveredPeersParts {
   readonly discovery: Discovery;
   readonly nodeId: string;
   readonly clusterId: string;
@@ -36,7 +36,7 @@ export interface NeighboursParts {
   onChange(): void;
 }
 
-type NeighboursOptions = Pick<NeighboursParts, 'nodeId' | 'clusterId' | 'logger'> & {
+type NeighboursOptions = Pick<DiscoveredPeersParts, 'nodeId' | 'clusterId' | 'logger'> & {
   readonly discovery?: Discovery;
   readonly transport: Transport;
 };
@@ -45,11 +45,11 @@ type NeighboursOptions = Pick<NeighboursParts, 'nodeId' | 'clusterId' | 'logger'
 export function neighboursOf(
   options: NeighboursOptions,
   clock: Clock,
-  members: Pick<NeighboursParts, 'isStranger' | 'onChange'>,
-): Neighbours | null {
+  members: Pick<DiscoveredPeersParts, 'isStranger' | 'onChange'>,
+): DiscoveredPeers | null {
   const { discovery, transport, nodeId, clusterId, logger } = options;
   if (discovery === undefined) return null;
-  return new Neighbours({
+  return new DiscoveredPeers({
     discovery,
     nodeId,
     clusterId,
@@ -64,7 +64,7 @@ export function neighboursOf(
  * Who is registered for this cluster, as far as this node can see. It says where nodes are reached, and never who
  * belongs to the cluster. A registry that is away is reported and tried again, and disturbs nothing.
  */
-export class Neighbours {
+export class DiscoveredPeers {
   /** Where the registry has this node, when that itself does not know where others reach it. */
   place: Place | null = null;
   /** The registry has listed its nodes after this one registered: whoever is missing will see this one. */
@@ -77,7 +77,7 @@ export class Neighbours {
   private isRegistered = false;
   private following: Promise<void> = Promise.resolve();
 
-  constructor(private readonly parts: NeighboursParts) {
+  constructor(private readonly parts: DiscoveredPeersParts) {
     setMaxListeners(0, this.ending.signal);
   }
 

@@ -1,4 +1,4 @@
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { majority } from '../../consensus/state/quorum.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Configuration, Member } from '../../contracts/configuration.js';
@@ -41,7 +41,7 @@ export interface FormationParts {
   /** Whether enough is known to propose `founders()`: the registry and the founders have answered. */
   mayPropose(): boolean;
   /** Everybody that a registry knows. */
-  neighbours(): readonly PeerAddress[];
+  discoveredPeers(): readonly PeerAddress[];
   /** The members, also those of changes under way, for those who ask whether they still are one. */
   membersNow(): readonly string[];
   /** A majority of the voters that this node knows has committed a configuration without it. */
@@ -115,7 +115,7 @@ export class Formation {
     await this.writing;
   }
 
-  receive(from: Speaker, message: FormationMessage): void {
+  receive(from: PeerIdentity, message: FormationMessage): void {
     if (this.stopped) return;
     switch (message.phase) {
       case 'query':
@@ -152,14 +152,14 @@ export class Formation {
    * are enough for its quorum. One that shares a founder is kept from it by the ballots.
    */
   get uncleared(): readonly string[] {
-    const { discovers, neighbours } = this.parts;
+    const { discovers, discoveredPeers } = this.parts;
     const ours = this.founderIds;
     if (!discovers || ours.length === 0) return [];
     const isCleared = (id: string): boolean => {
       const intends = this.heard.get(id)?.intends ?? null;
       return intends !== null && (intends.length === 0 || intends.some((other) => ours.includes(other)));
     };
-    const others = neighbours()
+    const others = discoveredPeers()
       .map(({ id }) => id)
       .filter((id) => !ours.includes(id) && !isCleared(id));
     return others.length >= majority(ours.length) ? others : [];
@@ -190,7 +190,7 @@ export class Formation {
     // A single founder gets no response that would move it on.
     if (this.proposed === null && this.founderIds.length === 1) this.proceed();
     const { parts, proposed, promised } = this;
-    const everybody = [parts.founders(), parts.neighbours(), promised.members, proposed?.members ?? []].flat();
+    const everybody = [parts.founders(), parts.discoveredPeers(), promised.members, proposed?.members ?? []].flat();
     for (const id of new Set(everybody.map((node) => node.id))) {
       if (id === parts.nodeId) continue;
       const isAsked = proposed?.members.some((member) => member.id === id) === true && !this.acceptances.has(id);
@@ -226,14 +226,14 @@ export class Formation {
     this.deniers.clear();
   }
 
-  private countDenial(from: Speaker, members: readonly string[]): void {
+  private countDenial(from: PeerIdentity, members: readonly string[]): void {
     if (this.asked === null || members.length === 0) return;
     if (members.includes(this.parts.nodeId)) this.deniers.delete(from.id);
     else if (isVoter(this.asked, from.id)) this.deniers.add(from.id);
     if (this.deniers.size >= majority(this.asked.voters.length)) this.parts.onRemoved();
   }
 
-  private heardStatus(from: Speaker, message: FormationMessage): void {
+  private heardStatus(from: PeerIdentity, message: FormationMessage): void {
     const { state, proposal, peers } = message;
     if (state === 'formed') this.countDenial(from, peers);
     if (!this.forming || !this.concerns(from.id)) return;
@@ -263,7 +263,7 @@ export class Formation {
   }
 
   /** Whether what was accepted, or is proposed, can still be founded. */
-  private learn(from: Speaker, message: FormationMessage): void {
+  private learn(from: PeerIdentity, message: FormationMessage): void {
     if (message.proposal !== null) this.highestId = higherId(this.highestId, message.proposal.id);
     if (this.proposed !== null && isLost(this.proposed, from, message)) this.proposed = null;
     if (!this.isBound || !isLost(this.promised, from, message)) return;
@@ -274,7 +274,7 @@ export class Formation {
     this.isFreed = true;
   }
 
-  private compare({ id, incarnation }: Speaker, theirs: readonly string[], intends: readonly string[]): void {
+  private compare({ id, incarnation }: PeerIdentity, theirs: readonly string[], intends: readonly string[]): void {
     const { discovers, logger } = this.parts;
     const ours = this.founderIds;
     const agrees = theirs.join() === ours.join();
@@ -286,7 +286,7 @@ export class Formation {
   }
 
   /** The other belongs to a cluster that exists. */
-  private heardFormed(from: Speaker): void {
+  private heardFormed(from: PeerIdentity): void {
     const { discovers, onFormedWithout } = this.parts;
     if (!discovers || this.promised.id === foundsNothing.id) onFormedWithout(from.id);
     else if (!this.isBound && this.writing === null) this.promise(foundsNothing, () => onFormedWithout(from.id));
@@ -343,7 +343,7 @@ export class Formation {
     return idAfter(higherId(this.highestId, this.promised.id), makeOrigin(incarnation, clock.wallNow()));
   }
 
-  private heardProposal(from: Speaker, message: FormationMessage): void {
+  private heardProposal(from: PeerIdentity, message: FormationMessage): void {
     const { proposal } = message;
     if (!this.forming || this.writing !== null || proposal === null) return;
     this.learn(from, message);
@@ -361,7 +361,7 @@ export class Formation {
   }
 
   /** Made by its lowest id, with this node's data among the founders, and with those that this node expects. */
-  private fits(from: Speaker, { id, members }: FormationProposal): boolean {
+  private fits(from: PeerIdentity, { id, members }: FormationProposal): boolean {
     const { nodeId, incarnation, discovers, options } = this.parts;
     if (higherId('', id) !== id || proposerOf(members) !== from.id) return false;
     if (members.find((member) => member.id === nodeId)?.incarnation !== incarnation) return false;

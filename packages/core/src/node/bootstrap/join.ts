@@ -1,14 +1,14 @@
 import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
 import type { Place } from '../identity/probes.js';
-import type { LeaderCalls } from '../loop/leader-rpc.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { LeaderRpc } from '../loop/leader-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import { isLoopback } from './discovered-peers.js';
 
 /** Where the node that asks is reached. Who it is, its connection says. */
@@ -24,8 +24,8 @@ interface JoinAnswer {
 
 export interface JoiningParts {
   readonly replica: Replica;
-  readonly peerCalls: PeerCalls;
-  readonly leaderCalls: LeaderCalls;
+  readonly peerRpc: PeerRpc;
+  readonly leaderRpc: LeaderRpc;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly options: Pick<RaftTuning, 'membershipTimeoutMs' | 'electionTimeoutMaxMs' | 'electionTimeoutMinMs'>;
@@ -43,34 +43,34 @@ export class Joining {
   private hasMoved = false;
 
   constructor(private readonly parts: JoiningParts) {
-    parts.peerCalls.on('join', (from, request: JoinRequest) => this.add(from, request));
+    parts.peerRpc.on('join', (from, request: JoinRequest) => this.add(from, request));
   }
 
   /** `peer` belongs to the cluster. */
   ask(peer: string): void {
-    const { peerCalls, clock, logger, options, address } = this.parts;
+    const { peerRpc, clock, logger, options, address } = this.parts;
     // Every member that is heard is asked in turn, and none of them in a hurry: adding a node waits for it to catch up.
     if (clock.now() < this.askedAt + 2 * options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
     logger.info({ peer }, 'asking to be added to the cluster');
-    peerCalls.ask(peer, 'join', address(), ({ refusal }: JoinAnswer) => {
+    peerRpc.ask(peer, 'join', address(), ({ refusal }: JoinAnswer) => {
       if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node; it will ask again');
     });
   }
 
   /** `peer` has started a cluster from the backup that this node was restored from. Others may be joining at once. */
   askRestored(peer: string, place: Place, source: string): void {
-    const { peerCalls, clock, logger, options } = this.parts;
+    const { peerRpc, clock, logger, options } = this.parts;
     if (clock.now() < this.askedAt + options.electionTimeoutMinMs / 2) return;
     this.askedAt = clock.now();
-    peerCalls.ask(peer, 'join', { ...place, source }, ({ refusal }: JoinAnswer) => {
+    peerRpc.ask(peer, 'join', { ...place, source }, ({ refusal }: JoinAnswer) => {
       if (refusal !== '') logger.info({ peer, refusal }, 'the restored cluster has not added this node yet');
     });
   }
 
   /** A leader is known: it learns where this member is, unless it knows. */
   announceAddress(): void {
-    const { replica, leaderCalls, clock, logger, options, address } = this.parts;
+    const { replica, leaderRpc, clock, logger, options, address } = this.parts;
     const member = replica.configuration.members.find(({ id }) => id === replica.id);
     const now = address();
     if (this.hasMoved || member === undefined) return;
@@ -79,7 +79,7 @@ export class Joining {
     if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
     this.hasMoved = true;
     logger.info({ before: `${member.address}:${member.port}`, now: `${now.address}:${now.port}` }, 'has moved');
-    leaderCalls
+    leaderRpc
       .call('updateNode', { id: replica.id, ...now }, options.membershipTimeoutMs, true)
       .catch((error: unknown) => {
         this.hasMoved = false;
@@ -88,15 +88,15 @@ export class Joining {
       });
   }
 
-  private async add({ id }: Speaker, { address, port, source }: JoinRequest): Promise<JoinAnswer> {
-    const { replica, leaderCalls, options } = this.parts;
+  private async add({ id }: PeerIdentity, { address, port, source }: JoinRequest): Promise<JoinAnswer> {
+    const { replica, leaderRpc, options } = this.parts;
     try {
       if (source === sourceOf(replica.configuration.origin)) this.parts.onRestoredPeer(id);
       else if (replica.wasRemoved(id)) {
         const message = `node '${id}' was removed from this cluster; run addNode('${id}') if it is to come back`;
         throw new RaftError('RAFT_NODE_REMOVED', message);
       }
-      await leaderCalls.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);
+      await leaderRpc.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);
       return { refusal: '' };
     } catch (error) {
       return { refusal: RaftError.from(error).message };

@@ -9,10 +9,10 @@ import type { Place } from '../identity/probes.js';
 import { type PeerReport, Probes } from '../identity/probes.js';
 import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
-import type { LeaderCalls } from '../loop/leader-rpc.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { LeaderRpc } from '../loop/leader-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Members } from './address-book.js';
-import { isSamePlace, type Neighbours, neighboursOf } from './discovered-peers.js';
+import { type DiscoveredPeers, isSamePlace, neighboursOf } from './discovered-peers.js';
 import { Formation } from './formation.js';
 import { foundersOf } from './initial-members.js';
 import { Joining } from './join.js';
@@ -20,7 +20,7 @@ import { OwnAddress } from './own-address.js';
 import { PeerAgreement } from './peer-agreement.js';
 import { RestoredStart } from './restored-start.js';
 
-export interface RendezvousParts {
+export interface BootstrapperParts {
   readonly options: Omit<ResolvedOptions<never, never, never, never>, 'codec' | 'resultCodec' | 'stateMachine'>;
   readonly identity: Identity;
   readonly held: HeldStart | null;
@@ -28,8 +28,8 @@ export interface RendezvousParts {
   readonly driver: Driver;
   readonly clock: Clock;
   readonly emitter: Emitter;
-  readonly peerCalls: PeerCalls;
-  readonly leaderCalls: LeaderCalls;
+  readonly peerRpc: PeerRpc;
+  readonly leaderRpc: LeaderRpc;
   readonly admission: Admission;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;
@@ -40,7 +40,7 @@ export interface RendezvousParts {
 }
 
 /** How nodes find each other and become one cluster: they found it, or join it, and know where its members are. */
-export class Rendezvous {
+export class Bootstrapper {
   readonly formation: Formation;
   readonly members: Members;
   readonly probes: Probes;
@@ -48,21 +48,21 @@ export class Rendezvous {
   readonly agreement: PeerAgreement;
   private readonly joining: Joining;
   private readonly ownAddress: OwnAddress;
-  private readonly neighbours: Neighbours | null;
+  private readonly discoveredPeers: DiscoveredPeers | null;
   /** Members under whose name a node with other storage has started, with the incarnation that they should have. */
   private readonly mismatches = new Map<string, string>();
 
-  constructor(private readonly parts: RendezvousParts) {
+  constructor(private readonly parts: BootstrapperParts) {
     const { options, replica, clock, admission } = parts;
     const { transport, logger } = options;
-    this.neighbours = neighboursOf(options, clock, {
+    this.discoveredPeers = neighboursOf(options, clock, {
       isStranger: (id) => this.members.isStranger(id),
       onChange: () => this.members.syncPeers(),
     });
     const accepted = (): readonly PeerAddress[] => this.formation.accepted;
-    this.members = new Members({ ...parts, transport, logger, accepted, neighbours: this.neighbours });
+    this.members = new Members({ ...parts, transport, logger, accepted, discoveredPeers: this.discoveredPeers });
     // Any member passes on the wish to join, with a registry or without.
-    const advertised = (): Place => this.neighbours?.place ?? transport.address();
+    const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
     this.joining = new Joining({ ...parts, logger, address: advertised });
     this.ownAddress = new OwnAddress({ ...parts, advertised });
     const probes = new Probes({
@@ -94,17 +94,17 @@ export class Rendezvous {
   }
 
   get waitsForRegistry(): boolean {
-    return this.neighbours?.hasAnswered === false && this.parts.options.peers.length === 0;
+    return this.discoveredPeers?.hasAnswered === false && this.parts.options.peers.length === 0;
   }
 
   start(): void {
-    this.neighbours?.start();
+    this.discoveredPeers?.start();
     this.probes.poll(this.parts.clock.now());
     this.formation.start();
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.neighbours?.stop(), this.formation.stop(), this.restoredStart.stop()]);
+    await Promise.all([this.discoveredPeers?.stop(), this.formation.stop(), this.restoredStart.stop()]);
   }
 
   /** Called about once a heartbeat. */
@@ -120,7 +120,7 @@ export class Rendezvous {
   }
 
   leaderKnown(): void {
-    if (this.neighbours !== null) this.joining.announceAddress();
+    if (this.discoveredPeers !== null) this.joining.announceAddress();
     else this.ownAddress.leaderKnown();
   }
 
@@ -136,7 +136,7 @@ export class Rendezvous {
   }
 
   private get registered(): readonly PeerAddress[] {
-    return this.neighbours?.nodes ?? [];
+    return this.discoveredPeers?.nodes ?? [];
   }
 
   private get listed(): readonly string[] {
@@ -182,7 +182,7 @@ export class Rendezvous {
       discovers: discovery !== undefined && peers.length === 0,
       founders,
       mayPropose: () => founders().every(({ id }) => id === nodeId || this.probes.of(id).isAnswered),
-      neighbours: () => this.registered,
+      discoveredPeers: () => this.registered,
       storage,
       transport,
       clock,
@@ -191,7 +191,7 @@ export class Rendezvous {
       isFormed: () => replica.log.lastIndex > 0 || !replica.log.isWhole || identity.formerly.length > 0,
       onFormedWithout: (peer) => {
         admission.spokenTo(peer);
-        if (autoJoin && this.neighbours !== null) this.joining.ask(peer);
+        if (autoJoin && this.discoveredPeers !== null) this.joining.ask(peer);
       },
       onFormed: (configuration, proposedHere) => {
         emitter.emit('cluster.formed', { members: configuration.voters });

@@ -4,12 +4,12 @@ import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable } from '../../log/member-checks.js';
 import type { Place } from '../identity/probes.js';
-import type { LeaderCalls } from '../loop/leader-rpc.js';
+import type { LeaderRpc } from '../loop/leader-rpc.js';
 import { isLoopback, isSamePlace } from './discovered-peers.js';
 
 export interface OwnAddressParts {
   readonly replica: Replica;
-  readonly leaderCalls: LeaderCalls;
+  readonly leaderRpc: LeaderRpc;
   readonly options: {
     readonly peers: readonly PeerAddress[];
     readonly logger: Logger;
@@ -55,7 +55,7 @@ export class OwnAddress {
   }
 
   private update({ address, port }: Place): void {
-    const { replica, leaderCalls, options } = this.parts;
+    const { replica, leaderRpc, options } = this.parts;
     const stored = memberOf(replica.configuration, replica.id);
     if (this.isUpdating || replica.leader === null || stored === undefined || isSamePlace(stored, { address, port }))
       return;
@@ -64,7 +64,7 @@ export class OwnAddress {
       { before: `${stored.address}:${stored.port}`, now: `${address}:${port}` },
       'updating the address of this node',
     );
-    leaderCalls
+    leaderRpc
       .call('updateNode', { id: replica.id, address, port }, options.membershipTimeoutMs, true)
       // The next response of a member leads here again.
       .catch((error: unknown) => options.logger.debug({ err: error }, 'the address was not updated'))

@@ -2,10 +2,10 @@ import type { HealthProbe } from '../../api/health.js';
 import type { ClusterInfo } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { RaftError } from '../../contracts/errors.js';
-import type { Rendezvous } from '../bootstrap/manager.js';
+import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Vitals } from '../monitoring/monitor.js';
+import type { NodeMonitor } from '../monitoring/monitor.js';
 import { certificatesCheck } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { diskSpaceCheck } from './checks/disk-space.js';
@@ -21,9 +21,9 @@ export interface CheckedNode<C, R, Q, A> {
   readonly options: ResolvedOptions<C, R, Q, A>;
   readonly runtime: {
     readonly replica: Replica;
-    readonly vitals: Vitals;
+    readonly nodeMonitor: NodeMonitor;
     readonly applied: AppliedIndex;
-    readonly rendezvous: Pick<Rendezvous, 'agreement'>;
+    readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
     onFailure(error: RaftError): void;
   };
   clusterInfo(): ClusterInfo;
@@ -34,13 +34,13 @@ export interface CheckedNode<C, R, Q, A> {
 export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readonly<Record<string, HealthProbe>> {
   const { options, runtime, clusterInfo, why } = node;
   const { storage, transport, clock } = options;
-  const { replica, vitals, applied } = runtime;
-  const { peers } = vitals;
+  const { replica, nodeMonitor, applied } = runtime;
+  const { peers } = nodeMonitor;
   const others = (): readonly string[] => replica.others();
   return {
     'raft-node': () => raftNode(runtime, why),
     quorum: quorumCheck({ clusterInfo, why }),
-    membership: membershipCheck(runtime.rendezvous.agreement),
+    membership: membershipCheck(runtime.bootstrapper.agreement),
     storage: storageCheck({
       storage,
       options,
@@ -50,12 +50,12 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
     transport: transportCheck({ peers, clock, others }),
     'replication-lag': replicationLagCheck({
       clusterInfo,
-      applyLagMs: () => vitals.commitTimes.since(applied.current, clock.now()),
+      applyLagMs: () => nodeMonitor.commitTimes.since(applied.current, clock.now()),
     }),
     'disk-space': diskSpaceCheck(storage, options),
-    'event-loop': eventLoopCheck({ options, delayMs: () => vitals.loopDelay.percentile(0.99) }),
+    'event-loop': eventLoopCheck({ options, delayMs: () => nodeMonitor.loopDelay.percentile(0.99) }),
     clock: clockCheck({ peers, options, others }),
-    memory: memoryCheck({ memory: vitals.memory, options }),
+    memory: memoryCheck({ memory: nodeMonitor.memory, options }),
     certificates: certificatesCheck(transport, clock),
   };
 }

@@ -4,10 +4,10 @@ import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit.
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import type { RaftError } from '../../contracts/errors.js';
 import { recoverAdvice } from '../../util/advice.js';
-import type { Rendezvous } from '../bootstrap/manager.js';
+import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
 import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
-import type { Vitals } from '../monitoring/monitor.js';
+import type { NodeMonitor } from '../monitoring/monitor.js';
 
 export interface Explained {
   readonly nodeId: string;
@@ -18,9 +18,9 @@ export interface Explained {
 
 interface RunningParts {
   readonly replica: Replica;
-  readonly vitals: Pick<Vitals, 'peers' | 'commitTimes'>;
-  readonly rendezvous: Pick<
-    Rendezvous,
+  readonly nodeMonitor: Pick<NodeMonitor, 'peers' | 'commitTimes'>;
+  readonly bootstrapper: Pick<
+    Bootstrapper,
     'formation' | 'members' | 'probes' | 'agreement' | 'restoredStart' | 'waitsForRegistry' | 'hasOtherData'
   >;
   readonly disk: Pick<DiskReserve, 'why'>;
@@ -40,8 +40,8 @@ export function why({ nodeId, state, failure, runtime }: Explained): string {
   const { now } = runtime.driver.time();
   const reason = explanations.reduce<string | null>((found, explain) => found ?? explain(runtime, now), null);
   const ready = `follows ${runtime.replica.leader} and is ready: it forwards writes to the leader`;
-  const warnings = runtime.rendezvous.agreement.warnings.filter(({ level }) => level === 'degraded');
-  const notices = runtime.rendezvous.agreement.warnings.filter(({ level }) => level === 'notice');
+  const warnings = runtime.bootstrapper.agreement.warnings.filter(({ level }) => level === 'degraded');
+  const notices = runtime.bootstrapper.agreement.warnings.filter(({ level }) => level === 'notice');
   return [
     `${nodeId} ${reason ?? ready}.`,
     ...warnings.map(({ message, nextStep }) => `Warning: ${message}: ${nextStep}.`),
@@ -50,10 +50,10 @@ export function why({ nodeId, state, failure, runtime }: Explained): string {
 }
 
 /** The ids with the addresses that are dialled. */
-function located({ rendezvous }: RunningParts, ids: readonly string[], separator: string): string {
+function located({ bootstrapper }: RunningParts, ids: readonly string[], separator: string): string {
   return ids
     .map((id) => {
-      const place = rendezvous.members.dialled(id);
+      const place = bootstrapper.members.dialled(id);
       return place === null ? id : `${id} (${place.address}:${place.port})`;
     })
     .join(separator);
@@ -61,9 +61,9 @@ function located({ rendezvous }: RunningParts, ids: readonly string[], separator
 
 /** The quorum that is missing among the voters that are reached and have their data, and what to do; else null. */
 function missingQuorum(running: RunningParts): string | null {
-  const { replica, vitals, rendezvous } = running;
+  const { replica, nodeMonitor, bootstrapper } = running;
   const isThere = (id: string): boolean =>
-    id === replica.id || (vitals.peers.lossOf(id) === null && !rendezvous.hasOtherData(id));
+    id === replica.id || (nodeMonitor.peers.lossOf(id) === null && !bootstrapper.hasOtherData(id));
   const lack = quorumLack(replica.configuration, isThere);
   if (lack === null) return null;
   const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
@@ -79,10 +79,10 @@ function endOf(state: NodeState, failure: RaftError | null): string | null {
 }
 
 const notFormed: Explanation = (running) => {
-  const { replica, rendezvous } = running;
-  const { formation } = rendezvous;
+  const { replica, bootstrapper } = running;
+  const { formation } = bootstrapper;
   if (replica.hasCluster || !replica.log.isWhole) return null;
-  if (rendezvous.waitsForRegistry)
+  if (bootstrapper.waitsForRegistry)
     return 'waits for the registry to answer before it forms or joins a cluster: check the discovery settings';
   const missing = formation.waitsFor;
   const add = `run addNode('${replica.id}')`;
@@ -184,9 +184,9 @@ const leading: Explanation = ({ replica }) => {
   return 'leads and accepts writes';
 };
 
-const behind: Explanation = ({ replica, vitals, applied }, now) => {
+const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
   const entries = replica.commit - applied.current;
-  if (entries <= 0 || vitals.commitTimes.since(applied.current, now) < replica.options.electionTimeoutMinMs)
+  if (entries <= 0 || nodeMonitor.commitTimes.since(applied.current, now) < replica.options.electionTimeoutMinMs)
     return null;
   return `follows ${replica.leader} and is catching up: ${entries} committed entries are not applied yet; wait`;
 };
@@ -197,7 +197,7 @@ const learning: Explanation = ({ replica }) => {
 };
 
 const explanations: readonly Explanation[] = [
-  ({ rendezvous }) => rendezvous.restoredStart.why,
+  ({ bootstrapper }) => bootstrapper.restoredStart.why,
   notFormed,
   diskStalled,
   installing,

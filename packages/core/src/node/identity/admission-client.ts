@@ -10,15 +10,15 @@ import { newerFormat } from '../../contracts/newer-format.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import {
+  type AdmissionResponse,
   type Answer,
   type Application,
   type Electorate,
   electorateOf,
   originOf,
   placeOfConfiguration,
-  type Ruling,
 } from './admission-server.js';
 import type { PresentLife } from './own-boot.js';
 
@@ -27,7 +27,7 @@ const patience = 2;
 
 export interface AdmissionParts {
   readonly replica: Replica;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly life: Pick<PresentLife, 'name' | 'boot' | 'previous' | 'admitted'>;
@@ -44,7 +44,7 @@ export interface AdmissionParts {
  * refused. See docs/internals/identity.md.
  */
 export class Admission {
-  private readonly rulings = new Map<string, Ruling>();
+  private readonly admissionServer = new Map<string, AdmissionResponse>();
   /** Who votes, as others have told, each in its term. */
   private readonly configurations = new Map<string, Electorate & Pick<Answer, 'term' | 'incarnation'>>();
   /** Members of a cluster that this node does not know yet have spoken to it. */
@@ -86,7 +86,7 @@ export class Admission {
 
   /** The node belongs to another cluster, as it says itself: what it tells consensus is not meant for this one. */
   isForeign(id: string): boolean {
-    return this.rulings.get(id) === 'otherCluster';
+    return this.admissionServer.get(id) === 'otherCluster';
   }
 
   /**
@@ -94,7 +94,7 @@ export class Admission {
    * another one, and could not be taken back.
    */
   knows(id: string): boolean {
-    const ruling = this.rulings.get(id);
+    const ruling = this.admissionServer.get(id);
     return ruling !== undefined && ruling !== 'otherCluster' && ruling !== 'otherData';
   }
 
@@ -119,7 +119,7 @@ export class Admission {
   }
 
   private ask(id: string): void {
-    const { replica, peerCalls, life, formerly } = this.parts;
+    const { replica, peerRpc, life, formerly } = this.parts;
     const { name, boot, previous } = life;
     const relay = this.rounds > 1 && !this.granted;
     const term = replica.hasCluster ? replica.term : null;
@@ -128,7 +128,7 @@ export class Admission {
     const memberSince = isMember ? placeOfConfiguration(log) : null;
     const data = { id: self, life: name, boot, previous, formerly, capabilities: this.parts.capabilities.stated };
     const application: Application = { ...data, term, origin: originOf(replica), memberSince, relay };
-    peerCalls.ask(id, 'admit', application, (answer: Answer) => {
+    peerRpc.ask(id, 'admit', application, (answer: Answer) => {
       // What is said of a lower number may be so because the other has heard the higher one first.
       if (boot === life.boot) this.answered(id, answer);
     });
@@ -149,10 +149,10 @@ export class Admission {
       return;
     }
     if (ruling === 'accepted') capabilities.learn(id, answer.capabilities);
-    this.rulings.set(id, ruling);
-    for (const [other, relayed] of Object.entries(others)) this.rulings.set(other, relayed);
+    this.admissionServer.set(id, ruling);
+    for (const [other, relayed] of Object.entries(others)) this.admissionServer.set(other, relayed);
     this.configurations.set(id, { ...configuration, term, incarnation });
-    if (!this.granted && this.hasForgotten(counted, term)) this.rulings.set(id, 'outdated');
+    if (!this.granted && this.hasForgotten(counted, term)) this.admissionServer.set(id, 'outdated');
     this.look();
   }
 
@@ -173,7 +173,7 @@ export class Admission {
     }
     if (this.accepted) return;
     if (!this.electorates.some((electorate) => this.isAcceptedBy(electorate))) return;
-    const silent = replica.others().some((id) => !this.rulings.has(id));
+    const silent = replica.others().some((id) => !this.admissionServer.has(id));
     if (silent && this.rounds <= patience) return;
     this.accepted = true;
     this.timer?.cancel();
@@ -202,7 +202,7 @@ export class Admission {
   private get electorates(): readonly Electorate[] {
     const { replica } = this.parts;
     const isOfThisCluster = (id: string, term: number): boolean =>
-      this.rulings.get(id) !== 'otherCluster' && (!replica.hasCluster || isSameEpoch(term, replica.term));
+      this.admissionServer.get(id) !== 'otherCluster' && (!replica.hasCluster || isSameEpoch(term, replica.term));
     const told = [...this.configurations]
       .filter(([id, { voters, term }]) => isOfThisCluster(id, term) && voters.some((voter) => voter !== replica.id))
       .map(([, electorate]) => electorate);
@@ -220,7 +220,7 @@ export class Admission {
 
   private isAcceptedBy({ voters, oldVoters }: Electorate): boolean {
     const { id: self } = this.parts.replica;
-    const accepted = (id: string): number => (id === self || this.rulings.get(id) === 'accepted' ? 1 : 0);
+    const accepted = (id: string): number => (id === self || this.admissionServer.get(id) === 'accepted' ? 1 : 0);
     return quorumValue({ voters, oldVoters } as Configuration, accepted) === 1;
   }
 
@@ -231,15 +231,15 @@ export class Admission {
    */
   private refusal(): RaftError | null {
     const { id: self, configuration } = this.parts.replica;
-    const says = (id: string, ruling: Ruling): boolean => this.rulings.get(id) === ruling;
-    const witness = [...this.rulings.keys()].find((id) => says(id, 'outdated'));
+    const says = (id: string, ruling: AdmissionResponse): boolean => this.admissionServer.get(id) === ruling;
+    const witness = [...this.admissionServer.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
     for (const { voters } of this.granted ? [configuration] : this.configurations.values()) {
       // Of the only voter, those who do not vote know as well which data it had.
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
-      const others = isAlone ? [...this.rulings.keys()] : voters.filter((id) => id !== self);
+      const others = isAlone ? [...this.admissionServer.keys()] : voters.filter((id) => id !== self);
       const enough = this.granted ? majority(voters.length) : Math.max(1, others.length / 2);
-      const isEarly = this.rounds <= patience && !others.every((id) => this.rulings.has(id));
+      const isEarly = this.rounds <= patience && !others.every((id) => this.admissionServer.has(id));
       if (!this.granted && (isEarly || others.some((id) => says(id, 'accepted')))) continue;
       for (const ruling of ['otherData', 'otherCluster'] as const) {
         const against = others.filter((id) => says(id, ruling));

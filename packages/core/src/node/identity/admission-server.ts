@@ -1,17 +1,17 @@
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
-import { type Speaker, speakerOf } from '../../consensus/state/peer-identity.js';
+import { type PeerIdentity, speakerOf } from '../../consensus/state/peer-identity.js';
 import type { Configuration } from '../../contracts/configuration.js';
 import type { Logger } from '../../contracts/logger.js';
-import type { Life } from '../../disk/identity.js';
+import type { Boot } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
-import type { Registry } from './known-boots.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { KnownBoots } from './known-boots.js';
 
 /** What a node that has started asks the others: to accept it in this life. */
 export interface Application {
@@ -28,7 +28,7 @@ export interface Application {
   /** The highest boot number so far; that of the life itself is in its name. */
   readonly boot: number;
   /** The life before, as the applicant remembers it. */
-  readonly previous: Life | null;
+  readonly previous: Boot | null;
   /** The applicant reaches too few: ask the others too. */
   readonly relay: boolean;
   readonly capabilities?: StatedCapabilities;
@@ -42,7 +42,7 @@ export interface Application {
  * - `forgotten`: they were these, before they forgot what they had promised; the leader lets them in anew.
  * - `unsure`: this node may itself be the one that does not know: it was not accepted yet, or has not caught up.
  */
-export type Ruling = 'accepted' | 'outdated' | 'otherData' | 'otherCluster' | 'forgotten' | 'unsure';
+export type AdmissionResponse = 'accepted' | 'outdated' | 'otherData' | 'otherCluster' | 'forgotten' | 'unsure';
 
 /** Who votes, as far as a node knows. */
 export interface Electorate extends Pick<Configuration, 'voters' | 'oldVoters'> {
@@ -58,9 +58,9 @@ export function electorateOf({ configuration, log, committedConfigurationIndex }
 
 export interface Answer {
   readonly life: string;
-  readonly ruling: Ruling;
+  readonly ruling: AdmissionResponse;
   /** Who else has said what, asked on the applicant's behalf. */
-  readonly others: Readonly<Record<string, Ruling>>;
+  readonly others: Readonly<Record<string, AdmissionResponse>>;
   readonly configuration: Electorate;
   /** The incarnation that this configuration has for the applicant; empty when it has none. */
   readonly incarnation: string;
@@ -72,10 +72,10 @@ export interface Answer {
   readonly capabilities?: StatedCapabilities;
 }
 
-export interface RulingsParts {
+export interface AdmissionServerParts {
   readonly replica: Replica;
-  readonly registry: Registry;
-  readonly peerCalls: PeerCalls;
+  readonly registry: KnownBoots;
+  readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
   readonly logger: Logger;
   onForgotten(id: string, incarnation: string): void;
@@ -84,14 +84,14 @@ export interface RulingsParts {
 }
 
 /** Answers nodes that have started. */
-export class Rulings {
+export class AdmissionServer {
   /** What others have said of a life with a boot number, for those that could not ask them. */
-  private readonly relayed = new Map<string, Record<string, Ruling>>();
+  private readonly relayed = new Map<string, Record<string, AdmissionResponse>>();
 
   private lastTooOld = '';
 
-  constructor(private readonly parts: RulingsParts) {
-    parts.peerCalls.on('admit', (_, application: Application) => this.rule(application));
+  constructor(private readonly parts: AdmissionServerParts) {
+    parts.peerRpc.on('admit', (_, application: Application) => this.rule(application));
   }
 
   private async rule(application: Application): Promise<Answer> {
@@ -118,7 +118,7 @@ export class Rulings {
     };
   }
 
-  private async rulingOn(applicant: Speaker, application: Application): Promise<Ruling> {
+  private async rulingOn(applicant: PeerIdentity, application: Application): Promise<AdmissionResponse> {
     const { formerly, boot, previous } = application;
     const { registry, replica, capabilities } = this.parts;
     // Without a cluster it knows of nobody: two that were wiped must not vouch for each other.
@@ -136,7 +136,7 @@ export class Rulings {
   }
 
   /** The first release knows no response that says so: it waits, and the reason is logged here. */
-  private tooOld({ id, life }: Speaker): Ruling {
+  private tooOld({ id, life }: PeerIdentity): AdmissionResponse {
     const { logger, capabilities } = this.parts;
     const fields = { peer: id, featureLevel: capabilities.stated.levelInUse };
     if (this.lastTooOld !== life) logger.error(fields, 'a node does not support the feature level in use: upgrade it');
@@ -145,14 +145,14 @@ export class Rulings {
   }
 
   /** Whether they belong to the cluster as it was before a recovery, or after one that this node does not know of. */
-  private onCluster({ term }: Application): Ruling | null {
+  private onCluster({ term }: Application): AdmissionResponse | null {
     const { replica } = this.parts;
     if (term === null || !replica.hasCluster || isSameEpoch(term, replica.term)) return null;
     return term < replica.term ? 'otherCluster' : 'unsure';
   }
 
   /** Whether they are those that the configuration names for the member. */
-  private onData({ id, incarnation }: Speaker, { formerly, memberSince }: Application): Ruling | null {
+  private onData({ id, incarnation }: PeerIdentity, { formerly, memberSince }: Application): AdmissionResponse | null {
     const { registry, replica, onForgotten } = this.parts;
     const expected = registry.dataOf(id);
     if (expected === '' || expected === incarnation) return null;
@@ -171,14 +171,14 @@ export class Rulings {
   }
 
   /** Whether their log is that of another cluster with the same name. Only who is a member has any business here. */
-  private onOrigin({ id, origin }: Application): Ruling | null {
+  private onOrigin({ id, origin }: Application): AdmissionResponse | null {
     const { replica } = this.parts;
     const ours = originOf(replica);
     if (origin === '' || ours === '' || origin === ours) return null;
     return memberOf(replica.configuration, id) === undefined ? 'unsure' : 'otherCluster';
   }
 
-  private countedFor({ id, incarnation, life }: Speaker): number {
+  private countedFor({ id, incarnation, life }: PeerIdentity): number {
     const progress = this.parts.replica.leadership?.progress.get(id);
     if (progress === undefined || progress.life === life) return 0;
     return speakerOf(id, progress.life).incarnation === incarnation ? progress.match : 0;
@@ -187,19 +187,19 @@ export class Rulings {
   private relay(application: Application): void {
     const { id } = application;
     const state = stateOf(application);
-    const { replica, peerCalls } = this.parts;
-    let rulings = this.relayed.get(state);
-    if (rulings === undefined) {
+    const { replica, peerRpc } = this.parts;
+    let admissionServer = this.relayed.get(state);
+    if (admissionServer === undefined) {
       // Only the last few can still be asking.
       if (this.relayed.size >= 16) this.relayed.delete(this.relayed.keys().next().value!);
-      rulings = {};
-      this.relayed.set(state, rulings);
+      admissionServer = {};
+      this.relayed.set(state, admissionServer);
     }
-    const heard = rulings;
+    const heard = admissionServer;
     // Also those that have accepted it: they may have heard of a change since.
     for (const peer of replica.others()) {
       if (peer === id) continue;
-      peerCalls.ask(peer, 'admit', { ...application, relay: false }, ({ ruling }: Answer) => {
+      peerRpc.ask(peer, 'admit', { ...application, relay: false }, ({ ruling }: Answer) => {
         heard[peer] = ruling;
       });
     }

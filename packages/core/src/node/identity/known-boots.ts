@@ -1,9 +1,9 @@
 import type { Replica } from '../../consensus/replica.js';
-import { type Speaker, speakerFrom, speakerOf } from '../../consensus/state/peer-identity.js';
+import { type PeerIdentity, peerIdentityOf, speakerOf } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { BatchOp, KeyValue, Storage } from '../../contracts/storage.js';
 import type { Sender } from '../../contracts/transport.js';
-import type { Life } from '../../disk/identity.js';
+import type { Boot } from '../../disk/identity.js';
 import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';
 import { decodeRecord, isDamage, setRecord } from '../../disk/record.js';
 import { memberOf } from '../../log/configuration.js';
@@ -17,7 +17,7 @@ interface PeerRecord {
 }
 
 interface Known {
-  readonly speaker: Speaker;
+  readonly peerIdentity: PeerIdentity;
   readonly boot: number;
   readonly formerly: readonly string[];
   readonly durable: Promise<void>;
@@ -26,7 +26,7 @@ interface Known {
 /** How many nodes that are no members are remembered: the latest. Founders and joiners are strangers at first. */
 const maxStrangers = 100;
 
-export interface RegistryParts {
+export interface KnownBootsParts {
   readonly storage: Storage;
   readonly replica: Pick<Replica, 'configuration'>;
   onFailure(error: RaftError): void;
@@ -36,11 +36,11 @@ export interface RegistryParts {
  * Which life each of the other nodes is in. Only the latest is heard: what an earlier one promised may have been lost
  * with its data, and what it still says is old. See docs/internals/identity.md.
  */
-export class Registry {
+export class KnownBoots {
   private readonly known = new Map<string, Known>();
   private stopped = false;
 
-  constructor(private readonly parts: RegistryParts) {}
+  constructor(private readonly parts: KnownBootsParts) {}
 
   /** A record that cannot be read is as good as none: the node's next life is then accepted whatever its number. */
   async load(): Promise<void> {
@@ -66,19 +66,19 @@ export class Registry {
   }
 
   /** Who speaks; null when what it says is old. */
-  hear(sender: Sender): Speaker | null {
+  hear(sender: Sender): PeerIdentity | null {
     const known = this.known.get(sender.id);
-    if (known?.speaker.life === sender.incarnation) return known.speaker;
-    const speaker = speakerFrom(sender);
+    if (known?.peerIdentity.life === sender.incarnation) return known.peerIdentity;
+    const peerIdentity = peerIdentityOf(sender);
     // Consensus refuses it, and says so.
-    const expected = this.dataOf(speaker.id);
-    if (expected !== '' && expected !== speaker.incarnation) return speaker;
+    const expected = this.dataOf(peerIdentity.id);
+    if (expected !== '' && expected !== peerIdentity.incarnation) return peerIdentity;
     // By a configuration from before it was let in anew, an old copy is the member.
-    if (known?.formerly.includes(speaker.incarnation)) return null;
-    if (known?.speaker.incarnation === speaker.incarnation && speaker.boot <= known.boot) return null;
+    if (known?.formerly.includes(peerIdentity.incarnation)) return null;
+    if (known?.peerIdentity.incarnation === peerIdentity.incarnation && peerIdentity.boot <= known.boot) return null;
     // It speaks, so the others have accepted it. A write that fails ends the node by itself.
-    this.accept(speaker, speaker.boot).catch(() => {});
-    return speaker;
+    this.accept(peerIdentity, peerIdentity.boot).catch(() => {});
+    return peerIdentity;
   }
 
   /** The data that the configuration names for this member; empty when it names none. */
@@ -87,30 +87,30 @@ export class Registry {
   }
 
   /** Whether these data have been further than they say: in a life that they do not know of, or in this one. */
-  knowsLater({ id, incarnation, life }: Speaker, boot: number, previous: Life | null): boolean {
+  knowsLater({ id, incarnation, life }: PeerIdentity, boot: number, previous: Boot | null): boolean {
     const known = this.known.get(id);
     if (known === undefined) return false;
-    if (known.speaker.incarnation !== incarnation) return known.formerly.includes(incarnation);
-    if (known.speaker.life === life) return known.boot > boot;
-    if (known.speaker.life === previous?.name) return known.boot > previous.boot;
+    if (known.peerIdentity.incarnation !== incarnation) return known.formerly.includes(incarnation);
+    if (known.peerIdentity.life === life) return known.boot > boot;
+    if (known.peerIdentity.life === previous?.name) return known.boot > previous.boot;
     // Lives that went by while this node was away are older than the one before.
     return known.boot >= (previous?.boot ?? 0);
   }
 
   /** Keeps the life, and resolves when that is durable. Rejects when it could not be kept. */
-  async accept(speaker: Speaker, boot: number, formerly: readonly string[] = []): Promise<void> {
-    const known = this.known.get(speaker.id);
-    if (known?.speaker.life === speaker.life && known.boot >= boot) return known.durable;
+  async accept(peerIdentity: PeerIdentity, boot: number, formerly: readonly string[] = []): Promise<void> {
+    const known = this.known.get(peerIdentity.id);
+    if (known?.peerIdentity.life === peerIdentity.life && known.boot >= boot) return known.durable;
     // What is over stays over, whoever speaks of it.
     const over = [...new Set([...(known?.formerly ?? []), ...formerly])];
-    const record: PeerRecord = { life: speaker.life, boot, formerly: over };
-    const durable = this.write(speaker.id, record, this.expendable(speaker.id));
-    this.remember(speaker, record, durable);
+    const record: PeerRecord = { life: peerIdentity.life, boot, formerly: over };
+    const durable = this.write(peerIdentity.id, record, this.expendable(peerIdentity.id));
+    this.remember(peerIdentity, record, durable);
     await durable;
   }
 
-  private remember(speaker: Speaker, { boot, formerly = [] }: PeerRecord, durable: Promise<void>): void {
-    this.known.set(speaker.id, { speaker, boot, formerly, durable });
+  private remember(peerIdentity: PeerIdentity, { boot, formerly = [] }: PeerRecord, durable: Promise<void>): void {
+    this.known.set(peerIdentity.id, { peerIdentity, boot, formerly, durable });
   }
 
   /** Whom to forget so that there is room for one more: anybody may introduce itself under ever new names. */

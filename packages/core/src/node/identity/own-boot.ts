@@ -1,7 +1,7 @@
 import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
-import { type Identity, type Life, writeIdentity } from '../../disk/identity.js';
+import { type Boot, type Identity, writeIdentity } from '../../disk/identity.js';
 
 export interface PresentLifeParts {
   readonly storage: Storage;
@@ -17,7 +17,7 @@ export class PresentLife {
   private writing: Promise<void> = Promise.resolve();
 
   constructor(
-    private identity: Identity & { readonly life: Life },
+    private identity: Identity & { readonly life: Boot },
     private readonly parts: PresentLifeParts,
   ) {}
 
@@ -29,7 +29,7 @@ export class PresentLife {
     return this.identity.life.boot;
   }
 
-  get previous(): Life | null {
+  get previous(): Boot | null {
     return this.identity.previous;
   }
 
@@ -57,7 +57,7 @@ export class PresentLife {
     }, renewalMs);
   }
 
-  private write(identity: Identity & { readonly life: Life }, then: () => void): void {
+  private write(identity: Identity & { readonly life: Boot }, then: () => void): void {
     const { storage, onFailure } = this.parts;
     this.writing = writeIdentity(storage, identity).then(
       () => {

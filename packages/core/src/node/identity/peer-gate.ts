@@ -1,27 +1,27 @@
 import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { ConsensusMessage, MessageType } from '../../contracts/messages.js';
 import type { Storage } from '../../contracts/storage.js';
 import type { LocalIdentity, Sender } from '../../contracts/transport.js';
-import type { Identity, Life } from '../../disk/identity.js';
+import type { Boot, Identity } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Admission } from './admission-client.js';
-import { Rulings } from './admission-server.js';
-import { Registry } from './known-boots.js';
+import { AdmissionServer } from './admission-server.js';
+import { KnownBoots } from './known-boots.js';
 import { PresentLife } from './own-boot.js';
 
-export interface IdentificationParts {
+export interface PeerGateParts {
   readonly options: RaftTuning & { readonly storage: Storage; readonly logger: Logger };
-  readonly identity: Identity & { readonly life: Life };
+  readonly identity: Identity & { readonly life: Boot };
   readonly replica: Replica;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly clock: Clock;
   readonly capabilities: Capabilities;
   /** This node leads, and a member has forgotten what it promised: its data go on as `incarnation`. */
@@ -38,20 +38,20 @@ function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
 }
 
 /** Who this node is to the others, and who they are to it: docs/internals/identity.md. */
-export class Identification {
-  readonly registry: Registry;
+export class PeerGate {
+  readonly registry: KnownBoots;
   readonly admission: Admission;
   private readonly life: PresentLife;
 
-  constructor(private readonly parts: IdentificationParts) {
-    const { options, identity, replica, peerCalls, clock, capabilities, onForgotten, onFailure } = parts;
+  constructor(private readonly parts: PeerGateParts) {
+    const { options, identity, replica, peerRpc, clock, capabilities, onForgotten, onFailure } = parts;
     const { storage, logger, heartbeatIntervalMs, identityRenewalMs, syncWrites } = options;
     replica.admitted = false;
-    this.registry = new Registry({ storage, replica, onFailure });
-    new Rulings({
+    this.registry = new KnownBoots({ storage, replica, onFailure });
+    new AdmissionServer({
       replica,
       registry: this.registry,
-      peerCalls,
+      peerRpc,
       capabilities,
       logger,
       onForgotten,
@@ -61,7 +61,7 @@ export class Identification {
     this.life = new PresentLife(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
     this.admission = new Admission({
       replica,
-      peerCalls,
+      peerRpc,
       clock,
       logger,
       life: this.life,
@@ -89,15 +89,15 @@ export class Identification {
   }
 
   /** Who says something that consensus is to hear; null when it is not, or not yet. */
-  hear(from: Sender, message: ConsensusMessage): Speaker | null {
+  hear(from: Sender, message: ConsensusMessage): PeerIdentity | null {
     const { replica } = this.parts;
-    const speaker = this.registry.hear(from);
+    const peerIdentity = this.registry.hear(from);
     const isStranger = memberOf(replica.configuration, from.id) === undefined;
     if (!this.admission.granted || isStranger) this.admission.spokenTo(from.id);
     if (isStranger && this.admission.isForeign(from.id)) return null;
     // A leader that removes itself leads on outside the configuration, until it has handed over (thesis 4.2.2).
     const isFollowed = from.id === replica.leader && message.term === replica.term;
     if (isStranger && !isFollowed && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
-    return this.admission.granted && !replica.repairing ? speaker : null;
+    return this.admission.granted && !replica.repairing ? peerIdentity : null;
   }
 }

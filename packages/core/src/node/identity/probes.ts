@@ -1,8 +1,8 @@
 import type { Replica } from '../../consensus/replica.js';
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { HeldStart } from '../../disk/unstarted.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import { originOf } from './admission-server.js';
 
 /** What a node tells anybody who asks, member or not. */
@@ -28,7 +28,7 @@ export interface Probe {
 
 export interface ProbesParts {
   readonly replica: Replica;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly clock: Clock;
   readonly options: { readonly heartbeatIntervalMs: number; readonly electionTimeoutMinMs: number };
   /** The other members, and the configured and discovered peers. */
@@ -37,7 +37,7 @@ export interface ProbesParts {
   dialled(id: string): Place | null;
   held(): PeerReport['held'];
   /** A peer is up, and says where. */
-  onAsked(from: Speaker, address: Place): void;
+  onAsked(from: PeerIdentity, address: Place): void;
   onAnswered(id: string, report: PeerReport | null): void;
 }
 
@@ -51,7 +51,7 @@ export class Probes {
   private readonly askedAt = new Map<string, number>();
 
   constructor(private readonly parts: ProbesParts) {
-    parts.peerCalls.on('identify', (from, address: Place): PeerReport => {
+    parts.peerRpc.on('identify', (from, address: Place): PeerReport => {
       const { replica, held, dialled, onAsked } = parts;
       onAsked(from, address);
       const { leader, options } = replica;
@@ -89,14 +89,14 @@ export class Probes {
 
   /** Asks now. `then` runs when the response has arrived. */
   ask(id: string, then?: () => void): void {
-    const { peerCalls, clock, address, onAnswered } = this.parts;
+    const { peerRpc, clock, address, onAnswered } = this.parts;
     const answered = (report: PeerReport | null): void => {
       this.probes.set(id, { report, isAnswered: true, loss: null });
       onAnswered(id, report);
       then?.();
     };
     this.askedAt.set(id, clock.now());
-    peerCalls.ask(id, 'identify', address(), answered, () => answered(null));
+    peerRpc.ask(id, 'identify', address(), answered, () => answered(null));
   }
 
   private forget(id: string): void {

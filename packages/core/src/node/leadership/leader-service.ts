@@ -7,10 +7,10 @@ import { LeadershipLostError, type RaftError, TimeoutError } from '../../contrac
 import type { Logger } from '../../contracts/logger.js';
 import type { Transport } from '../../contracts/transport.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { Watches } from '../loop/conditions.js';
+import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
-import { LeaderCalls } from '../loop/leader-rpc.js';
+import { LeaderRpc } from '../loop/leader-rpc.js';
 import type { Observers } from '../loop/observers.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
@@ -23,7 +23,7 @@ import { leaderMethods } from './rpc-methods.js';
 import { LeadershipTasks } from './tasks.js';
 import { Transfers } from './transfer.js';
 
-export interface LeaderDutiesParts extends Pick<NewMembersParts, 'peers'> {
+export interface LeaderServiceParts extends Pick<NewMembersParts, 'peers'> {
   readonly options: RaftTuning & {
     readonly logger: Logger;
     readonly observers: Observers;
@@ -34,7 +34,7 @@ export interface LeaderDutiesParts extends Pick<NewMembersParts, 'peers'> {
   readonly clock: Clock;
   readonly calls: Calls;
   readonly ids: RequestIds;
-  readonly watches: Watches;
+  readonly conditions: Conditions;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly emitter: Emitter;
   /** When the leader's log reached which entry. */
@@ -45,15 +45,15 @@ export interface LeaderDutiesParts extends Pick<NewMembersParts, 'peers'> {
 }
 
 /** What a node does because it leads, and how it has whoever leads do it. */
-export class LeaderDuties {
+export class LeaderService {
   readonly autopilot: Autopilot;
   readonly transfers: Transfers;
   /** The work of `onLeadership`. */
   readonly tasks: LeadershipTasks;
-  readonly calls: LeaderCalls;
+  readonly calls: LeaderRpc;
   private readonly membership: Membership;
 
-  constructor(private readonly parts: LeaderDutiesParts) {
+  constructor(private readonly parts: LeaderServiceParts) {
     const { options, replica, clock, emitter } = parts;
     this.autopilot = new Autopilot(parts);
     this.transfers = new Transfers(parts);
@@ -61,7 +61,7 @@ export class LeaderDuties {
     this.tasks = new LeadershipTasks({ replica, clock, logger: options.logger, onThrow: () => this.handOver() });
     const methods = leaderMethods(this.membership, this.transfers, (_, timeoutMs) => this.barrier(timeoutMs));
     const spans = new Spans(options.observers, emitter);
-    this.calls = new LeaderCalls({ ...parts, transport: options.transport, methods: spans.around(methods) });
+    this.calls = new LeaderRpc({ ...parts, transport: options.transport, methods: spans.around(methods) });
   }
 
   /**
@@ -69,7 +69,7 @@ export class LeaderDuties {
    * While nothing can be proposed, it waits.
    */
   async barrier(timeoutMs: number): Promise<number> {
-    const { replica, driver, watches, notLeader } = this.parts;
+    const { replica, driver, conditions, notLeader } = this.parts;
     const { leadership } = replica;
     if (leadership === null) throw notLeader();
     let index = Number.POSITIVE_INFINITY;
@@ -86,7 +86,7 @@ export class LeaderDuties {
     };
     const late = (): RaftError =>
       new TimeoutError('the barrier was not committed before its deadline; ask again', { retryable: true });
-    await watches.until(isCommitted, late, timeoutMs);
+    await conditions.until(isCommitted, late, timeoutMs);
     return index;
   }
 

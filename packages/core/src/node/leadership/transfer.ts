@@ -2,7 +2,7 @@ import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { TransferOutcome, TransferRefusal } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
-import type { Watches } from '../loop/conditions.js';
+import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
 
@@ -14,7 +14,7 @@ export interface TransferResult {
 export interface TransfersParts {
   readonly replica: Replica;
   readonly driver: Driver;
-  readonly watches: Watches;
+  readonly conditions: Conditions;
   readonly emitter: Emitter;
   notLeader(): RaftError;
 }
@@ -32,7 +32,7 @@ export class Transfers {
   }
 
   async transfer(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
-    const { replica, driver, watches, emitter } = this.parts;
+    const { replica, driver, conditions, emitter } = this.parts;
     this.failure = null;
     let outcome: TransferOutcome | undefined;
     driver.input(() => {
@@ -52,7 +52,7 @@ export class Transfers {
     };
     const late = (): RaftError =>
       new RaftError('RAFT_TRANSFER_FAILED', `${wanted} has not taken over before the deadline; look who leads`);
-    await watches.until(isDone, late, timeoutMs, options).catch((error: unknown) => {
+    await conditions.until(isDone, late, timeoutMs, options).catch((error: unknown) => {
       if (error !== options?.signal?.reason) throw error;
       const message = `the call was aborted after ${wanted} was asked to lead; it may still take over`;
       throw new TimeoutError(message, { indeterminate: true, cause: error });

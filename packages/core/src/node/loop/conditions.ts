@@ -23,7 +23,7 @@ class Watch extends Call<void> {
 }
 
 /** Callers that wait for a state of consensus: looked at after every turn, and only while somebody waits. */
-export class Watches {
+export class Conditions {
   private waiting: Watch[] = [];
 
   constructor(private readonly calls: Calls) {}

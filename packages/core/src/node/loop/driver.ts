@@ -1,7 +1,7 @@
 import type { Replica } from '../../consensus/replica.js';
 import type { Effects, LogWrite, ReplicaEvent } from '../../consensus/state/effects.js';
 import type { Time } from '../../consensus/state/options.js';
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { ConsensusMessage } from '../../contracts/messages.js';
@@ -47,7 +47,7 @@ export class Driver {
     return { now: this.clock.now(), wall: this.clock.wallNow() };
   }
 
-  receive(from: Speaker, message: ConsensusMessage): void {
+  receive(from: PeerIdentity, message: ConsensusMessage): void {
     this.input(() => this.replica.receive(from, message, this.time()));
   }
 

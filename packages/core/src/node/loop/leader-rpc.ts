@@ -11,7 +11,7 @@ import {
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Sender, Transport } from '../../contracts/transport.js';
 import type { MessageLimit } from '../../log/message-limit.js';
-import type { Watches } from './conditions.js';
+import type { Conditions } from './conditions.js';
 import { Call, type Calls } from './pending-calls.js';
 import type { RequestIds } from './request-ids.js';
 
@@ -80,11 +80,11 @@ interface Attempts {
   mayBeDone: boolean;
 }
 
-export interface LeaderCallsParts {
+export interface LeaderRpcParts {
   readonly replica: Replica;
   readonly transport: Transport;
   readonly calls: Calls;
-  readonly watches: Watches;
+  readonly conditions: Conditions;
   readonly capabilities: { readonly limit: MessageLimit };
   readonly methods: LeaderMethods;
   readonly clock: Clock;
@@ -94,10 +94,10 @@ export interface LeaderCallsParts {
 }
 
 /** Runs a method on the leader, wherever it is: here, or on the node that leads, also while leadership moves. */
-export class LeaderCalls {
+export class LeaderRpc {
   private readonly asked = new Map<number, LeaderCall>();
 
-  constructor(private readonly parts: LeaderCallsParts) {}
+  constructor(private readonly parts: LeaderRpcParts) {}
 
   /** `repeatable`: doing it twice is as good as once, so a leader that is lost meanwhile does not end the call. */
   async call(
@@ -245,17 +245,17 @@ export class LeaderCalls {
   }
 
   private async leader(timeoutMs: number, options?: CallOptions): Promise<string> {
-    const { replica, watches } = this.parts;
+    const { replica, conditions } = this.parts;
     const late = (): RaftError =>
       new RaftError('RAFT_ELECTION_TIMEOUT', 'no leader was elected before the deadline; why() says what is missing');
-    await watches.until(() => replica.leader !== null, late, timeoutMs, options);
+    await conditions.until(() => replica.leader !== null, late, timeoutMs, options);
     return replica.leader!;
   }
 
   private pause(timeoutMs: number, options: CallOptions | undefined, error: unknown): Promise<void> {
-    const { clock, watches, options: timing } = this.parts;
+    const { clock, conditions, options: timing } = this.parts;
     const end = clock.now() + timing.heartbeatIntervalMs;
-    return watches.until(
+    return conditions.until(
       () => clock.now() >= end,
       () => RaftError.from(error),
       timeoutMs,
@@ -271,9 +271,9 @@ export class LeaderCalls {
     options: CallOptions | undefined,
     error: unknown,
   ): Promise<void> {
-    const { replica, watches } = this.parts;
+    const { replica, conditions } = this.parts;
     const isOther = (): boolean => replica.leader !== null && (replica.leader !== leader || replica.term !== term);
-    return watches.until(isOther, () => RaftError.from(error), timeoutMs, options);
+    return conditions.until(isOther, () => RaftError.from(error), timeoutMs, options);
   }
 }
 

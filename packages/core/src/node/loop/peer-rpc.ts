@@ -1,11 +1,11 @@
-import type { Speaker } from '../../consensus/state/peer-identity.js';
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
 import type { RequestIds } from './request-ids.js';
 
 /** Answers a question of another node. Arguments and answers are plain data. */
-type Method = (from: Speaker, args: never) => unknown;
+type Method = (from: PeerIdentity, args: never) => unknown;
 
 interface Question {
   readonly peer: string;
@@ -20,7 +20,7 @@ const remembered = 1_000;
  * What nodes ask each other besides consensus, whoever leads. A question is asked once and may get no answer: whoever
  * needs one asks again.
  */
-export class PeerCalls {
+export class PeerRpc {
   private readonly methods = new Map<string, Method>();
   private readonly questions = new Map<number, Question>();
 
@@ -30,7 +30,7 @@ export class PeerCalls {
   ) {}
 
   /** Has `answer` answer everybody who asks for `method`. */
-  on<Args>(method: string, answer: (from: Speaker, args: Args) => unknown): void {
+  on<Args>(method: string, answer: (from: PeerIdentity, args: Args) => unknown): void {
     this.methods.set(method, answer);
   }
 
@@ -49,7 +49,7 @@ export class PeerCalls {
   }
 
   /** False when the question is none of these. */
-  serve(from: Speaker, { id, method, body }: CallRequest): boolean {
+  serve(from: PeerIdentity, { id, method, body }: CallRequest): boolean {
     const answer = this.methods.get(method);
     if (answer === undefined) return false;
     const send = (result: string, error: string): void =>

@@ -5,7 +5,7 @@ import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/er
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { Watches } from '../loop/conditions.js';
+import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import type { Autopilot } from './autopilot.js';
 import {
@@ -48,7 +48,7 @@ export interface MembershipResult {
 export interface MembershipParts {
   readonly replica: Replica;
   readonly driver: Driver;
-  readonly watches: Watches;
+  readonly conditions: Conditions;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
   readonly newMembers: NewMembers;
@@ -288,7 +288,7 @@ export class Membership {
     options: CallOptions | undefined,
     late: () => RaftError,
   ): Promise<void> {
-    const { replica, watches } = this.parts;
+    const { replica, conditions } = this.parts;
     if (replica.leadership === null) return Promise.reject(this.parts.notLeader());
     const { leadership } = replica;
     const look = (): boolean => {
@@ -297,7 +297,7 @@ export class Membership {
       if (replica.wasRemoved(replica.id) && check()) return true;
       throw leadershipLost();
     };
-    return watches.until(look, late, timeoutMs, options);
+    return conditions.until(look, late, timeoutMs, options);
   }
 }
 

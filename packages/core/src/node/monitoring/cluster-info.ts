@@ -8,15 +8,15 @@ import type { Capabilities } from '../limits/capabilities.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
-import type { Vitals } from './monitor.js';
+import type { NodeMonitor } from './monitor.js';
 
 export interface Described {
   readonly replica: Replica;
   readonly applied: Pick<AppliedIndex, 'current'>;
   readonly driver: Pick<Driver, 'time'>;
-  readonly vitals: Vitals;
+  readonly nodeMonitor: NodeMonitor;
   readonly capabilities: Capabilities;
-  readonly rendezvous: { readonly agreement: { readonly warnings: readonly ClusterWarning[] } };
+  readonly bootstrapper: { readonly agreement: { readonly warnings: readonly ClusterWarning[] } };
 }
 
 /** The members and how they do, as this node sees them. */
@@ -28,7 +28,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   const now = runtime?.driver.time().now ?? 0;
   const nodes = configuration?.members.map((member) => nodeInfo(member, runtime!, now)) ?? [];
   const active = nodes.filter(({ status }) => status === 'active');
-  const warnings = runtime?.rendezvous.agreement.warnings ?? [];
+  const warnings = runtime?.bootstrapper.agreement.warnings ?? [];
   const leads = (replica?.leadership ?? null) !== null;
   return {
     id,
@@ -51,10 +51,12 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   };
 }
 
-function nodeInfo(member: Member, { replica, vitals, capabilities }: Described, now: number): NodeInfo {
+function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Described, now: number): NodeInfo {
   const { id } = member;
   const isSelf = id === replica.id;
-  const { version, adminUrl } = isSelf ? vitals.introduction() : (vitals.peers.introductionOf(id) ?? unknownPeer);
+  const { version, adminUrl } = isSelf
+    ? nodeMonitor.introduction()
+    : (nodeMonitor.peers.introductionOf(id) ?? unknownPeer);
   const progress = replica.leadership?.progress.get(id);
   const matchIndex = isSelf ? replica.writes.durableIndex : (progress?.match ?? null);
   const known = replica.leadership !== null ? matchIndex : null;
@@ -65,7 +67,7 @@ function nodeInfo(member: Member, { replica, vitals, capabilities }: Described, 
     status: statusOf(replica, id, now),
     matchIndex,
     lag: known === null ? null : Math.max(0, replica.log.lastIndex - known),
-    lagMs: known === null ? null : vitals.logTimes.since(known, now),
+    lagMs: known === null ? null : nodeMonitor.logTimes.since(known, now),
     lastContactMs: silenceOf(replica, id, now),
     version,
     featureLevel: capabilities.levelOf(id),

@@ -7,20 +7,20 @@ import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { Memory } from '../loop/memory-budget.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
 import { MemberWatch } from './member-events.js';
 import { type Introduction, Peers } from './peer-monitor.js';
 import { Stalls } from './stalls.js';
-import { Pulse } from './ticker.js';
+import { Ticker } from './ticker.js';
 
-export interface VitalsParts {
+export interface NodeMonitorParts {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly emitter: Emitter;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
   readonly disk: Pick<DiskReserve, 'isLow' | 'review'>;
   readonly options: {
@@ -36,11 +36,11 @@ export interface VitalsParts {
   applied(): Omit<Sample, 'at'>;
   quorumStatus(): QuorumStatus;
   /** Called as often as the node looks at itself. */
-  onBeat(now: number): void;
+  onTick(now: number): void;
 }
 
 /** What a running node measures of itself and notices about the others. */
-export class Vitals {
+export class NodeMonitor {
   /** From handing a write to the storage to its completion. */
   readonly syncLatency = new Histogram();
   /** How late timers fire. */
@@ -54,12 +54,12 @@ export class Vitals {
   readonly commitTimes = new IndexTimes();
   private readonly rates: Rates;
   private readonly memberWatch: MemberWatch;
-  private readonly pulse: Pulse;
+  private readonly ticker: Ticker;
   private readonly startedAt: number;
   private rotatedAt: number;
 
-  constructor(private readonly parts: VitalsParts) {
-    const { replica, clock, emitter, peerCalls, options, quorumStatus } = parts;
+  constructor(private readonly parts: NodeMonitorParts) {
+    const { replica, clock, emitter, peerRpc, options, quorumStatus } = parts;
     const { logger } = options;
     this.applyLatency = parts.applyLatency;
     this.memory = parts.memory;
@@ -70,7 +70,7 @@ export class Vitals {
     this.memberWatch = new MemberWatch({ replica, emitter, logger, quorumStatus });
     this.peers = new Peers({
       clock,
-      peerCalls,
+      peerRpc,
       self: () => this.introduction(),
       members: () => replica.others(),
       onIntroduced: (id, { capabilities }) => {
@@ -78,7 +78,7 @@ export class Vitals {
         parts.disk.review(clock.now());
       },
     });
-    this.pulse = new Pulse(
+    this.ticker = new Ticker(
       clock,
       () => options.heartbeatIntervalMs,
       (now, lateMs) => this.beat(now, lateMs),
@@ -96,11 +96,11 @@ export class Vitals {
   }
 
   start(): void {
-    this.pulse.start();
+    this.ticker.start();
   }
 
   stop(): void {
-    this.pulse.stop();
+    this.ticker.stop();
   }
 
   private beat(now: number, lateMs: number): void {
@@ -115,7 +115,7 @@ export class Vitals {
     // Who stood still has heard nobody, which says nothing about them.
     if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberWatch.look(now);
     this.peers.look(now);
-    this.parts.onBeat(now);
+    this.parts.onTick(now);
   }
 
   private rotate(now: number): void {

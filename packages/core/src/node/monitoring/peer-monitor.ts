@@ -1,6 +1,6 @@
 import type { Clock } from '../../contracts/clock.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 
 /** What a node tells the others about itself, because only it knows. */
@@ -29,7 +29,7 @@ interface Peer {
 
 export interface PeersParts {
   readonly clock: Clock;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   /** This node, as it introduces itself now. */
   self(): Introduction;
   /** The other members. */
@@ -42,8 +42,8 @@ export class Peers {
   private readonly peers = new Map<string, Peer>();
 
   constructor(private readonly parts: PeersParts) {
-    const { peerCalls, members, self } = parts;
-    peerCalls.on('introduce', (from, introduction: Introduction) => {
+    const { peerRpc, members, self } = parts;
+    peerRpc.on('introduce', (from, introduction: Introduction) => {
       if (members().includes(from.id)) this.introduced(from.id, introduction);
       return self();
     });
@@ -100,9 +100,9 @@ export class Peers {
   }
 
   private ask(id: string, peer: Peer, askedAt: number): void {
-    const { peerCalls, clock, self } = this.parts;
+    const { peerRpc, clock, self } = this.parts;
     peer.askedAt = askedAt;
-    peerCalls.ask(id, 'introduce', self(), (introduction: Introduction) => {
+    peerRpc.ask(id, 'introduce', self(), (introduction: Introduction) => {
       this.introduced(id, introduction);
       peer.answeredAt = clock.now();
       peer.lost = null;

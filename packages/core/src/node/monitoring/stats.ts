@@ -68,17 +68,17 @@ function operationStats(runtime: AnyRuntime | null) {
   return {
     appliedOps: runtime?.applier.appliedCommands ?? 0,
     failedOps: runtime?.applier.rejectedCommands ?? 0,
-    operationsPerSecond: runtime?.vitals.operationsPerSecond ?? 0,
-    errorRate: runtime?.vitals.errorRate ?? 0,
+    operationsPerSecond: runtime?.nodeMonitor.operationsPerSecond ?? 0,
+    errorRate: runtime?.nodeMonitor.errorRate ?? 0,
     sessions: runtime?.sessions.size ?? 0,
     inflightProposals: runtime?.proposals.pending ?? 0,
     uncommittedBytes: runtime?.replica.leadership?.uncommittedBytes ?? 0,
-    memoryBytes: runtime?.vitals.memory.bytes ?? 0,
+    memoryBytes: runtime?.nodeMonitor.memory.bytes ?? 0,
   };
 }
 
 function latencyStats(runtime: AnyRuntime | null) {
-  const { applyLatency, syncLatency, loopDelay } = runtime?.vitals ?? {};
+  const { applyLatency, syncLatency, loopDelay } = runtime?.nodeMonitor ?? {};
   return {
     avgApplyLatencyMs: applyLatency?.mean ?? 0,
     applyLatencyP50Ms: applyLatency?.percentile(0.5) ?? 0,

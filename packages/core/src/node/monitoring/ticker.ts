@@ -4,7 +4,7 @@ import type { Clock, Timer } from '../../contracts/clock.js';
 export type Beat = (now: number, lateMs: number) => void;
 
 /** One timer for everything that has to be looked at now and then. */
-export class Pulse {
+export class Ticker {
   private timer: Timer | null = null;
 
   constructor(

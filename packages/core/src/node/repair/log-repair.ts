@@ -41,7 +41,7 @@ export class LogRepair {
       }
       const damaged = await this.inspectFrom(from);
       // A snapshot has taken their place.
-      if (from < replica.log.firstIndex || from <= replica.unwantedTo) return [];
+      if (from < replica.log.firstIndex || from <= replica.compactableTo) return [];
       // It was made good for somebody else meanwhile, or writing it again does not help.
       if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes);
       before = damaged;
@@ -50,8 +50,8 @@ export class LogRepair {
 
   /** Whether the entry was written and is still needed: if it is not on the disk, its record is missing. */
   private shouldHold(index: number): boolean {
-    const { log, writes, unwantedTo } = this.parts.replica;
-    return index >= log.firstIndex && index > unwantedTo && index <= writes.durableIndex;
+    const { log, writes, compactableTo } = this.parts.replica;
+    return index >= log.firstIndex && index > compactableTo && index <= writes.durableIndex;
   }
 
   /** Writes the first damaged record from this entry on again; nothing happens when it is whole or no longer wanted. */
@@ -94,11 +94,11 @@ export class LogRepair {
 
   private async makeGoodNow(from: number): Promise<void> {
     const { replica, options } = this.parts;
-    const { log, writes, unwantedTo } = replica;
+    const { log, writes, compactableTo } = replica;
     replica.repairing = true;
     try {
       // What looked damaged may have been in the middle of a change. From here on the entries that are durable stay.
-      const start = Math.max(from, log.firstIndex, unwantedTo + 1);
+      const start = Math.max(from, log.firstIndex, compactableTo + 1);
       const { damaged } = await inspectLog(options.storage, start, writes.durableIndex);
       if (damaged === null) return;
       const { first, last } = damaged;

@@ -7,14 +7,14 @@ import type { DurableLog } from '../../disk/durable-log.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import { LogRepair } from './log-repair.js';
 import { OthersEntries } from './peer-fetch.js';
 import { Scrubber } from './scrubber.js';
 import { LostEntries } from './tail-repair.js';
 
-export interface UpkeepParts {
+export interface RepairManagerParts {
   readonly options: {
     readonly storage: Storage;
     readonly logger: Logger;
@@ -25,7 +25,7 @@ export interface UpkeepParts {
   readonly replica: Replica;
   readonly driver: Driver;
   readonly durable: DurableLog;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
   readonly applied: AppliedIndex;
@@ -37,7 +37,7 @@ export interface UpkeepParts {
 const retryAfterMs = 1_000;
 
 /** Keeps what is on the disk whole while the node runs. */
-export class Upkeep {
+export class RepairManager {
   /** The log, for those who read it. */
   readonly log: LogRepair;
   private readonly scrubber: Scrubber;
@@ -45,7 +45,7 @@ export class Upkeep {
   private stopped = false;
   private goOn = (): void => {};
 
-  constructor(private readonly parts: UpkeepParts) {
+  constructor(private readonly parts: RepairManagerParts) {
     const others = new OthersEntries(parts);
     this.log = new LogRepair({ ...parts, cover: (index) => this.cover(index) }, others);
     this.lost = new LostEntries(parts, others);

@@ -4,7 +4,7 @@ import { EntryBlock } from '../../contracts/entry-block.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { LogPosition } from '../../log/terms.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerCalls } from '../loop/peer-rpc.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
 
 /** Bytes of entries in one answer; one larger block still goes, alone. */
 const answerBytes = 256 * 1024;
@@ -21,7 +21,7 @@ export type NoEntries = 'unanswered' | 'missing';
 export interface OthersEntriesParts {
   readonly replica: Replica;
   readonly durable: DurableLog;
-  readonly peerCalls: PeerCalls;
+  readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
   /** The others may take an election timeout to answer. */
@@ -31,18 +31,18 @@ export interface OthersEntriesParts {
 /** Has the members give each other entries that one of them has lost, whoever leads. */
 export class OthersEntries {
   constructor(private readonly parts: OthersEntriesParts) {
-    parts.peerCalls.on('entries', (_, question: Question) => this.answer(question));
+    parts.peerRpc.on('entries', (_, question: Question) => this.answer(question));
   }
 
   /** The first entries after `after`, at least one, from a log that goes on to `upTo`. */
   ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
-    const { replica, peerCalls, clock, options } = this.parts;
+    const { replica, peerRpc, clock, options } = this.parts;
     return new Promise((resolve) => {
       const peers = replica.others();
       let why: NoEntries = peers.length > 0 ? 'unanswered' : 'missing';
       const timer = clock.setTimer(() => resolve(why), options.electionTimeoutMinMs);
       for (const peer of peers) {
-        peerCalls.ask(peer, 'entries', { after, upTo }, (answer: readonly string[]) => {
+        peerRpc.ask(peer, 'entries', { after, upTo }, (answer: readonly string[]) => {
           const blocks = answer.map((text) => EntryBlock.decode(Buffer.from(text, 'base64')));
           why = 'missing';
           if (blocks[0]?.firstIndex !== after.index + 1) return;

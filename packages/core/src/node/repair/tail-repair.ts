@@ -28,7 +28,7 @@ export class LostEntries {
     const { replica, clock, options, onFailure } = this.parts;
     if (this.stopped || replica.log.isWhole) return;
     this.timer = clock.setTimer(() => {
-      this.regain().then(() => this.start(), onFailure);
+      this.restoreEntries().then(() => this.start(), onFailure);
     }, options.heartbeatIntervalMs);
   }
 
@@ -38,7 +38,7 @@ export class LostEntries {
     this.timer?.cancel();
   }
 
-  private async regain(): Promise<void> {
+  private async restoreEntries(): Promise<void> {
     const { replica, driver } = this.parts;
     const { log } = replica;
     // A leader sends what is missing by itself.
@@ -46,7 +46,7 @@ export class LostEntries {
       const end = { index: log.lastIndex, term: log.lastTerm };
       const blocks = await this.others.ask(end, log.promised!);
       if (typeof blocks === 'string') return;
-      driver.input(() => replica.regain(end, blocks));
+      driver.input(() => replica.restoreEntries(end, blocks));
     }
   }
 }

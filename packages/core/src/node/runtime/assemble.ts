@@ -3,34 +3,34 @@ import { Replica } from '../../consensus/replica.js';
 import type { ReplicaOptions } from '../../consensus/state/options.js';
 import { NotLeaderError, RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
-import { OwnTimers } from '../../util/scoped-clock.js';
+import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
 import { Divergence } from '../apply/consistency-check.js';
-import { Checkpoints } from '../apply/state-hashes.js';
-import { Rendezvous } from '../bootstrap/manager.js';
+import { StateHashes } from '../apply/state-hashes.js';
+import { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
-import { Identification } from '../identity/peer-gate.js';
-import { LeaderDuties } from '../leadership/leader-service.js';
+import { PeerGate } from '../identity/peer-gate.js';
+import { LeaderService } from '../leadership/leader-service.js';
 import { PromisedStickiness } from '../leadership/lease-promise.js';
 import { Capabilities } from '../limits/capabilities.js';
 import { DiskReserve } from '../limits/disk-reserve.js';
 import { AppliedIndex } from '../loop/applied-index.js';
-import { Watches } from '../loop/conditions.js';
+import { Conditions } from '../loop/conditions.js';
 import { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
 import { Memory } from '../loop/memory-budget.js';
-import { PeerCalls } from '../loop/peer-rpc.js';
+import { PeerRpc } from '../loop/peer-rpc.js';
 import { Calls } from '../loop/pending-calls.js';
 import { RequestIds } from '../loop/request-ids.js';
 import { clusterInfo, quorumStatus } from '../monitoring/cluster-info.js';
-import { Vitals } from '../monitoring/monitor.js';
+import { NodeMonitor } from '../monitoring/monitor.js';
 import { IndexCall, ReadIndexes } from '../reads/read-index.js';
 import { indexIsLate } from '../reads/reader.js';
-import { Upkeep } from '../repair/manager.js';
+import { RepairManager } from '../repair/manager.js';
 import { compactLog } from '../snapshots/compact-log.js';
 import { Snapshots } from '../snapshots/manager.js';
-import { Observing } from '../telemetry/instrumentation.js';
-import { CallFigures } from '../telemetry/proposal-metrics.js';
+import { Instrumentation } from '../telemetry/instrumentation.js';
+import { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { ForwardedProposals } from '../writes/forward-handler.js';
 import { ApplyCall } from '../writes/proposal.js';
 import { Proposals } from '../writes/proposer.js';
@@ -66,14 +66,14 @@ function createLoop<C, R, Q, A>(
   later: Later<C, R, Q, A>,
 ): Loop<C, R, Q, A> {
   const { transport, observers } = options;
-  const clock = new OwnTimers(options.clock);
+  const clock = new ScopedClock(options.clock);
   const time = { now: clock.now(), wall: clock.wallNow() };
   const consensus = consensusOptions(options, identity, promisedStickinessMs);
   const replica = new Replica(consensus, log, hardState, time, recovered.applied);
-  const observing = new Observing({ observers, clock, log, options });
-  const figures = new CallFigures(clock, observers, observing.traced);
+  const instrumentation = new Instrumentation({ observers, clock, log, options });
+  const proposalMetrics = new ProposalMetrics(clock, observers, instrumentation.traced);
   const calls = new Calls(clock, (call, error) => {
-    if (call instanceof ApplyCall) figures.failed(error);
+    if (call instanceof ApplyCall) proposalMetrics.failed(error);
   });
   const ids = new RequestIds(options.random);
   const onFailure = (cause: unknown): void => {
@@ -83,23 +83,23 @@ function createLoop<C, R, Q, A>(
     }
     onFailed(error);
   };
-  const onLevelInUse = (): void => later().vitals.peers.introduceAgain();
+  const onLevelInUse = (): void => later().nodeMonitor.peers.introduceAgain();
   return {
     options,
     emitter,
     clock,
     replica,
     durable,
-    observing,
-    figures,
+    instrumentation,
+    proposalMetrics,
     calls,
     ids,
     onFailure,
     onHealthChanged,
     driver: new Driver(replica, durable, transport, clock, new EffectHandler(later, replica.commit)),
-    watches: new Watches(calls),
+    conditions: new Conditions(calls),
     memory: new Memory({ log, calls, transport, options }),
-    peerCalls: new PeerCalls(transport, ids),
+    peerRpc: new PeerRpc(transport, ids),
     applied: new AppliedIndex(),
     capabilities: new Capabilities({ replica, options, onLevelInUse, onFailure }),
     notLeader() {
@@ -116,32 +116,32 @@ function createRequests<C, R, Q, A>(
   loop: Loop<C, R, Q, A>,
   later: Later<C, R, Q, A>,
 ): Pick<Parts<C, R, Q, A>, Requests> {
-  const { options, replica, calls, clock, ids, figures, memory, capabilities } = loop;
+  const { options, replica, calls, clock, ids, proposalMetrics, memory, capabilities } = loop;
   const { transport } = options;
   const { wake } = loop.driver;
   const disk = new DiskReserve({
     replica,
     options,
-    isPeerLow: (id) => later().vitals.peers.introductionOf(id)?.isDiskLow === true,
+    isPeerLow: (id) => later().nodeMonitor.peers.introductionOf(id)?.isDiskLow === true,
     onChange: () => {
-      later().vitals.peers.introduceAgain();
+      later().nodeMonitor.peers.introduceAgain();
       loop.onHealthChanged();
     },
     compactLog: () => compactLog(later()),
     transferTo: (id) => {
-      const { transfers } = later().duties;
+      const { transfers } = later().leaderService;
       transfers.transfer(id, options.electionTimeoutMaxMs).catch(() => {});
     },
   });
   return {
     disk,
-    proposals: new Proposals(calls, clock, transport, options, wake, ids, figures, memory, capabilities, disk),
+    proposals: new Proposals(calls, clock, transport, options, wake, ids, proposalMetrics, memory, capabilities, disk),
     forwarded: new ForwardedProposals({ ...loop, transport, disk }),
     reads: new ReadIndexes(clock, options, wake, ids),
   };
 }
 
-type State = 'sessions' | 'upkeep' | 'applier' | 'stickiness' | 'identification' | 'snapshots';
+type State = 'sessions' | 'repairManager' | 'applier' | 'stickiness' | 'peerGate' | 'snapshots';
 
 /** The state machine, and what keeps this node's data intact. */
 function createState<C, R, Q, A>(
@@ -153,29 +153,29 @@ function createState<C, R, Q, A>(
   const { transport, storage, stateMachine, codec } = options;
   const { sessions } = recovered;
   const repairing = { ...below, snapshots: (): Snapshots => snapshots };
-  const upkeep = new Upkeep(repairing);
-  const checkpoints = new Checkpoints(stateMachine, (checkpoint) => divergence.reached(checkpoint));
-  const divergence = new Divergence({ ...repairing, checkpoints });
+  const repairManager = new RepairManager(repairing);
+  const stateHashes = new StateHashes(stateMachine, (checkpoint) => divergence.reached(checkpoint));
+  const divergence = new Divergence({ ...repairing, stateHashes });
   const applier: Applier<C, R, Q, A> = new Applier({
     ...below,
     stateMachine,
     codec,
     log: state.log,
-    durable: upkeep.log,
+    durable: repairManager.log,
     snapshots: store,
     sessions,
-    checkpoints,
+    stateHashes,
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
     onApplied: (index) => snapshots.consider(index),
     onRestored: (snapshot) => snapshots.restored(snapshot),
   });
-  applier.startAt(recovered.applied, state.log.clusterTime, recovered.machineAt);
+  applier.startAt(recovered.applied, state.log.clusterTime, recovered.machineApplied);
   const stickiness = new PromisedStickiness({ ...below, storage });
-  const identification = new Identification({
+  const peerGate = new PeerGate({
     ...below,
     identity,
-    onMismatch: (id, expected) => later().rendezvous.mismatch(id, expected),
-    onForgotten: (id, data) => later().duties.replaceData(id, data),
+    onMismatch: (id, expected) => later().bootstrapper.mismatch(id, expected),
+    onForgotten: (id, data) => later().leaderService.replaceData(id, data),
   });
   const snapshots: Snapshots = new Snapshots({
     ...below,
@@ -185,14 +185,14 @@ function createState<C, R, Q, A>(
     oldestEntryAt: state.oldestEntryAt,
     onStale: () => {
       // Without a leader this fails, and the next one appends an entry anyway.
-      const { calls } = later().duties;
+      const { calls } = later().leaderService;
       calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
     },
   });
-  return { sessions, upkeep, applier, stickiness, identification, snapshots };
+  return { sessions, repairManager, applier, stickiness, peerGate, snapshots };
 }
 
-type Cluster = 'vitals' | 'duties' | 'rendezvous' | 'elections' | 'events';
+type Cluster = 'nodeMonitor' | 'leaderService' | 'bootstrapper' | 'elections' | 'events';
 
 /** Monitoring, the leader's services, and joining a cluster. */
 function createCluster<C, R, Q, A>(
@@ -201,40 +201,40 @@ function createCluster<C, R, Q, A>(
   later: Later<C, R, Q, A>,
 ): Pick<Parts<C, R, Q, A>, Cluster> {
   const { options, replica, calls, applier } = below;
-  const { admission } = below.identification;
+  const { admission } = below.peerGate;
   /** Voters to whom messages arrive, as far as it is known, this node included. */
   const reachedVoters = (): number =>
-    replica.configuration.voters.filter((id) => vitals.peers.lossOf(id) === null).length;
-  const vitals: Vitals = new Vitals({
+    replica.configuration.voters.filter((id) => nodeMonitor.peers.lossOf(id) === null).length;
+  const nodeMonitor: NodeMonitor = new NodeMonitor({
     ...below,
-    applyLatency: below.figures.latency,
+    applyLatency: below.proposalMetrics.latency,
     applied: () => ({ applied: applier.appliedCommands, failed: applier.rejectedCommands }),
-    onBeat: (now) => {
-      duties.autopilot.look(now);
-      rendezvous.poll(now);
+    onTick: (now) => {
+      leaderService.autopilot.look(now);
+      bootstrapper.poll(now);
       below.disk.poll(now);
       below.snapshots.considerAgain(below.applied.current);
     },
     quorumStatus: () => quorumStatus(clusterInfo(options.clusterId, later()), reachedVoters()),
   });
-  const duties: LeaderDuties = new LeaderDuties({
+  const leaderService: LeaderService = new LeaderService({
     ...below,
-    logTimes: vitals.logTimes,
-    peers: () => rendezvous,
+    logTimes: nodeMonitor.logTimes,
+    peers: () => bootstrapper,
     confirmLeader: (timeoutMs, callOptions) =>
       new Promise<number>((resolve, reject) => {
         const call = new IndexCall(calls, () => indexIsLate(replica.leader), true, resolve, reject);
         if (calls.open(call, timeoutMs, callOptions?.signal)) below.reads.add(call);
       }),
   });
-  const rendezvous: Rendezvous = new Rendezvous({
+  const bootstrapper: Bootstrapper = new Bootstrapper({
     ...below,
     identity,
-    leaderCalls: duties.calls,
+    leaderRpc: leaderService.calls,
     admission,
     held,
-    onRestoredPeer: (id) => duties.autopilot.expedite(id),
-    isReached: (id) => vitals.peers.isReached(id),
+    onRestoredPeer: (id) => leaderService.autopilot.expedite(id),
+    isReached: (id) => nodeMonitor.peers.isReached(id),
     onRemoved: () => {
       const message = `node ${identity.nodeId} was removed from the cluster; to use it again, move its data directory aside, run addNode('${identity.nodeId}') on a member, and start it`;
       below.onFailure(new RaftError('RAFT_NODE_REMOVED', message));
@@ -244,14 +244,14 @@ function createCluster<C, R, Q, A>(
   const { logger } = options;
   const events = new ReplicaEvents({
     ...below,
-    stalls: vitals.stalls,
+    stalls: nodeMonitor.stalls,
     logger,
     elections,
-    duties,
-    rendezvous,
+    leaderService,
+    bootstrapper,
     admission,
   });
-  return { vitals, duties, rendezvous, elections, events };
+  return { nodeMonitor, leaderService, bootstrapper, elections, events };
 }
 
 function consensusOptions(

@@ -28,11 +28,11 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
     return this.parts.snapshots.installing(write);
   }
 
-  readonly salvage: Salvage = (range) => this.parts.upkeep.log.salvage(range);
+  readonly salvage: Salvage = (range) => this.parts.repairManager.log.salvage(range);
 
   written(write: LogWrite, durationMs: number): void {
-    this.parts.observing.written(write, durationMs);
-    this.parts.vitals.syncLatency.record(durationMs);
+    this.parts.instrumentation.written(write, durationMs);
+    this.parts.nodeMonitor.syncLatency.record(durationMs);
     const { blocks, compactTo, install } = write;
     this.parts.disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
     const first = blocks[0];
@@ -45,16 +45,16 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   }
 
   carryOut(effects: Effects): void {
-    const { replica, upkeep, driver } = this.parts;
-    this.parts.observing.carriedOut(effects);
-    this.parts.watches.look();
-    this.parts.duties.tasks.look();
+    const { replica, repairManager, driver } = this.parts;
+    this.parts.instrumentation.carriedOut(effects);
+    this.parts.conditions.look();
+    this.parts.leaderService.tasks.look();
     this.committedTo(replica.commit);
     if (replica.installing === null) this.parts.applier.applyTo(effects.applyTo);
     for (const { id, index } of effects.reads) this.parts.reads.answered(id, index);
     this.parts.snapshots.carryOut(effects);
     for (const { peer, from, maxEntries, maxBytes } of effects.logReads) {
-      upkeep.log.read(from, maxEntries, maxBytes).then(
+      repairManager.log.read(from, maxEntries, maxBytes).then(
         (blocks) => driver.input(() => replica.logRead(peer, from, blocks, driver.time())),
         (error: unknown) => this.failed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
       );
@@ -72,7 +72,7 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   private committedTo(index: number): void {
     if (index === this.committed) return;
     this.parts.emitter.emit('log.committed', { from: this.committed + 1, to: index });
-    this.parts.observing.committed(this.committed + 1, index);
+    this.parts.instrumentation.committed(this.committed + 1, index);
     this.committed = index;
   }
 }

@@ -1,6 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import { DurableLog } from '../../disk/durable-log.js';
-import type { Identity, Life } from '../../disk/identity.js';
+import type { Boot, Identity } from '../../disk/identity.js';
 import { foundedKey } from '../../disk/keys.js';
 import type { StoredState } from '../../disk/load.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
@@ -14,7 +14,7 @@ import { openData } from './open-storage.js';
 
 /** What a node has read from its storage. */
 export interface Loaded<R> {
-  readonly identity: Identity & { readonly life: Life };
+  readonly identity: Identity & { readonly life: Boot };
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
   readonly state: StoredState;
@@ -35,18 +35,24 @@ export async function load<C, R, Q, A>(
   const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)));
   const kept = (await stateMachine.lastApplied?.()) ?? 0;
   const last = await lastBeforeRecovery(storage);
-  const reading = { durable, snapshots: store, logCacheBytes, lostWrites, machineAt: last === undefined ? kept : 0 };
+  const reading = {
+    durable,
+    snapshots: store,
+    logCacheBytes,
+    lostWrites,
+    machineApplied: last === undefined ? kept : 0,
+  };
   const { identity, state } = await openData(options, reading);
   const hasPeers = options.peers.length > 1 || options.discovery !== undefined;
   const start = await holdStart(state, { storage, durable, hasPeers });
-  const machineAt = last === undefined || kept === 0 ? kept : keptOf(kept, last, state);
+  const machineApplied = last === undefined || kept === 0 ? kept : keptOf(kept, last, state);
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
   const recovered = await recoverState({
     options,
     durable,
     store,
     state,
-    machineAt,
+    machineApplied,
     onExpired: (session) => emitter.emit('session.expired', { session }),
     onFailure: (error) => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
   });

@@ -2,7 +2,7 @@ import type { Random } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { BatchOp, Storage } from '../../contracts/storage.js';
 import type { PeerAddress } from '../../contracts/transport.js';
-import { checkIdentity, drawName, type Identity, type Life, nextLife, writeIdentity } from '../../disk/identity.js';
+import { type Boot, checkIdentity, drawName, type Identity, nextLife, writeIdentity } from '../../disk/identity.js';
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
 import { corruptRecord, setRecord } from '../../disk/record.js';
@@ -25,7 +25,7 @@ export interface OpenDataOptions {
 export async function openData(
   options: OpenDataOptions,
   parts: Omit<StoredStateParts, 'storage'>,
-): Promise<{ readonly identity: Identity & { readonly life: Life }; readonly state: StoredState }> {
+): Promise<{ readonly identity: Identity & { readonly life: Boot }; readonly state: StoredState }> {
   const { storage, logger } = options;
   const state = await new StoredStateReader({ ...parts, storage }).read();
   const { log, damaged, forgot } = state;

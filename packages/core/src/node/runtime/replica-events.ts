@@ -3,9 +3,9 @@ import type { ReplicaEvent } from '../../consensus/state/effects.js';
 import type { Logger } from '../../contracts/logger.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
-import type { Rendezvous } from '../bootstrap/manager.js';
+import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { Admission } from '../identity/admission-client.js';
-import type { LeaderDuties } from '../leadership/leader-service.js';
+import type { LeaderService } from '../leadership/leader-service.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Emitter } from '../loop/emitter.js';
 import { stallAdvice } from '../loop/failure-detector.js';
@@ -25,8 +25,8 @@ export interface ReplicaEventsParts {
   readonly logger: Logger;
   readonly elections: ElectionCounters;
   readonly proposals: Pick<Proposals<unknown>, 'leaderChanged'>;
-  readonly duties: Pick<LeaderDuties, 'calls' | 'transfers'>;
-  readonly rendezvous: Rendezvous;
+  readonly leaderService: Pick<LeaderService, 'calls' | 'transfers'>;
+  readonly bootstrapper: Bootstrapper;
   readonly admission: Admission;
   readonly snapshots: Snapshots;
   readonly stalls: Stalls;
@@ -42,7 +42,7 @@ export class ReplicaEvents {
 
   constructor(private readonly parts: ReplicaEventsParts) {
     const { replica, emitter, logger, elections, admission, stalls } = parts;
-    const { formation, members } = parts.rendezvous;
+    const { formation, members } = parts.bootstrapper;
     this.handlers = {
       role: (event) => this.roleChanged(event),
       leader: (event) => this.leaderChanged(event),
@@ -75,7 +75,7 @@ export class ReplicaEvents {
       configurationCommitted: ({ index }) => members.committedAt(index),
       transferFailed: ({ target, reason }) => {
         logger.warn({ target, reason }, 'leadership was not transferred');
-        parts.duties.transfers.failed(target, reason);
+        parts.leaderService.transfers.failed(target, reason);
       },
       foreignLog: ({ peer, index }) => {
         logger.error(
@@ -119,11 +119,11 @@ export class ReplicaEvents {
   }
 
   private leaderChanged({ leader, term }: Extract<ReplicaEvent, { readonly type: 'leader' }>): void {
-    const { replica, emitter, logger, proposals, duties, rendezvous } = this.parts;
-    if (leader !== null) rendezvous.formation.heardLeader();
+    const { replica, emitter, logger, proposals, leaderService, bootstrapper } = this.parts;
+    if (leader !== null) bootstrapper.formation.heardLeader();
     proposals.leaderChanged(leader, term);
-    duties.calls.leaderChanged();
-    if (leader !== null) rendezvous.leaderKnown();
+    leaderService.calls.leaderChanged();
+    if (leader !== null) bootstrapper.leaderKnown();
     if (leader !== null) this.parts.onHealthChanged();
     if (leader === null) emitter.emit('leader.lost', { term });
     if (leader === null || leader === replica.id) return;

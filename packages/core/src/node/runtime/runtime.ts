@@ -24,8 +24,8 @@ export async function loadRuntime<C, R, Q, A>(
 ): Promise<Runtime<C, R, Q, A>> {
   const parts = assemble(owner, await load(owner.options, owner.emitter, lostWrites, owner.onFailed));
   try {
-    await parts.rendezvous.formation.load();
-    await parts.identification.registry.load();
+    await parts.bootstrapper.formation.load();
+    await parts.peerGate.registry.load();
     await parts.capabilities.load();
     return runtimeOf(parts);
   } catch (error) {
@@ -50,10 +50,10 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
     },
     async start() {
       const { transport, clock, random, logger, electionTimeoutMinMs } = parts.options;
-      parts.rendezvous.members.syncPeers();
+      parts.bootstrapper.members.syncPeers();
       hasTransport = true;
       const listening = transport.start({
-        identity: parts.identification.stated,
+        identity: parts.peerGate.stated,
         clock,
         random,
         logger,
@@ -65,22 +65,22 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
         hasTransport = false;
         throw RaftError.from(error, 'RAFT_TRANSPORT_UNAVAILABLE');
       });
-      parts.rendezvous.start();
-      if (parts.rendezvous.restoredStart.report?.kind !== 'recovered') parts.identification.start();
+      parts.bootstrapper.start();
+      if (parts.bootstrapper.restoredStart.report?.kind !== 'recovered') parts.peerGate.start();
       parts.disk.poll(clock.now());
-      parts.upkeep.start();
+      parts.repairManager.start();
       parts.stickiness.update();
-      parts.vitals.start();
+      parts.nodeMonitor.start();
       parts.driver.wake();
     },
     async stop(why) {
-      parts.duties.tasks.stop();
+      parts.leaderService.tasks.stop();
       const writes = [
         parts.driver.stop(),
-        parts.rendezvous.stop(),
+        parts.bootstrapper.stop(),
         parts.snapshots.stop(),
-        parts.identification.stop(),
-        parts.upkeep.stop(),
+        parts.peerGate.stop(),
+        parts.repairManager.stop(),
         parts.stickiness.stop(),
         parts.capabilities.stop(),
         parts.disk.stop(),

@@ -2,7 +2,7 @@ import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Watches } from '../loop/conditions.js';
+import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import type { Snapshots } from './manager.js';
 
@@ -10,25 +10,25 @@ interface CompactionParts {
   readonly options: RaftTuning;
   readonly replica: Replica;
   readonly driver: Driver;
-  readonly watches: Watches;
+  readonly conditions: Conditions;
   readonly applied: AppliedIndex;
   readonly snapshots: Snapshots;
 }
 
 /** Resolves when the log before a new snapshot is gone from the disk. */
 export async function compactLog(parts: CompactionParts): Promise<void> {
-  const { replica, driver, watches, options } = parts;
+  const { replica, driver, conditions, options } = parts;
   if (options.compactionIntervalMs === 0) return;
   const late = (): RaftError => new RaftError('RAFT_COMPACTION_FAILED', 'the log was not compacted in time');
   // After a start the log is still being applied, and a snapshot would replace only a part of it.
   const { lastIndex } = replica.log;
   const isApplied = (): boolean => parts.applied.current >= Math.min(lastIndex, replica.log.lastIndex);
-  await watches.until(isApplied, late, 2 * options.electionTimeoutMaxMs).catch((error: RaftError) => {
+  await conditions.until(isApplied, late, 2 * options.electionTimeoutMaxMs).catch((error: RaftError) => {
     if (error.code !== 'RAFT_COMPACTION_FAILED') throw error;
   });
   const { index } = await parts.snapshots.snapshotter.take();
   driver.input(() => replica.compact(index));
-  await watches.until(
+  await conditions.until(
     () => replica.log.start.index >= index && !replica.writes.hasCompaction && !replica.writes.writing,
     late,
     options.snapshotTimeoutMs,

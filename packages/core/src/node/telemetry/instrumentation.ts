@@ -8,7 +8,7 @@ import type { Observers } from '../loop/observers.js';
 import { Flights } from './append-timings.js';
 import { TracedEntries } from './traced-entries.js';
 
-export interface ObservingParts {
+export interface InstrumentationParts {
   readonly observers: Observers;
   readonly clock: Clock;
   readonly log: RaftLog;
@@ -16,12 +16,12 @@ export interface ObservingParts {
 }
 
 /** Tells the observers what the parts of a node do. While there are none, each of these is a look at a field. */
-export class Observing {
+export class Instrumentation {
   readonly traced: TracedEntries;
   private readonly flights = new Flights();
   private applyingSince = 0;
 
-  constructor(private readonly parts: ObservingParts) {
+  constructor(private readonly parts: InstrumentationParts) {
     const { observers, clock, log, options } = parts;
     this.traced = new TracedEntries({ observers, clock, log, logger: options.logger });
   }

@@ -6,7 +6,7 @@ import { Histogram } from './histogram.js';
 import type { Handover, TracedEntries } from './traced-entries.js';
 
 /** What becomes of this node's calls of `apply`, told in batches. */
-export class CallFigures {
+export class ProposalMetrics {
   /** From the call to its result, told once for each write: by the call that waited longest. */
   readonly latency = new Histogram();
   /** Of this turn of the event loop. */

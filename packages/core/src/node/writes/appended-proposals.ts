@@ -1,7 +1,7 @@
 import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
 import { Rejection } from '../../sessions/rejection.js';
 import type { Calls } from '../loop/pending-calls.js';
-import type { CallFigures } from '../telemetry/proposal-metrics.js';
+import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { type ApplyCall, unsettled } from './proposal.js';
 
 /** At consecutive indexes of one term. */
@@ -25,13 +25,13 @@ function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
  * Calls whose commands are in somebody's log: what is applied at their index *and* term settles them. A node that lags has
  * very many of them, and only looks at those whose turn it is.
  */
-export class LoggedCalls<R> {
+export class AppendedProposals<R> {
   /** By term, then by index: those that what is applied next concerns are always the first. */
   private all: Batch<R>[] = [];
 
   constructor(
     private readonly calls: Calls,
-    private readonly figures: CallFigures,
+    private readonly proposalMetrics: ProposalMetrics,
     /** The command of this call did not happen, or nobody can tell. */
     private readonly lose: (call: ApplyCall<R>, error: RaftError) => void,
   ) {}
@@ -87,7 +87,7 @@ export class LoggedCalls<R> {
     const from = Math.max(first, firstIndex);
     const to = Math.min(first + results.length, firstIndex + calls.length) - 1;
     const openedAt = calls[from - firstIndex]?.openedAt;
-    if (openedAt !== undefined && to >= from) this.figures.finished(to - from + 1, openedAt);
+    if (openedAt !== undefined && to >= from) this.proposalMetrics.finished(to - from + 1, openedAt);
     for (let index = from; index <= to; index++) {
       const call = calls[index - firstIndex]!;
       const result = results[index - first]!;

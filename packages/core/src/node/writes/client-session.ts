@@ -77,7 +77,7 @@ export class ClientSession<C, R> {
 
   /** Everybody who comes before it is open shares one opening, and waits until a deadline of their own. */
   private opened(timeoutMs: number, options: ApplyOptions): Promise<void> {
-    const { watches, driver } = this.calls.parts.running();
+    const { conditions, driver } = this.calls.parts.running();
     if (this.opening === null) this.refusal = null;
     const isOpen = (): boolean => {
       if (this.window !== null) return true;
@@ -85,7 +85,7 @@ export class ClientSession<C, R> {
       this.opening ??= this.open().then(driver.wake);
       return false;
     };
-    return watches.until(isOpen, this.late, timeoutMs, options);
+    return conditions.until(isOpen, this.late, timeoutMs, options);
   }
 
   /** Never rejects: those who wait find out by looking, and try again while they have time. */

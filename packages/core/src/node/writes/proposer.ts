@@ -13,8 +13,8 @@ import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } fr
 import type { Memory } from '../loop/memory-budget.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
-import type { CallFigures } from '../telemetry/proposal-metrics.js';
-import { type Batch, LoggedCalls } from './appended-proposals.js';
+import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
+import { AppendedProposals, type Batch } from './appended-proposals.js';
 import { commandBytes } from './commands.js';
 import { type ApplyCall, unsettled } from './proposal.js';
 import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
@@ -64,7 +64,7 @@ export class Proposals<R> {
   /** Invariant: a staged command is read only while its call is in the queue, or after it was forwarded and so pinned. */
   readonly staging = new StagingBuffer();
   private readonly queue: ProposalQueue<R>;
-  private readonly logged: LoggedCalls<R>;
+  private readonly logged: AppendedProposals<R>;
   private readonly forwarded = new Map<number, Forwarded<R>>();
   /** After a refusal, the leader is not asked again before this. */
   private holdUntil = 0;
@@ -80,13 +80,13 @@ export class Proposals<R> {
     private readonly limits: ProposalLimits,
     private readonly wake: () => void,
     private readonly ids: RequestIds,
-    private readonly figures: CallFigures,
+    private readonly proposalMetrics: ProposalMetrics,
     private readonly memory: Pick<Memory, 'admits'>,
     private readonly capabilities: Pick<Capabilities, 'limit'>,
     private readonly disk: Pick<DiskReserve, 'admit'>,
   ) {
     this.queue = new ProposalQueue(calls, clock, limits, wake);
-    this.logged = new LoggedCalls(calls, figures, (call, error) => this.lose(call, error));
+    this.logged = new AppendedProposals(calls, proposalMetrics, (call, error) => this.lose(call, error));
   }
 
   /** What left the queue: appended here, or handed to another node. */
@@ -195,7 +195,7 @@ export class Proposals<R> {
 
   private track(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
     for (const call of calls) call.proposed = true;
-    this.figures.accepted(calls.length);
+    this.proposalMetrics.accepted(calls.length);
     this.logged.add(firstIndex, term, calls);
   }
 
@@ -241,7 +241,7 @@ export class Proposals<R> {
     this.forwarded.delete(id);
     const { calls, sentAt } = forwarded;
     if (error === '') {
-      this.figures.forwarded(calls, { leader: from, firstIndex, term, sentAt });
+      this.proposalMetrics.forwarded(calls, { leader: from, firstIndex, term, sentAt });
       this.track(firstIndex, term, calls);
       // The answer was overtaken by the entries: their results have gone by.
       if (firstIndex <= appliedIndex) this.skipped(appliedIndex);

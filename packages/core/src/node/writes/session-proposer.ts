@@ -4,12 +4,12 @@ import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
 import { answerOf } from '../../sessions/responses.js';
-import { openingNumbers, type Verdict } from '../../sessions/session-table.js';
+import { type DeduplicationResult, openingNumbers } from '../../sessions/session-table.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { Watches } from '../loop/conditions.js';
+import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
 import { traceField } from '../telemetry/trace-field.js';
@@ -66,7 +66,7 @@ export interface SessionCallsParts<C, R> {
     readonly proposals: Proposals<R>;
     readonly sessions: Sessions<R>;
     readonly calls: Calls;
-    readonly watches: Watches;
+    readonly conditions: Conditions;
     readonly driver: Driver;
     readonly capabilities: Capabilities;
   };
@@ -122,7 +122,7 @@ export class SessionCalls<C, R> {
     numbered: Numbered,
     command: Uint8Array,
     options: ApplyOptions,
-  ): Promise<{ readonly verdict: Verdict; readonly uncertain: boolean }> {
+  ): Promise<{ readonly verdict: DeduplicationResult; readonly uncertain: boolean }> {
     const { running, knowsLeader } = this.parts;
     const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
     const runtime = running();
@@ -132,8 +132,8 @@ export class SessionCalls<C, R> {
     // Only when it is needed, so that a cluster with few sessions can still go back to the release before.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
     const data = encodeRequest({ ...numbered, ttlMs, command, keepsEvicted });
-    let call: ApplyCall<Verdict>;
-    const { value: verdict } = await new Promise<ApplyResult<Verdict>>((resolve, reject) => {
+    let call: ApplyCall<DeduplicationResult>;
+    const { value: verdict } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
       call.type = EntryType.session;
       // Entries of this type are answered with a verdict, see `Applier`.

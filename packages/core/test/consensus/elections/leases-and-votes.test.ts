@@ -117,9 +117,9 @@ describe('a damaged log', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 4, term: 1 };
     const lost = [commandsAt(3, 1, 2)];
-    solo.give((replica) => replica.regain({ index: 2, term: 0 }, lost));
+    solo.give((replica) => replica.restoreEntries({ index: 2, term: 0 }, lost));
     expect(solo.replica.log.lastIndex).toBe(2);
-    solo.give((replica) => replica.regain({ index: 2, term: 1 }, lost));
+    solo.give((replica) => replica.restoreEntries({ index: 2, term: 1 }, lost));
     expect(solo.replica.log).toMatchObject({ lastIndex: 4, isWhole: true });
   });
 });

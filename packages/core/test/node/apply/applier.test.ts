@@ -6,7 +6,7 @@ import type { StoredSnapshot } from '../../../src/disk/snapshot-store.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { encodeRequest } from '../../../src/log/session-entry.js';
 import { Applier, type ApplierParts } from '../../../src/node/apply/applier.js';
-import { Checkpoints } from '../../../src/node/apply/state-hashes.js';
+import { StateHashes } from '../../../src/node/apply/state-hashes.js';
 import { jsonCodec } from '../../../src/node/config/codecs.js';
 import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Sessions } from '../../../src/sessions/sessions.js';
@@ -30,8 +30,8 @@ async function restored() {
     proposals: { concerns: () => false, skipped: (index: number) => skipped.push(index) },
     applied: new AppliedIndex(),
     clock,
-    checkpoints: new Checkpoints({}, () => {}),
-    observing: { applying: () => {}, applied: () => {} },
+    stateHashes: new StateHashes({}, () => {}),
+    instrumentation: { applying: () => {}, applied: () => {} },
     onApplied: () => {},
     onRestored: () => {},
   } as unknown as ApplierParts<Add, number, 'total', number>);
@@ -66,8 +66,8 @@ function sessionsAfter(...steps: readonly number[]): string {
     proposals: { concerns: () => false },
     applied: new AppliedIndex(),
     clock,
-    checkpoints: new Checkpoints({}, () => {}),
-    observing: { applying: () => {}, applied: () => {} },
+    stateHashes: new StateHashes({}, () => {}),
+    instrumentation: { applying: () => {}, applied: () => {} },
     onApplied: () => {},
   } as unknown as ApplierParts<Add, number, 'total', number>);
   for (const step of steps) applier.applyTo(step);

@@ -4,8 +4,8 @@ import type { AppliedEntry, Clock, Logger, RaftNode } from '../../../src/index.j
 import { silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { Divergence } from '../../../src/node/apply/consistency-check.js';
-import type { Checkpoint, Checkpoints } from '../../../src/node/apply/state-hashes.js';
-import type { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
+import type { StateHash, StateHashes } from '../../../src/node/apply/state-hashes.js';
+import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { after } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
 import { type Add, Counter } from '../support/counter.js';
@@ -78,20 +78,20 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
       others: () => ids.filter((other) => other !== id),
       isVoter: () => true,
     };
-    const peerCalls = {
+    const peerRpc = {
       on: (method: string, answer: () => unknown) => answers.set(`${id} ${method}`, answer),
       ask: (peer: string, method: string, args: unknown, answered: (answer: unknown) => void) =>
         answered(answers.get(`${peer} ${method}`)?.({ id }, args) ?? null),
     };
     const divergence = new Divergence({
       replica: replica as unknown as Replica,
-      peerCalls: peerCalls as unknown as PeerCalls,
+      peerRpc: peerRpc as unknown as PeerRpc,
       clock: { now: () => 0, setTimer: (callback: () => void) => timers.push(callback) } as unknown as Clock,
       options: { logger: silentLogger, electionTimeoutMinMs: 1 },
-      checkpoints: { at: () => checkpoint } as unknown as Checkpoints,
+      stateHashes: { at: () => checkpoint } as unknown as StateHashes,
       onFailure: () => void stopped.push(id),
     });
-    return { divergence, checkpoint: checkpoint as Checkpoint | undefined };
+    return { divergence, checkpoint: checkpoint as StateHash | undefined };
   });
   for (const { divergence, checkpoint } of members) if (checkpoint !== undefined) divergence.reached(checkpoint);
   for (const end of timers) end();

@@ -14,7 +14,7 @@ it('a member with two addresses is given time at one before the other has its tu
     transport: { addPeer: ({ address }: { address: string }) => dialled.push(address) } as unknown as Transport,
     accepted: () => [],
     options: { peers: [], electionTimeoutMinMs: 1_000 },
-    neighbours: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
+    discoveredPeers: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
     clock: { now: () => now },
     isReached: () => false,
   } as unknown as MembersParts);

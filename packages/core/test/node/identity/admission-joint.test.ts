@@ -11,15 +11,19 @@ describe('a node that starts under a joint configuration', () => {
     ['the new voters only', { b: 'accepted', c: 'accepted' }, false],
     ['the old voters only', { d: 'accepted', e: 'accepted' }, false],
     ['both sets', { b: 'accepted', d: 'accepted' }, true],
-  ] as const)('and is accepted by a majority of %s', async (_, rulings, isAdmitted) => {
-    expect(await applicant(rulings, { configuration: joint })).toMatchObject({ isAdmitted });
+  ] as const)('and is accepted by a majority of %s', async (_, admissionServer, isAdmitted) => {
+    expect(await applicant(admissionServer, { configuration: joint })).toMatchObject({ isAdmitted });
   });
 
   it('is not admitted by one whose old voters have another incarnation of it', async () => {
     const configuration = { ...joint, voters: ['b', 'c', 'd'], oldVoters: ['a', 'b', 'c'] };
-    const rulings = { b: 'accepted', c: 'accepted' } as const;
-    expect(await applicant(rulings, { configuration, incarnation: 'data' })).toMatchObject({ isAdmitted: true });
-    expect(await applicant(rulings, { configuration, incarnation: 'other' })).toMatchObject({ isAdmitted: false });
+    const admissionServer = { b: 'accepted', c: 'accepted' } as const;
+    expect(await applicant(admissionServer, { configuration, incarnation: 'data' })).toMatchObject({
+      isAdmitted: true,
+    });
+    expect(await applicant(admissionServer, { configuration, incarnation: 'other' })).toMatchObject({
+      isAdmitted: false,
+    });
   });
 
   it('is told both sets of voters', () => {

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
 import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { Registry } from '../../../src/node/identity/known-boots.js';
+import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import { addressOf } from '../support/cluster.js';
 
 it('of nodes that are no members only the latest are remembered, and of members all', async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([{ ...addressOf('m'), incarnation: 'm1' }]) };
-  const registry = new Registry({ storage, replica, onFailure: () => {} });
+  const registry = new KnownBoots({ storage, replica, onFailure: () => {} });
   await registry.accept(speakerOf('m', 'm1.1.x'), 1);
   for (let i = 0; i < 250; i++) await registry.accept(speakerOf(`stranger-${i}`, 's1.1.x'), 1);
   const keys = (await storage.getRange(Buffer.from('p'), Buffer.from('q'))).map(({ key }) =>
@@ -25,7 +25,7 @@ it('a node is accepted once that is durable, and its older copies are known afte
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([]) };
-  const registry = new Registry({ storage, replica, onFailure: () => {} });
+  const registry = new KnownBoots({ storage, replica, onFailure: () => {} });
   const { batch } = storage;
   let write = (): void => {};
   storage.batch = async (...given) => {
@@ -38,7 +38,7 @@ it('a node is accepted once that is durable, and its older copies are known afte
   expect(isAccepted).toBe(false);
   write();
   await accepting;
-  const restarted = new Registry({ storage, replica, onFailure: () => {} });
+  const restarted = new KnownBoots({ storage, replica, onFailure: () => {} });
   await restarted.load();
   expect(restarted.knowsLater(speakerOf('b', 'old.9.x'), 9, null)).toBe(true);
   expect(restarted.knowsLater(speakerOf('b', 'new.3.x'), 6, null)).toBe(true);

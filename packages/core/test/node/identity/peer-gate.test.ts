@@ -3,30 +3,30 @@ import type { Replica } from '../../../src/consensus/replica.js';
 import { nextEpochTerm } from '../../../src/consensus/rules/cluster-epoch.js';
 import { memoryStorage, silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { Identification, type IdentificationParts } from '../../../src/node/identity/peer-gate.js';
+import { PeerGate, type PeerGateParts } from '../../../src/node/identity/peer-gate.js';
 import { heartbeat, voteRequest } from '../../consensus/harness/index.js';
 import { capabilities } from '../support/capabilities.js';
 import { clock } from '../support/clock.js';
 import { addressOf } from '../support/cluster.js';
 
-function identificationOf(replica: object): Identification {
-  return new Identification({
+function identificationOf(replica: object): PeerGate {
+  return new PeerGate({
     capabilities,
     options: { storage: memoryStorage(), logger: silentLogger, syncWrites: true },
     identity: { clusterId: 'c', nodeId: 'a', formerly: [], previous: null, life: { name: 'a.1.x', boot: 1 } },
     replica: replica as unknown as Replica,
-    peerCalls: { on: () => {}, ask: () => {} },
+    peerRpc: { on: () => {}, ask: () => {} },
     clock,
     onFailure: () => {},
-  } as unknown as IdentificationParts);
+  } as unknown as PeerGateParts);
 }
 
 it('a node answers nobody before the others have accepted it, nor while its log is being repaired', () => {
   const configuration = votersOnly(['a', 'b'].map((id) => ({ ...addressOf(id), incarnation: id })));
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => ['b'] };
-  const identification = identificationOf(replica);
-  const isHeard = (): boolean => identification.hear({ id: 'b', incarnation: 'b.1.x' }, heartbeat()) !== null;
+  const peerGate = identificationOf(replica);
+  const isHeard = (): boolean => peerGate.hear({ id: 'b', incarnation: 'b.1.x' }, heartbeat()) !== null;
   expect(isHeard()).toBe(false);
   replica.admitted = true;
   expect(isHeard()).toBe(true);
@@ -39,10 +39,10 @@ it('a node without a log does not hear the candidate of a recovered cluster befo
   const configuration = votersOnly([]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => [] };
-  const identification = identificationOf(replica);
+  const peerGate = identificationOf(replica);
   replica.admitted = true;
   const hears = (term: number): boolean =>
-    identification.hear({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
+    peerGate.hear({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
   expect([3, nextEpochTerm(2, 0)].map(hears)).toEqual([true, false]);
 });
 
@@ -51,9 +51,9 @@ it('a leader is still heard, in its term, once the entry that removes it is appe
   const configuration = votersOnly([{ ...addressOf('a'), incarnation: 'a' }]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, leader: 'z', configuration, log, admitted: true, others: () => [] };
-  const identification = identificationOf(replica);
+  const peerGate = identificationOf(replica);
   replica.admitted = true;
   const hears = (id: string, term: number): boolean =>
-    identification.hear({ id, incarnation: `${id}.1.x` }, heartbeat({ term })) !== null;
+    peerGate.hear({ id, incarnation: `${id}.1.x` }, heartbeat({ term })) !== null;
   expect([hears('z', 2), hears('z', 3), hears('y', 2)]).toEqual([true, false, false]);
 });

@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
 import { silentLogger } from '../../../src/index.js';
-import { LeaderDuties, type LeaderDutiesParts } from '../../../src/node/leadership/leader-service.js';
-import { Watches } from '../../../src/node/loop/conditions.js';
+import { LeaderService, type LeaderServiceParts } from '../../../src/node/leadership/leader-service.js';
+import { Conditions } from '../../../src/node/loop/conditions.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { clock } from '../support/clock.js';
 
 it('a barrier does not outlive its leadership, even when the same node leads again', async () => {
-  const watches = new Watches(new Calls(clock));
+  const conditions = new Conditions(new Calls(clock));
   const propose = () => ({ accepted: true, firstIndex: 5, term: 1 });
   const replica = { leadership: {}, commit: 4, propose };
-  const duties = new LeaderDuties({
+  const leaderService = new LeaderService({
     replica,
-    watches,
+    conditions,
     clock,
     emitter: { on: () => {} },
     driver: { time: () => ({ now: 0, wall: 0 }), wake: () => {} },
     options: { logger: silentLogger, observers: {} },
-  } as unknown as LeaderDutiesParts);
-  const barrier = duties.barrier(1_000);
+  } as unknown as LeaderServiceParts);
+  const barrier = leaderService.barrier(1_000);
   Object.assign(replica, { leadership: {}, commit: 6 });
-  watches.look();
+  conditions.look();
   await expect(barrier).rejects.toMatchObject({ code: 'RAFT_LEADERSHIP_LOST' });
 });

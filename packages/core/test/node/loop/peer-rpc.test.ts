@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { CallRequest } from '../../../src/contracts/messages.js';
-import { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
+import { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 
 it('an answer counts once, and only from the node that was asked', () => {
   const asked: CallRequest[] = [];
   const transport = { send: (_: string, message: unknown) => asked.push(message as CallRequest) };
-  const calls = new PeerCalls(transport as never, new RequestIds(() => 0));
+  const calls = new PeerRpc(transport as never, new RequestIds(() => 0));
   const heard: number[] = [];
   calls.ask('b', 'double', 2, (answer: number) => heard.push(answer));
   const answer = (from: string, body: string): boolean =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Transfers, type TransfersParts } from '../../../src/node/leadership/transfer.js';
-import { Watches } from '../../../src/node/loop/conditions.js';
+import { Conditions } from '../../../src/node/loop/conditions.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { after, clock } from '../support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
@@ -279,7 +279,7 @@ describe('a transfer of leadership', () => {
 
   it('ends when the node that was to lead is gone, and this one is elected again', async () => {
     const calls = new Calls(clock);
-    const watches = new Watches(calls);
+    const conditions = new Conditions(calls);
     const replica = {
       id: 'a',
       leader: 'a' as string | null,
@@ -287,13 +287,13 @@ describe('a transfer of leadership', () => {
       transferLeadership: () => ({ accepted: true, target: 'b' }),
     };
     const driver = { input: (run: () => void) => run(), time: () => ({ now: 0, wall: 0 }) };
-    const transfers = new Transfers({ replica, driver, watches } as unknown as TransfersParts);
+    const transfers = new Transfers({ replica, driver, conditions } as unknown as TransfersParts);
     const begun = clock.now();
     const transfer = transfers.transfer('b', 30_000).catch((error: unknown) => error);
     Object.assign(replica, { leader: null, leadership: null });
-    watches.look();
+    conditions.look();
     Object.assign(replica, { leader: 'a', leadership: {} });
-    watches.look();
+    conditions.look();
     expect(await transfer).toMatchObject({ code: 'RAFT_TRANSFER_FAILED' });
     expect(clock.now() - begun).toBeLessThan(1_000);
   });

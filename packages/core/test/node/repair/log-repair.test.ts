@@ -4,7 +4,7 @@ import { DurableLog } from '../../../src/disk/durable-log.js';
 import { logKey } from '../../../src/disk/keys.js';
 import { EntryBlock, EntryType, memoryStorage, silentLogger, systemClock } from '../../../src/index.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
-import type { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
+import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { LogRepair } from '../../../src/node/repair/log-repair.js';
 import { OthersEntries } from '../../../src/node/repair/peer-fetch.js';
 import { capabilities } from '../support/capabilities.js';
@@ -28,13 +28,13 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
   const replica = {
     log,
     writes: { durableIndex: log.lastIndex },
-    unwantedTo: 0,
+    compactableTo: 0,
     repairing: false,
     others: () => peers,
   };
   const durable = new DurableLog(storage, true);
   let answer!: Answer;
-  const peerCalls = {
+  const peerRpc = {
     on: (_: string, method: Answer) => (answer = method),
     ask: (peer: number, _: string, question: unknown, answered: (answer: unknown) => void) =>
       void others[peer]!(null, question).then(answered),
@@ -42,7 +42,7 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
   const parts = {
     replica: replica as unknown as Replica,
     durable,
-    peerCalls: peerCalls as unknown as PeerCalls,
+    peerRpc: peerRpc as unknown as PeerRpc,
     clock: systemClock,
     options: { storage, logger: silentLogger, electionTimeoutMinMs: 1_000 },
     cover: async () => false,

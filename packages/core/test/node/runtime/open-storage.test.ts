@@ -20,7 +20,7 @@ async function bench() {
   const options = { ...rest, storage, random: seededRandom(1), logger: silentLogger };
   const restart = async () => {
     const durable = new DurableLog(storage, true);
-    const parts = { durable, snapshots: new SnapshotStore(storage), logCacheBytes: 1e6, machineAt: 0 };
+    const parts = { durable, snapshots: new SnapshotStore(storage), logCacheBytes: 1e6, machineApplied: 0 };
     const { identity, state } = await openData(options, parts);
     return { durable, identity, log: state.log, isDamaged: state.isDamaged };
   };

@@ -2,8 +2,8 @@ import type { Replica } from '../../../src/consensus/replica.js';
 import { type RaftError, silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { Admission } from '../../../src/node/identity/admission-client.js';
-import type { Answer, Application, Ruling } from '../../../src/node/identity/admission-server.js';
-import type { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
+import type { AdmissionResponse, Answer, Application } from '../../../src/node/identity/admission-server.js';
+import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { after, clock } from './clock.js';
 import { addressOf } from './cluster.js';
@@ -17,11 +17,11 @@ function votersNamed(names: readonly string[]) {
 }
 
 /**
- * One of five voters starts, with five entries and in term 2, or with a storage that was emptied; the others answer as `rulings`
+ * One of five voters starts, with five entries and in term 2, or with a storage that was emptied; the others answer as `admissionServer`
  * says, or are silent.
  */
 export async function applicant(
-  rulings: Readonly<Record<string, Ruling>>,
+  admissionServer: Readonly<Record<string, AdmissionResponse>>,
   said: Partial<Answer> = {},
   saidBy: Readonly<Record<string, Partial<Answer>>> = {},
   { term = 2, isEmpty = false } = {},
@@ -43,13 +43,13 @@ export async function applicant(
     leads: false,
   };
   const ask = (id: string, _: string, __: Application, answered: (answer: Answer) => void): void => {
-    const ruling = rulings[id];
+    const ruling = admissionServer[id];
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
   const admission = new Admission({
     capabilities,
     replica: replica as unknown as Replica,
-    peerCalls: { ask } as unknown as PeerCalls,
+    peerRpc: { ask } as unknown as PeerRpc,
     clock,
     logger: silentLogger,
     life: { name: 'data.4.run', boot: 4, previous: null, admitted: (then) => then() },

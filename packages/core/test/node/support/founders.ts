@@ -66,7 +66,7 @@ class Founder {
       logger: silentLogger,
       options: { heartbeatIntervalMs: 1, bootstrapExpect: world.expected },
       founders: () => this.view,
-      neighbours: () => world.nodes.map((node) => addressOf(node.id)),
+      discoveredPeers: () => world.nodes.map((node) => addressOf(node.id)),
       membersNow: () => [],
       onPromised: () => {},
       onRemoved: () => {},

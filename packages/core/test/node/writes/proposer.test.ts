@@ -6,7 +6,7 @@ import { NotLeaderError, type RaftError, type Transport } from '../../../src/ind
 import { overloaded, tooLarge } from '../../../src/node/loop/error-factories.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
-import type { CallFigures } from '../../../src/node/telemetry/proposal-metrics.js';
+import type { ProposalMetrics } from '../../../src/node/telemetry/proposal-metrics.js';
 import { ApplyCall } from '../../../src/node/writes/proposal.js';
 import { Proposals } from '../../../src/node/writes/proposer.js';
 import { capabilities, disk } from '../support/capabilities.js';
@@ -33,7 +33,7 @@ class Follower {
   private readonly proposals: Proposals<number>;
 
   constructor() {
-    const figures = { accepted: () => {}, forwarded: () => {} } as unknown as CallFigures;
+    const proposalMetrics = { accepted: () => {}, forwarded: () => {} } as unknown as ProposalMetrics;
     const transport = { send: (_: string, request: ProposeRequest) => this.sent.push(request) } as unknown as Transport;
     const ids = new RequestIds(() => 0);
     const memory = { admits: () => true };
@@ -47,7 +47,7 @@ class Follower {
       limits,
       wake,
       ids,
-      figures,
+      proposalMetrics,
       memory,
       capabilities,
       disk,

@@ -5,8 +5,8 @@ import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 import { ReadIndexes } from '../../../src/node/reads/read-index.js';
-import type { CallFigures } from '../../../src/node/telemetry/proposal-metrics.js';
-import { LoggedCalls } from '../../../src/node/writes/appended-proposals.js';
+import type { ProposalMetrics } from '../../../src/node/telemetry/proposal-metrics.js';
+import { AppendedProposals } from '../../../src/node/writes/appended-proposals.js';
 import { ApplyCall } from '../../../src/node/writes/proposal.js';
 import { Proposals } from '../../../src/node/writes/proposer.js';
 import { capabilities, disk } from '../support/capabilities.js';
@@ -108,7 +108,7 @@ describe('commands that are in a log', () => {
     const calls = [1, 2, 3].map(() => applyCall());
     const lose = (call: ApplyCall<number>, { indeterminate }: RaftError): void =>
       void lost.push([5 + calls.indexOf(call), indeterminate]);
-    const logged = new LoggedCalls<number>(new Calls(clock), {} as CallFigures, lose);
+    const logged = new AppendedProposals<number>(new Calls(clock), {} as ProposalMetrics, lose);
     logged.add(5, 1, calls);
     return { logged, lost };
   }
@@ -124,9 +124,9 @@ describe('commands that are in a log', () => {
   it('are looked at only when their turn comes, however many wait', () => {
     let looks = 0;
     const settled: number[] = [];
-    const logged = new LoggedCalls<number>(
+    const logged = new AppendedProposals<number>(
       { resolve: (_: unknown, { index }: { index: number }) => settled.push(index) } as unknown as Calls,
-      { finished: () => {} } as unknown as CallFigures,
+      { finished: () => {} } as unknown as ProposalMetrics,
       () => {},
     );
     const one = [applyCall()];
@@ -183,9 +183,9 @@ describe('commands that are in a log', () => {
 
   it('are counted once, whatever stands behind them', () => {
     const counts: number[] = [];
-    const figures = { finished: (count: number) => counts.push(count) } as unknown as CallFigures;
+    const proposalMetrics = { finished: (count: number) => counts.push(count) } as unknown as ProposalMetrics;
     const calls = new Calls(clock);
-    const logged = new LoggedCalls<number>(calls, figures, () => {});
+    const logged = new AppendedProposals<number>(calls, proposalMetrics, () => {});
     const open = [1, 2, 3, 4, 5].map(() => applyCall());
     for (const call of open) calls.open(call, 1_000, undefined);
     logged.add(1, 1, open.slice(0, 2));
@@ -197,7 +197,7 @@ describe('commands that are in a log', () => {
   });
 
   it('are given up soon when the leader that took them had been replaced already', async () => {
-    const figures = { accepted: () => {}, forwarded: () => {} } as unknown as CallFigures;
+    const proposalMetrics = { accepted: () => {}, forwarded: () => {} } as unknown as ProposalMetrics;
     const calls = new Calls(clock);
     const sent: number[] = [];
     const transport = { send: (_: string, { id }: { id: number }) => sent.push(id) } as unknown as Transport;
@@ -217,7 +217,7 @@ describe('commands that are in a log', () => {
       limits,
       () => {},
       ids,
-      figures,
+      proposalMetrics,
       {
         admits: () => true,
       },

@@ -1,9 +1,9 @@
 import type { Replica } from '../../../src/consensus/replica.js';
 import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { type Answer, type Application, Rulings } from '../../../src/node/identity/admission-server.js';
-import { Registry } from '../../../src/node/identity/known-boots.js';
-import type { PeerCalls } from '../../../src/node/loop/peer-rpc.js';
+import { AdmissionServer, type Answer, type Application } from '../../../src/node/identity/admission-server.js';
+import { KnownBoots } from '../../../src/node/identity/known-boots.js';
+import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { addressOf } from './cluster.js';
 
@@ -24,17 +24,17 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
     options: { incarnation: 'a1' },
     others: () => [],
   } as unknown as Replica;
-  const registry = new Registry({ storage, replica, onFailure: () => {} });
+  const registry = new KnownBoots({ storage, replica, onFailure: () => {} });
   let rule: (application: Application) => Promise<Answer> = () => Promise.reject(new Error('no rules'));
-  const peerCalls = {
+  const peerRpc = {
     on: (_: string, answer: (from: null, application: Application) => Promise<Answer>) =>
       (rule = (application) => answer(null, application)),
   };
-  new Rulings({
+  new AdmissionServer({
     capabilities,
     replica,
     registry,
-    peerCalls: peerCalls as unknown as PeerCalls,
+    peerRpc: peerRpc as unknown as PeerRpc,
     onForgotten: () => {},
     onMismatch: () => {},
   });
