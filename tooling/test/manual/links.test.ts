@@ -30,6 +30,16 @@ it('every link to a file or a section of the project leads there', () => {
   expect(broken).toEqual([]);
 });
 
+// The page about testing names files of the simulator.
+it('every file of core that the internals name exists', () => {
+  const named = pages
+    .filter(({ path }) => path.startsWith('docs/internals/') && !path.endsWith('testing.md'))
+    .flatMap(({ prose }) => [...prose.matchAll(/`((?:node|consensus|disk|log|sessions|contracts)\/[\w/-]+\.ts)`/g)])
+    .map(([, file]) => file);
+  expect(named.length).toBeGreaterThan(30);
+  expect(named.filter((file) => !existsSync(join(root, 'packages/core/src', file)))).toEqual([]);
+});
+
 it('the README links to every page of the manual', () => {
   const { prose } = pages.find(({ path }) => path === 'README.md');
   const manual = pages.map(({ path }) => path).filter((path) => /^docs\/[^/]+$/.test(path));
