@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { root } from '../../scripts/lib/workspace.mjs';
 
@@ -35,10 +35,13 @@ export class Project {
     const fromNpmRun =
       /^(npm_(package|lifecycle|command|execpath|node_execpath|config_(loglevel|(local_)?prefix))|INIT_CWD|RAFT_)/;
     const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.startsWith(root));
+    // A driver compiles against this Node's own headers, without a download.
+    const prefix = join(dirname(node.file), '..');
     this.env = {
       ...Object.fromEntries(Object.entries(process.env).filter(([key]) => !fromNpmRun.test(key))),
       PATH: [site.tools, dirname(node.file), ...path].join(delimiter),
       NO_COLOR: '1',
+      ...(existsSync(join(prefix, 'include/node/node.h')) && { npm_config_nodedir: prefix }),
     };
   }
 
