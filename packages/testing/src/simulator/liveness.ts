@@ -87,9 +87,18 @@ function* finalCalls(world: World, clients: Workload): Generator<void, void> {
   if (clients.pending > 0) {
     throw new Violation('calls settle', `${clients.pending} calls never settled`, world.now);
   }
+  yield* finishRejoins(world, hosts);
   const problem = problemOf(world);
   if (problem !== null) throw new Violation('liveness', `at the end ${problem}`, world.now);
   checkStates(world);
+}
+
+/** The operator may add a removed node back during the final calls. It gets the usual time to catch up and be promoted. */
+function* finishRejoins(world: World, members: readonly Host[]): Generator<void, void> {
+  const deadline = world.now + boundMs;
+  const isRejoining = (host: Host): boolean => host.harm === 'replaced' && !members.includes(host);
+  if (!membersOf(world).some(isRejoining)) return;
+  while (problemOf(world) !== null && world.now < deadline) yield* world.runUntil(world.now + lookEveryMs);
 }
 
 /** The members of the leader's configuration; before there is a leader, the founders. */
