@@ -18,7 +18,7 @@ const notLeader = { nodeId: 'a', leaderId: 'b', leaderAddress: 'host:7000' };
 
 /** The class as another installed copy of this package has it. */
 async function otherCopy(): Promise<typeof import('../src/contracts/errors.js')> {
-  return import('../src/errors.js?other' as string) as Promise<typeof import('../src/contracts/errors.js')>;
+  return import('../src/contracts/errors.js?other' as string) as Promise<typeof import('../src/contracts/errors.js')>;
 }
 
 /** What a careless caller may throw. */
