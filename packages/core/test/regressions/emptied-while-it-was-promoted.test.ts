@@ -6,13 +6,13 @@ import { applicant } from '../node/support/applicant.js';
  * Who had not heard of that accepted the new ones, and counted among those that vote with the former.
  */
 it('an emptied node is not accepted in the name of its former data, by members that had not heard of them', async () => {
-  const admissionServer = { b: 'accepted', c: 'accepted', d: 'otherData' } as const;
+  const responses = { b: 'accepted', c: 'accepted', d: 'otherData' } as const;
   const older = { voters: ['b', 'c', 'd', 'e'], oldVoters: null, index: 1, committedIndex: 1 };
   const saidBy = { b: { configuration: older }, c: { configuration: older }, d: { incarnation: 'former' } };
-  expect(await applicant(admissionServer, {}, saidBy, { isEmpty: true })).toEqual({
+  expect(await applicant(responses, {}, saidBy, { isEmpty: true })).toEqual({
     wasAdmittedAtOnce: false,
     isAdmitted: false,
   });
   const known = { ...saidBy, d: { incarnation: 'data' } };
-  expect(await applicant(admissionServer, {}, known, { isEmpty: true })).toMatchObject({ isAdmitted: true });
+  expect(await applicant(responses, {}, known, { isEmpty: true })).toMatchObject({ isAdmitted: true });
 });

@@ -61,7 +61,7 @@ export interface Host {
   maxQueryMs: number;
   maxSnapshotPieceMs: number;
   snapshotFailureRate: number;
-  /** What was done to the storage and is not made good yet. */
+  /** What was done to the storage and is not repaired yet. */
   harm: Harm | null;
   rotten: { readonly run: Run; readonly record: Rotten } | null;
   /** Until it is well again: where its log ended before that was damaged. */

@@ -44,7 +44,7 @@ export interface AdmissionParts {
  * refused. See docs/internals/identity.md.
  */
 export class Admission {
-  private readonly admissionServer = new Map<string, AdmissionResponse>();
+  private readonly responses = new Map<string, AdmissionResponse>();
   /** Who votes, as others have told, each in its term. */
   private readonly configurations = new Map<string, Electorate & Pick<Answer, 'term' | 'incarnation'>>();
   /** Members of a cluster that this node does not know yet have spoken to it. */
@@ -86,7 +86,7 @@ export class Admission {
 
   /** The node belongs to another cluster, as it says itself: what it tells consensus is not meant for this one. */
   isForeign(id: string): boolean {
-    return this.admissionServer.get(id) === 'otherCluster';
+    return this.responses.get(id) === 'otherCluster';
   }
 
   /**
@@ -94,7 +94,7 @@ export class Admission {
    * another one, and could not be taken back.
    */
   knows(id: string): boolean {
-    const ruling = this.admissionServer.get(id);
+    const ruling = this.responses.get(id);
     return ruling !== undefined && ruling !== 'otherCluster' && ruling !== 'otherData';
   }
 
@@ -149,10 +149,10 @@ export class Admission {
       return;
     }
     if (ruling === 'accepted') capabilities.learn(id, answer.capabilities);
-    this.admissionServer.set(id, ruling);
-    for (const [other, relayed] of Object.entries(others)) this.admissionServer.set(other, relayed);
+    this.responses.set(id, ruling);
+    for (const [other, relayed] of Object.entries(others)) this.responses.set(other, relayed);
     this.configurations.set(id, { ...configuration, term, incarnation });
-    if (!this.granted && this.hasForgotten(counted, term)) this.admissionServer.set(id, 'outdated');
+    if (!this.granted && this.hasForgotten(counted, term)) this.responses.set(id, 'outdated');
     this.look();
   }
 
@@ -173,7 +173,7 @@ export class Admission {
     }
     if (this.accepted) return;
     if (!this.electorates.some((electorate) => this.isAcceptedBy(electorate))) return;
-    const silent = replica.others().some((id) => !this.admissionServer.has(id));
+    const silent = replica.others().some((id) => !this.responses.has(id));
     if (silent && this.rounds <= patience) return;
     this.accepted = true;
     this.timer?.cancel();
@@ -202,7 +202,7 @@ export class Admission {
   private get electorates(): readonly Electorate[] {
     const { replica } = this.parts;
     const isOfThisCluster = (id: string, term: number): boolean =>
-      this.admissionServer.get(id) !== 'otherCluster' && (!replica.hasCluster || isSameEpoch(term, replica.term));
+      this.responses.get(id) !== 'otherCluster' && (!replica.hasCluster || isSameEpoch(term, replica.term));
     const told = [...this.configurations]
       .filter(([id, { voters, term }]) => isOfThisCluster(id, term) && voters.some((voter) => voter !== replica.id))
       .map(([, electorate]) => electorate);
@@ -220,7 +220,7 @@ export class Admission {
 
   private isAcceptedBy({ voters, oldVoters }: Electorate): boolean {
     const { id: self } = this.parts.replica;
-    const accepted = (id: string): number => (id === self || this.admissionServer.get(id) === 'accepted' ? 1 : 0);
+    const accepted = (id: string): number => (id === self || this.responses.get(id) === 'accepted' ? 1 : 0);
     return quorumValue({ voters, oldVoters } as Configuration, accepted) === 1;
   }
 
@@ -231,15 +231,15 @@ export class Admission {
    */
   private refusal(): RaftError | null {
     const { id: self, configuration } = this.parts.replica;
-    const says = (id: string, ruling: AdmissionResponse): boolean => this.admissionServer.get(id) === ruling;
-    const witness = [...this.admissionServer.keys()].find((id) => says(id, 'outdated'));
+    const says = (id: string, ruling: AdmissionResponse): boolean => this.responses.get(id) === ruling;
+    const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
     for (const { voters } of this.granted ? [configuration] : this.configurations.values()) {
       // Of the only voter, those who do not vote know as well which data it had.
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
-      const others = isAlone ? [...this.admissionServer.keys()] : voters.filter((id) => id !== self);
+      const others = isAlone ? [...this.responses.keys()] : voters.filter((id) => id !== self);
       const enough = this.granted ? majority(voters.length) : Math.max(1, others.length / 2);
-      const isEarly = this.rounds <= patience && !others.every((id) => this.admissionServer.has(id));
+      const isEarly = this.rounds <= patience && !others.every((id) => this.responses.has(id));
       if (!this.granted && (isEarly || others.some((id) => says(id, 'accepted')))) continue;
       for (const ruling of ['otherData', 'otherCluster'] as const) {
         const against = others.filter((id) => says(id, ruling));

@@ -188,14 +188,14 @@ export class AdmissionServer {
     const { id } = application;
     const state = stateOf(application);
     const { replica, peerRpc } = this.parts;
-    let admissionServer = this.relayed.get(state);
-    if (admissionServer === undefined) {
+    let responses = this.relayed.get(state);
+    if (responses === undefined) {
       // Only the last few can still be asking.
       if (this.relayed.size >= 16) this.relayed.delete(this.relayed.keys().next().value!);
-      admissionServer = {};
-      this.relayed.set(state, admissionServer);
+      responses = {};
+      this.relayed.set(state, responses);
     }
-    const heard = admissionServer;
+    const heard = responses;
     // Also those that have accepted it: they may have heard of a change since.
     for (const peer of replica.others()) {
       if (peer === id) continue;

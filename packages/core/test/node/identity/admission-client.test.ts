@@ -11,8 +11,8 @@ describe('a node that starts', () => {
   });
 
   it('waits while fewer have accepted it, whatever the others say', async () => {
-    const admissionServer = { b: 'accepted', c: 'unsure', d: 'unsure', e: 'forgotten' } as const;
-    expect(await applicant(admissionServer)).toEqual({ wasAdmittedAtOnce: false, isAdmitted: false });
+    const responses = { b: 'accepted', c: 'unsure', d: 'unsure', e: 'forgotten' } as const;
+    expect(await applicant(responses)).toEqual({ wasAdmittedAtOnce: false, isAdmitted: false });
   });
 
   it('is not accepted by the majority of an earlier, smaller membership, which need not know of its later lives', async () => {
@@ -26,11 +26,9 @@ describe('a node that starts', () => {
 
   it('of a recovered cluster is accepted by that, whatever the former one has come to since', async () => {
     const former = { voters: ['a', 'b'], oldVoters: null, index: 5_000, committedIndex: 5_000 };
-    const admissionServer = { b: 'accepted', c: 'accepted', d: 'unsure' } as const;
+    const responses = { b: 'accepted', c: 'accepted', d: 'unsure' } as const;
     const term = nextEpochTerm(2, 0);
-    expect(
-      await applicant(admissionServer, { term }, { d: { configuration: former, term: 2 } }, { term }),
-    ).toMatchObject({
+    expect(await applicant(responses, { term }, { d: { configuration: former, term: 2 } }, { term })).toMatchObject({
       isAdmitted: true,
     });
   });

@@ -11,17 +11,17 @@ describe('a node that starts under a joint configuration', () => {
     ['the new voters only', { b: 'accepted', c: 'accepted' }, false],
     ['the old voters only', { d: 'accepted', e: 'accepted' }, false],
     ['both sets', { b: 'accepted', d: 'accepted' }, true],
-  ] as const)('and is accepted by a majority of %s', async (_, admissionServer, isAdmitted) => {
-    expect(await applicant(admissionServer, { configuration: joint })).toMatchObject({ isAdmitted });
+  ] as const)('and is accepted by a majority of %s', async (_, responses, isAdmitted) => {
+    expect(await applicant(responses, { configuration: joint })).toMatchObject({ isAdmitted });
   });
 
   it('is not admitted by one whose old voters have another incarnation of it', async () => {
     const configuration = { ...joint, voters: ['b', 'c', 'd'], oldVoters: ['a', 'b', 'c'] };
-    const admissionServer = { b: 'accepted', c: 'accepted' } as const;
-    expect(await applicant(admissionServer, { configuration, incarnation: 'data' })).toMatchObject({
+    const responses = { b: 'accepted', c: 'accepted' } as const;
+    expect(await applicant(responses, { configuration, incarnation: 'data' })).toMatchObject({
       isAdmitted: true,
     });
-    expect(await applicant(admissionServer, { configuration, incarnation: 'other' })).toMatchObject({
+    expect(await applicant(responses, { configuration, incarnation: 'other' })).toMatchObject({
       isAdmitted: false,
     });
   });

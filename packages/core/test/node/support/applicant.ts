@@ -17,11 +17,11 @@ function votersNamed(names: readonly string[]) {
 }
 
 /**
- * One of five voters starts, with five entries and in term 2, or with a storage that was emptied; the others answer as `admissionServer`
+ * One of five voters starts, with five entries and in term 2, or with a storage that was emptied; the others answer as `responses`
  * says, or are silent.
  */
 export async function applicant(
-  admissionServer: Readonly<Record<string, AdmissionResponse>>,
+  responses: Readonly<Record<string, AdmissionResponse>>,
   said: Partial<Answer> = {},
   saidBy: Readonly<Record<string, Partial<Answer>>> = {},
   { term = 2, isEmpty = false } = {},
@@ -43,7 +43,7 @@ export async function applicant(
     leads: false,
   };
   const ask = (id: string, _: string, __: Application, answered: (answer: Answer) => void): void => {
-    const ruling = admissionServer[id];
+    const ruling = responses[id];
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
   const admission = new Admission({
