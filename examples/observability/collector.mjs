@@ -16,7 +16,7 @@ import { createServer } from 'node:http';
  * @typedef {{ resourceSpans: { scopeSpans: { spans: Span[] }[] }[] }} Export
  */
 
-/** Takes traces over OTLP/HTTP, as any collector does, and keeps them in memory. */
+/** A minimal OTLP/HTTP collector that keeps spans in memory. */
 export async function startCollector() {
   /** @type {Span[]} */
   const spans = [];
@@ -35,7 +35,7 @@ export async function startCollector() {
   return {
     /** For `OTEL_EXPORTER_OTLP_ENDPOINT`. */
     url: `http://127.0.0.1:${port}`,
-    /** All that have come, in the order in which they came. */
+    /** The received spans, in order of arrival. */
     spans,
     stop() {
       server.close();

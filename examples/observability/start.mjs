@@ -1,6 +1,6 @@
 /**
- * `npm run observe`: three nodes with a little traffic, a Prometheus that scrapes them, and one write as its trace shows it.
- * Until Ctrl-C.
+ * `npm run observe`: runs three nodes with light traffic and a Prometheus that scrapes them, until Ctrl-C. Prints the
+ * trace of one write.
  */
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -25,7 +25,7 @@ if (busy.length > 0) {
 
 const folder = await mkdtemp(join(tmpdir(), 'raft-observe-'));
 const collector = await startCollector();
-// Your own collector comes first, when you have one.
+// A collector named in the environment takes precedence.
 const { OTEL_EXPORTER_OTLP_ENDPOINT: own } = process.env;
 Object.assign(process.env, { OTEL_EXPORTER_OTLP_ENDPOINT: own ?? collector.url, OTEL_BSP_SCHEDULE_DELAY: '500' });
 const cluster = new LocalCluster({
@@ -75,16 +75,16 @@ async function traceOfWrite(leader) {
   const traceId = randomBytes(16).toString('hex');
   const headers = { traceparent: `00-${traceId}-${randomBytes(8).toString('hex')}-01`, 'x-request-id': 'first-write' };
   await requestJson(`${follower.url}/kv/greeting`, { method: 'PUT', body: 'hello', headers });
-  // Each node sends what it has twice a second.
+  // Each node exports its spans twice a second.
   await sleep(1_500);
   return drawTrace(collector.spans, traceId);
 }
 
-/** A few writes and reads a second, through all nodes, so that there is something to see. */
+/** A few writes and reads per second, spread over all nodes. */
 async function makeTraffic() {
   for (let n = 0; !interrupted.signal.aborted; n++) {
     const { url } = cluster.members[n % cluster.members.length] ?? cluster.member('node-1');
-    // A node that was killed answers nothing: that is what there is to see.
+    // Requests to a killed node fail; the metrics show it.
     await requestJson(`${url}/kv/n${n % 100}`, { method: 'PUT', body: n }).catch(() => undefined);
     await requestJson(`${url}/kv/n${n % 100}`).catch(() => undefined);
     await sleep(50);

@@ -43,7 +43,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations.md#no-leader"
               summary: "Cluster c has no leader: nothing can be written"
-              next: "Ask any node why: GET /why. Are a majority of the voters up, and do they reach each other?"
+              next: "Run raft why on any node. Check that a majority of the voters are up and can reach each other"
   - name: RaftFrequentElections fires
     interval: 15s
     input_series:
@@ -55,7 +55,7 @@ tests:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
               runbook_url: "docs/operations.md#frequent-elections"
-              summary: "Cluster c changes its leader again and again"
+              summary: "Cluster c changes its leader frequently"
               next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
   - name: RaftQuorumAtRisk fires
     interval: 15s
@@ -70,7 +70,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations.md#a-member-is-down-or-lags"
               summary: "Cluster c stops when it loses one more node"
-              next: "Bring the silent members back, or replace them: raft member replace"
+              next: "Restart the unreachable members, or replace them: raft member replace"
   - name: RaftReplicationLag fires
     interval: 15s
     input_series:
@@ -98,7 +98,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations.md#slow-disk"
               summary: "The disk of a takes 0.991 s to make a write durable"
-              next: "Who else writes there? Each write waits for the disks of a majority"
+              next: "Check for other writers on that disk. Each write waits for the disks of a majority"
   - name: RaftSnapshotFailing fires
     interval: 15s
     input_series:
@@ -151,7 +151,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/operations.md#tls-and-encryption"
               summary: "The certificate of a expires soon"
-              next: "raft certs renew; the node takes the new one without a restart"
+              next: "raft certs renew; the node loads the new one without a restart"
   - name: RaftSyncWritesOff fires
     interval: 15s
     input_series:

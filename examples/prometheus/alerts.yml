@@ -1,4 +1,4 @@
-# Alerts for clusters that @raft/observability shows, with the prefix raft_.
+# Alerts for the metrics of @raft/observability, with the prefix raft_.
 groups:
   - name: raft
     rules:
@@ -9,13 +9,13 @@ groups:
         annotations:
           runbook_url: "docs/operations.md#no-leader"
           summary: "Cluster {{ $labels.cluster }} has no leader: nothing can be written"
-          next: "Ask any node why: GET /why. Are a majority of the voters up, and do they reach each other?"
+          next: "Run raft why on any node. Check that a majority of the voters are up and can reach each other"
       - alert: RaftFrequentElections
         expr: max by (cluster) (increase(raft_leader_changes_total[10m])) > 5
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/operations.md#frequent-elections"
-          summary: "Cluster {{ $labels.cluster }} changes its leader again and again"
+          summary: "Cluster {{ $labels.cluster }} changes its leader frequently"
           next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
       - alert: RaftQuorumAtRisk
         expr: >-
@@ -27,7 +27,7 @@ groups:
         annotations:
           runbook_url: "docs/operations.md#a-member-is-down-or-lags"
           summary: "Cluster {{ $labels.cluster }} stops when it loses one more node"
-          next: "Bring the silent members back, or replace them: raft member replace"
+          next: "Restart the unreachable members, or replace them: raft member replace"
       - alert: RaftReplicationLag
         expr: raft_replication_lag_entries > 10000
         for: 5m
@@ -43,7 +43,7 @@ groups:
         annotations:
           runbook_url: "docs/operations.md#slow-disk"
           summary: "The disk of {{ $labels.node }} takes {{ $value }} s to make a write durable"
-          next: "Who else writes there? Each write waits for the disks of a majority"
+          next: "Check for other writers on that disk. Each write waits for the disks of a majority"
       - alert: RaftSnapshotFailing
         expr: increase(raft_snapshots_failed_total[1h]) > 0
         labels: { severity: warning }
@@ -75,7 +75,7 @@ groups:
         annotations:
           runbook_url: "docs/operations.md#tls-and-encryption"
           summary: "The certificate of {{ $labels.node }} expires soon"
-          next: "raft certs renew; the node takes the new one without a restart"
+          next: "raft certs renew; the node loads the new one without a restart"
       - alert: RaftSyncWritesOff
         expr: raft_sync_writes == 0
         labels: { severity: critical }

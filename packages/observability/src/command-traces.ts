@@ -5,17 +5,17 @@ interface Traceable {
   readonly trace?: string;
 }
 
-/** Traces for commands whose callers do not say which trace they belong to. */
+/** Traces commands whose callers pass no `trace` option. */
 export class CommandTraces {
-  /** `sampleRate` is the share of the commands outside of any trace that begin one, 0 to 1. */
+  /** `sampleRate` is the fraction of untraced commands that start a trace, 0 to 1. */
   constructor(
     private readonly tracer: Tracer,
     private readonly sampleRate: number,
   ) {}
 
   /**
-   * Gives a command a span from the call of `apply` to its end, within the caller's active one; outside of any, in a trace of
-   * its own, or none. What becomes of the command on every node is part of that span.
+   * Wraps `apply` in a span: a child of the caller's active span, or else the root of a sampled trace. The command's
+   * steps on every node become children of this span.
    */
   follow<O extends Traceable, T>(options: O, apply: (options: O) => Promise<T>): Promise<T> {
     if (options.trace !== undefined) return apply(options);

@@ -7,7 +7,7 @@ type Count = (value: number, labels?: Labels) => void;
 
 const nothing: Count = () => {};
 
-/** Counts what happens on the node, and puts durations into buckets, batch by batch. Gives a function that ends this. */
+/** Records the node's counters and histograms, once per batch. Returns a function that stops recording. */
 export function countEvents(node: ObservedNode, instruments: Instruments, detailed: boolean): () => void {
   const histogram = (name: MetricName): Count => (detailed ? instruments.histogram(name, metrics[name]) : nothing);
   const counter = (name: MetricName): Count => instruments.counter(name, metrics[name]);
@@ -63,7 +63,7 @@ function detailedObserver(histogram: (name: MetricName) => Count, counter: (name
   };
 }
 
-/** What nodes tell seldom; counted also when nobody else is to hear of it. */
+/** Records the metrics that come from the node's events. */
 function eventObserver(histogram: (name: MetricName) => Count, counter: (name: MetricName) => Count): Observer {
   const leaders = counter('leader_changes_total');
   const changes = counter('config_changes_total');

@@ -10,31 +10,36 @@ import { observeReadings } from './readings.js';
 import { tracingObserver } from './traces.js';
 
 export interface InstrumentOptions {
-  /** Of `prom-client`: the application's own, or one that several nodes share. Default: one of its own. */
+  /** A `prom-client` registry: the application's, or one that several nodes share. Default: a new one. */
   readonly registry?: Registry<RegistryContentType>;
-  /** Metrics for OpenTelemetry, besides those for Prometheus. Default: none. */
+  /** An OpenTelemetry meter that also receives the metrics. Default: none. */
   readonly meter?: Meter;
-  /** Spans for OpenTelemetry. Default: none. */
+  /** An OpenTelemetry tracer for spans. Default: none. */
   readonly tracer?: Tracer;
-  /** What the names of the metrics begin with. Default `raft_`. */
+  /** The prefix of metric names. Default `raft_`. */
   readonly prefix?: string;
-  /** Also histograms, and the metrics of each peer. Default true. */
+  /** Include histograms and per-peer metrics. Default true. */
   readonly detailed?: boolean;
-  /** Also `operations_failed` and `operations_per_sec`, which Prometheus's linter does not like. Default false. */
+  /**
+   * Add the Go package's `operations_failed` and `operations_per_sec`, which break Prometheus conventions. With
+   * `prefix: 'forge_consensus_'`, all of its metric names exist. Default false.
+   */
+  readonly goNames?: boolean;
+  /** @deprecated Use `goNames`. */
   readonly seedNames?: boolean;
 }
 
 export interface Instrumentation {
   readonly registry: Registry<RegistryContentType>;
-  /** The metrics as text: in OpenMetrics when `accept`, the header of the request, asks for it. */
+  /** The metrics as text: OpenMetrics if the request's `Accept` header asks for it, else the registry's format. */
   metrics(accept?: string): Promise<MetricsPage>;
-  /** Ends the counting. The registry keeps what was counted. */
+  /** Stops recording. The registry keeps the counted values. */
   stop(): void;
 }
 
 const openMetrics = 'application/openmetrics-text';
 
-/** Makes what a node does visible: as metrics for Prometheus or OpenTelemetry, and as traces. */
+/** Exports a node's metrics to Prometheus or OpenTelemetry, and its traces to OpenTelemetry. */
 export function instrument(node: ObservedNode, options: InstrumentOptions = {}): Instrumentation {
   const {
     registry = new Registry<RegistryContentType>(),
@@ -42,13 +47,13 @@ export function instrument(node: ObservedNode, options: InstrumentOptions = {}):
     tracer,
     prefix = 'raft_',
     detailed = true,
-    seedNames = false,
+    goNames = options.seedNames ?? false,
   } = options;
   const common = { cluster: node.clusterId, node: node.nodeId };
   const sinks: Instruments[] = [new PrometheusInstruments(registry, prefix, common)];
   if (meter !== undefined) sinks.push(new OpenTelemetryInstruments(meter, prefix, common));
   const stops = sinks.map((instruments) => {
-    observeReadings(node, instruments, { detailed, seedNames });
+    observeReadings(node, instruments, { detailed, goNames });
     const stopCounting = countEvents(node, instruments, detailed);
     return () => {
       stopCounting();

@@ -2,19 +2,19 @@ import type { MetricDefinition } from './catalogue.js';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** One value, with the labels that tell it from others of the same metric. */
+/** One sample of a metric, with its labels. */
 export interface Reading {
   readonly value: number;
   readonly labels?: Labels;
 }
 
-/** Where metrics go: Prometheus or OpenTelemetry. */
+/** A metrics backend: Prometheus or OpenTelemetry. */
 export interface Instruments {
-  /** Values that are read when somebody looks. */
+  /** Registers a metric that is read at each scrape. */
   observe(name: string, definition: MetricDefinition, read: () => readonly Reading[]): void;
-  /** Counts things as they happen. */
+  /** Registers a counter, and returns the function that increments it. */
   counter(name: string, definition: MetricDefinition): (value: number, labels?: Labels) => void;
   histogram(name: string, definition: MetricDefinition): (value: number, labels?: Labels) => void;
-  /** Takes everything back. */
+  /** Unregisters the callbacks of `observe`. */
   remove(): void;
 }

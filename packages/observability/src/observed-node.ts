@@ -1,6 +1,6 @@
 import type { RaftNode } from '@raft/core';
 
-/** What is asked of a node. */
+/** The part of a node that instrumentation uses. */
 export type ObservedNode = Pick<
   RaftNode<never, unknown, never, unknown>,
   | 'nodeId'

@@ -2,7 +2,7 @@ import type { Meter, ObservableCallback, ObservableCounter, ObservableGauge } fr
 import type { MetricDefinition } from './catalogue.js';
 import type { Instruments, Labels, Reading } from './instruments.js';
 
-/** Metrics for whatever the program's OpenTelemetry SDK exports to. */
+/** Sends metrics to the application's OpenTelemetry SDK. */
 export class OpenTelemetryInstruments implements Instruments {
   private readonly removers: (() => void)[] = [];
 

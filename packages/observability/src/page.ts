@@ -1,14 +1,15 @@
 import { Registry, type RegistryContentType } from 'prom-client';
 
-/** What a page of metrics consists of. */
+/** The response to a scrape. */
 export interface MetricsPage {
   readonly contentType: string;
   readonly body: string;
 }
 
 /**
- * All metrics of a registry, as the application has chosen for it, or as OpenMetrics when that is asked for. The library's own
- * way there is to change the registry for everybody, and its counters' names for good.
+ * Renders a registry in its own format, or as OpenMetrics on request. `prom-client` cannot choose the format per
+ * request: `setContentType` affects every user of the registry, and rendering OpenMetrics renames its counters
+ * permanently.
  */
 export async function pageOf(registry: Registry<RegistryContentType>, asOpenMetrics: boolean): Promise<MetricsPage> {
   const body = await registry.metrics();
@@ -19,22 +20,20 @@ export async function pageOf(registry: Registry<RegistryContentType>, asOpenMetr
 
 const suffix = /_total$/;
 
-/** In OpenMetrics a counter is named without `_total`, and its samples with it. Nothing else can have that name then. */
+/**
+ * OpenMetrics names a counter's family without `_total`. If another metric has that name (`operations_failed`), the
+ * counter keeps its full name and gets the type `unknown`, so that both reach the scraper.
+ */
 function openMetrics(text: string): string {
-  const counters = new Set([...text.matchAll(/^# TYPE (\S+) counter$/gm)].map(([, name = '']) => name));
-  const families = new Set([...counters].map((name) => name.replace(suffix, '')));
-  const isTaken = (line: string): boolean => {
-    const [, name = ''] = /^(?:# (?:HELP|TYPE) )?([^\s{]+)/.exec(line) ?? [];
-    return families.has(name) && !counters.has(name);
+  const types = new Map([...text.matchAll(/^# TYPE (\S+) (\S+)$/gm)].map(([, name = '', type]) => [name, type]));
+  const convert = (line: string): string => {
+    const [, comment = '', name = '', raw = ''] = /^(# (?:HELP|TYPE) )?([^\s{]+)(.*)$/s.exec(line) ?? [];
+    const rest = comment === '' ? raw : raw.replaceAll('"', '\\"');
+    const family = name.replace(suffix, '');
+    if (types.get(name) !== 'counter') return `${comment}${name}${rest}`;
+    if (family !== name && types.has(family)) return `${comment}${name}${comment === '# TYPE ' ? ' unknown' : rest}`;
+    return comment === '' ? `${family}_total${rest}` : `${comment}${family}${rest}`;
   };
-  const lines = text
-    .split('\n')
-    .filter((line) => line !== '' && !isTaken(line))
-    .map((line) => {
-      const [, comment = '', name = '', rest = ''] = /^(# (?:HELP|TYPE) )?([^\s{]+)(.*)$/.exec(line) ?? [];
-      const family = counters.has(name) ? name.replace(suffix, '') : name;
-      if (comment !== '') return `${comment}${family}${rest.replaceAll('"', '\\"')}`;
-      return counters.has(name) ? `${family}_total${rest}` : line;
-    });
-  return `${lines.join('\n')}\n# EOF\n`;
+  const lines = text.split('\n').filter((line) => line !== '');
+  return `${lines.map(convert).join('\n')}\n# EOF\n`;
 }

@@ -5,10 +5,7 @@ import { type MetricOptions, QuickCounter, QuickHistogram, type Recorder } from 
 
 type AnyMetric = Counter | Gauge | QuickHistogram;
 
-/**
- * Metrics in a registry of `prom-client`. Several nodes of one process share it: each metric is there once, and its nodes are
- * told apart by their labels.
- */
+/** Metrics in a `prom-client` registry. Nodes that share a registry share each metric, and differ in their labels. */
 export class PrometheusInstruments implements Instruments {
   private readonly removers: (() => void)[] = [];
 
@@ -44,7 +41,7 @@ export class PrometheusInstruments implements Instruments {
   ): M {
     const fullName = this.prefix + name;
     const existing = this.registry.getSingleMetric(fullName);
-    // What is there by this name was made here, for another node.
+    // Another node has already registered this metric.
     if (existing !== undefined) return existing as unknown as M;
     const { help, labels = [], buckets = [] } = definition;
     const labelNames = [...Object.keys(this.common), ...labels];
@@ -63,13 +60,13 @@ interface Reader {
 
 const readers = new WeakMap<Counter | Gauge, Set<Reader>>();
 
-/** Who is asked for the metric's values when it is collected. */
+/** The callbacks that supply a metric's values at each scrape, one per node. */
 function readersOf(metric: Counter | Gauge): Set<Reader> {
   const existing = readers.get(metric);
   if (existing !== undefined) return existing;
   const made = new Set<Reader>();
   readers.set(metric, made);
-  // The library calls it before it reads the values, and takes it from the instance as well as from the options.
+  // `prom-client` calls `collect` before each read, and accepts it on the instance as well as in the options.
   Object.assign(metric, {
     collect() {
       metric.reset();

@@ -32,7 +32,7 @@ function traffic(node: ObservedNode, valueFrom: (traffic: Traffic) => number): r
   });
 }
 
-/** The metrics that are read from the node when somebody looks: each is the node's own figure, counted nowhere twice. */
+/** Metrics that are read from the node's own statistics at each scrape, so that nothing is counted twice. */
 const readings = {
   cluster_size: (_, { clusterSize }) => one(clusterSize),
   cluster_healthy_nodes: (_, { healthyNodes }) => one(healthyNodes),
@@ -84,32 +84,32 @@ const aliasReadings: Readonly<Record<keyof typeof aliases, Read>> = {
   operations_per_sec: (_, { operationsPerSecond }) => one(operationsPerSecond),
 };
 
-/** What a node that has failed still says: an alert on a metric that is gone would fall silent. */
-const saidByTheFailed: ReadonlySet<string> = new Set(['is_leader', 'has_quorum'] satisfies ReadMetric[]);
+/** The metrics that a failed node still reports: an alert on a missing metric would not fire. */
+const reportedAfterFailure: ReadonlySet<string> = new Set(['is_leader', 'has_quorum'] satisfies ReadMetric[]);
 
-/** The metrics in which nothing has to be counted. */
 export type ReadMetric = keyof typeof readings;
 
 export interface ReadingOptions {
   readonly detailed: boolean;
-  readonly seedNames: boolean;
+  readonly goNames: boolean;
 }
 
-/** Has the instruments ask the node for everything that it knows anyway. */
+/** Registers the metrics that are read from the node. */
 export function observeReadings(node: ObservedNode, instruments: Instruments, options: ReadingOptions): void {
-  const statistics = oncePerLook(() => node.stats());
+  const statistics = oncePerScrape(() => node.stats());
   const add = (name: string, definition: MetricDefinition, read: Read): void => {
     if (definition.detailed === true && !options.detailed) return;
-    const speaks = (): boolean => node.state === 'running' || (node.state === 'failed' && saidByTheFailed.has(name));
-    instruments.observe(name, definition, () => (speaks() ? read(node, statistics()) : []));
+    const isReported = (): boolean =>
+      node.state === 'running' || (node.state === 'failed' && reportedAfterFailure.has(name));
+    instruments.observe(name, definition, () => (isReported() ? read(node, statistics()) : []));
   };
   for (const [name, read] of Object.entries(readings)) add(name, metrics[name as ReadMetric], read);
-  if (!options.seedNames) return;
+  if (!options.goNames) return;
   for (const [name, read] of Object.entries(aliasReadings)) add(name, aliases[name as keyof typeof aliases], read);
 }
 
-/** All metrics of one look show the same moment. */
-function oncePerLook<T extends object>(read: () => T): () => T {
+/** Caches a value for one event-loop iteration, so that all metrics of a scrape are consistent. */
+function oncePerScrape<T extends object>(read: () => T): () => T {
   let latest: T | undefined;
   return () => {
     if (latest === undefined) {

@@ -5,45 +5,45 @@ import type { Labels } from './instruments.js';
 export type Recorder = (value: number, labels?: Labels) => void;
 
 /**
- * What is kept for each set of labels, found without the library's way to it: that one costs more than everything else that is
- * done about a value.
+ * The state of each label set. `prom-client` validates, sorts and hashes the labels at every `inc` and `observe`, which
+ * costs more than the recording itself. These calls are on the write path, so the series are cached here.
  */
 class Series<T> {
-  private readonly all = new Map<string, { readonly labels: Labels; readonly kept: T }>();
+  private readonly all = new Map<string, { readonly labels: Labels; readonly state: T }>();
 
   constructor(private readonly make: () => T) {}
 
-  /** For one node: `common` are the labels that all of its values have, and `known` the others as far as they are known. */
+  /** Returns the lookup for one node. `common` labels are on all of its series; `known` label sets start at 0. */
   finder(common: Labels, known: readonly Labels[]): (labels?: Labels) => T {
     const found = new Map<string, T>();
     const find = (labels?: Labels): T => {
       let key = '';
       for (const name in labels) key += `${labels[name]}\n`;
-      let kept = found.get(key);
-      if (kept === undefined) {
-        kept = this.of({ ...common, ...labels });
-        found.set(key, kept);
+      let state = found.get(key);
+      if (state === undefined) {
+        state = this.of({ ...common, ...labels });
+        found.set(key, state);
       }
-      return kept;
+      return state;
     };
-    // What begins at 0 can be seen to grow: Prometheus takes the first value that it sees for an old one.
+    // Prometheus takes a series' first sample as its baseline, so an increase shows only if the series starts at 0.
     for (const labels of known) find(labels);
     return find;
   }
 
   private of(labels: Labels): T {
     const key = JSON.stringify(labels);
-    const found = this.all.get(key) ?? { labels, kept: this.make() };
+    const found = this.all.get(key) ?? { labels, state: this.make() };
     this.all.set(key, found);
-    return found.kept;
+    return found.state;
   }
 
-  list(): readonly { readonly labels: Labels; readonly kept: T }[] {
+  list(): readonly { readonly labels: Labels; readonly state: T }[] {
     return [...this.all.values()];
   }
 }
 
-/** A counter of the library that counts by itself, and gives its values when it is read. */
+/** A `prom-client` counter that counts in a `Series`, and copies its values at each scrape. */
 export class QuickCounter extends Counter {
   private readonly series = new Series(() => ({ count: 0 }));
 
@@ -54,10 +54,10 @@ export class QuickCounter extends Counter {
     };
   }
 
-  /** The library calls it before it reads the values. */
+  /** Called by `prom-client` before each read. */
   collect(): void {
     super.reset();
-    for (const { labels, kept } of this.series.list()) this.inc({ ...labels }, kept.count);
+    for (const { labels, state } of this.series.list()) this.inc({ ...labels }, state.count);
   }
 }
 
@@ -66,17 +66,17 @@ export interface MetricOptions {
   readonly help: string;
   readonly labelNames: string[];
   readonly registers: Registry<RegistryContentType>[];
-  /** Of a histogram; the others have none. */
+  /** Bucket bounds; used by histograms only. */
   readonly buckets: number[];
 }
 
 interface Buckets {
-  /** By the bounds, and one more for what is above all of them. */
+  /** One count per bound, and a last one for larger values. */
   readonly counts: number[];
   sum: number;
 }
 
-/** A histogram of the library that fills its buckets by itself, and gives them when it is read. */
+/** A `prom-client` histogram that keeps its buckets in a `Series`, and reports them at each scrape. */
 export class QuickHistogram extends Histogram {
   private readonly series: Series<Buckets>;
 
@@ -89,27 +89,27 @@ export class QuickHistogram extends Histogram {
     const find = this.series.finder(common, known);
     const { buckets } = this.options;
     return (value, labels) => {
-      const kept = find(labels);
+      const state = find(labels);
       let at = 0;
       while (at < buckets.length && value > buckets[at]!) at++;
-      kept.counts[at]! += 1;
-      kept.sum += value;
+      state.counts[at]! += 1;
+      state.sum += value;
     };
   }
 
   override get(): ReturnType<Histogram['get']> {
-    // The library's declarations have a number for `type`, where it has a text.
+    // `prom-client` declares `type` as a number, but uses a string.
     return this.read() as Promise<unknown> as ReturnType<Histogram['get']>;
   }
 
-  /** The library asks for this one, where there is one, to make its text. */
+  /** `prom-client` prefers this method to `get` when it renders text. */
   getForPromString(): ReturnType<Histogram['get']> {
     return this.get();
   }
 
   private async read() {
     const { name, help, buckets } = this.options;
-    const values = this.series.list().flatMap(({ labels, kept: { counts, sum } }) => {
+    const values = this.series.list().flatMap(({ labels, state: { counts, sum } }) => {
       let count = 0;
       const upTo = counts.map((own, i) => {
         count += own;

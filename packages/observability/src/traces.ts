@@ -11,11 +11,13 @@ import {
 } from '@opentelemetry/api';
 import type { Observer, SpanEnd, TracedStep } from '@raft/core';
 
+// OpenTelemetry's W3C propagator is part of its SDK (`@opentelemetry/core`), and a library should need only the API.
+// The API's global propagator is the application's choice and may be B3, while log entries always carry W3C.
 const format = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
 /**
- * The span of `within` as a W3C `traceparent`, for the `trace` of `apply`: what becomes of the command then shows in the
- * caller's trace, on every node. Empty when there is no span that is recorded.
+ * The span of `within` as a W3C `traceparent`, for the `trace` option of `apply`. The command's steps on every node
+ * then appear in the caller's trace. Empty if there is no sampled span.
  */
 export function traceparent(within: Context = context.active()): string {
   const span = trace.getSpanContext(within);
@@ -30,8 +32,8 @@ function spanContextOf(parent: string): SpanContext | undefined {
 }
 
 /**
- * Spans for what a node does: each step of a command with a trace, elections, snapshots and changes of the membership. What
- * several of these commands did together is one more span, in a trace of its own, with a link to each of theirs.
+ * Creates spans for each step of a traced command, and for elections, snapshots and membership changes. A step that
+ * several traced commands share gets one more span, in its own trace, linked to each command's span.
  */
 export function tracingObserver(tracer: Tracer, nodeId: string, clusterId: string): Observer {
   const common = { 'raft.node': nodeId, 'raft.cluster': clusterId };
@@ -78,6 +80,6 @@ function traceStep(tracer: Tracer, traced: TracedStep, common: Common): SpanCont
   const within = trace.setSpanContext(ROOT_CONTEXT, parent);
   const span = tracer.startSpan(`raft ${step}`, { attributes, startTime: startedAt }, within);
   span.end(startedAt + durationMs);
-  // What nobody keeps is no reason to keep a batch.
+  // An unsampled span does not count towards a batch span.
   return (parent.traceFlags & TraceFlags.SAMPLED) === 0 ? undefined : span.spanContext();
 }

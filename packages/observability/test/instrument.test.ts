@@ -52,7 +52,7 @@ async function start(logger?: Logger): Promise<Node[]> {
   return nodes;
 }
 
-/** The samples of one metric: by their labels, in the order of the page. */
+/** The samples of one metric by their labels, in page order. */
 function samples(page: string, name: string): Map<string, number> {
   const lines = page.split('\n').filter((line) => line.startsWith(`${name}{`));
   return new Map(
@@ -77,7 +77,7 @@ describe('metrics', () => {
     await Promise.all(nodes.map((node) => node.stop({ graceful: false })));
   });
 
-  it('every metric of the list is on the page, with the figures of the nodes', async () => {
+  it('export every metric of the catalogue, with the values of each node', async () => {
     await leader.apply({ type: 'set', payload: 0 }, { term: 99 }).catch(() => {});
     for (let i = 0; i < 20; i++) await leader.apply({ type: 'set', payload: i });
     await leader.read(null);
@@ -95,7 +95,7 @@ describe('metrics', () => {
     expect([...samples(body, 'raft_reads_total')].filter(([, reads]) => reads > 0)).toEqual([
       [of(leader).replace('}', ',consistency="linearizable"}'), 1],
     ]);
-    // What has not happened is there as well, so that Prometheus sees the first time.
+    // Unused series are exported as 0, so that Prometheus sees their first increase.
     expect(samples(body, 'raft_snapshots_failed_total').get(of(leader))).toBe(0);
     expect([...samples(body, 'raft_proposals_rejected_total').keys()][0]).toContain('reason="RAFT_TERM_MISMATCH"');
     expect(samples(body, 'raft_storage_sync_seconds_count').get(of(leader))).toBeGreaterThan(20);
@@ -106,33 +106,44 @@ describe('metrics', () => {
     'are as Prometheus wants them',
     async () => {
       const { body } = await instrumented[0]!.metrics();
-      // It exits with an error, and says why, when it finds anything.
+      // promtool exits with an error if it finds a problem.
       expect(await runProgram('promtool', ['check', 'metrics'], body)).toBe('');
     },
     120_000,
   );
 
-  it('counters added twice: they never go down, and looking again adds nothing', async () => {
-    const look = async (): Promise<Map<string, number>> =>
+  it('never decrease a counter, and a second scrape adds nothing', async () => {
+    const scrape = async (): Promise<Map<string, number>> =>
       samples((await instrumented[1]!.metrics()).body, 'raft_operations_total');
-    const before = await look();
+    const before = await scrape();
     await leader.apply({ type: 'set', payload: 1 });
-    const after = await look();
+    const after = await scrape();
     const key = `{cluster="default",node="${leader.nodeId}"}`;
     expect(after.get(key)).toBe(before.get(key)! + 1);
-    expect(await look()).toEqual(after);
+    expect(await scrape()).toEqual(after);
   });
 
-  it('have no name twice as OpenMetrics, whatever they are called besides', async () => {
+  it.each(['goNames', 'seedNames'])("include the Go package's two extra names with %s", async (option) => {
+    const extra = instrument(leader, { [option]: true });
+    const { body } = await extra.metrics('application/openmetrics-text');
+    extra.stop();
+    for (const name of ['failed', 'failed_total', 'per_sec']) expect(body).toContain(`raft_operations_${name}{`);
+  });
+
+  it('keep both a counter and a gauge whose names collide in OpenMetrics', async () => {
     const own = new Registry();
     new Counter({ name: 'raft_operations_failed_total', help: 'h', registers: [own] }).inc();
     new Gauge({ name: 'raft_operations_failed', help: 'h', registers: [own] }).set(1);
     const { body } = await pageOf(own, true);
-    expect(body.match(/^# TYPE .*$/gm)).toEqual(['# TYPE raft_operations_failed counter']);
+    expect(body.match(/^# TYPE .*$/gm)).toEqual([
+      '# TYPE raft_operations_failed_total unknown',
+      '# TYPE raft_operations_failed gauge',
+    ]);
+    expect(body).toContain('raft_operations_failed 1');
     expect(body).toContain('raft_operations_failed_total 1');
   });
 
-  it('are given as OpenMetrics to who asks, and the application keeps its own format', async () => {
+  it('are served as OpenMetrics on request, without changing the format of the registry', async () => {
     const own = registry.contentType;
     const page = await instrumented[0]!.metrics('application/openmetrics-text; version=1.0.0');
     expect(page.contentType).toContain('application/openmetrics-text');
@@ -167,7 +178,7 @@ describe('metrics', () => {
   });
 });
 
-it('a node that has failed still says that it leads nobody', async () => {
+it('a failed node still reports that it is not the leader', async () => {
   const storage = memoryStorage();
   const parts = { stateMachine: new Last(), transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }) };
   const peers = [{ id: 'a', address: 'memory', port: 1 }];
@@ -185,7 +196,7 @@ it('a node that has failed still says that it leads nobody', async () => {
   await node.stop({ graceful: false });
 });
 
-it("a command's way through all nodes is in its caller's trace", async () => {
+it("a command's steps on all nodes are in its caller's trace", async () => {
   const exporter = new InMemorySpanExporter();
   const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
   const tracer = provider.getTracer('test');
@@ -227,7 +238,7 @@ it("a command's way through all nodes is in its caller's trace", async () => {
   await provider.shutdown();
 });
 
-it('a share of the commands outside of any trace begins one, and the others follow their caller', async () => {
+it('a sample of untraced commands starts a trace, and traced commands follow their caller', async () => {
   const exporter = new InMemorySpanExporter();
   const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
   const tracer = provider.getTracer('test');
@@ -256,7 +267,7 @@ it('a share of the commands outside of any trace begins one, and the others foll
   expect(followed).toBe(active.replace(/-[0-9a-f]{16}-/, `-${command.spanContext().spanId}-`));
 });
 
-it('a pino logger is taken as it is, and a request can be followed through all logs without its command', async () => {
+it('a pino logger works unchanged, and a request id appears in all logs without the command', async () => {
   const lines: string[] = [];
   const logger = pino({ level: 'debug' }, { write: (line: string) => lines.push(line) });
   const nodes = await start(logger);

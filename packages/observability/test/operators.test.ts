@@ -6,13 +6,13 @@ import { metrics } from '../src/index.js';
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 const names = Object.keys(metrics);
 
-/** The metrics that a text names behind a prefix: histograms by the name of the whole. */
+/** The metric names in a text, without the prefix and without histogram suffixes. */
 function namesIn(text: string, prefix: string): string[] {
   const found = [...text.matchAll(new RegExp(`${prefix}([a-z_]+)`, 'g'))].map(([, name]) => name!);
   return [...new Set(found.map((name) => name.replace(/_bucket$/, '')))].sort();
 }
 
-describe('what operators are given', () => {
+describe('the operator documents', () => {
   it('docs/metrics.md has every metric, and no other', () => {
     const rows = [...read('docs/metrics.md').matchAll(/^\| `([a-z_]+)`/gm)].map(([, name]) => name);
     expect(rows).toEqual(names);
@@ -22,7 +22,7 @@ describe('what operators are given', () => {
     expect(namesIn(read('examples/grafana/consensus-dashboard.json'), '\\$\\{prefix\\}')).toEqual([...names].sort());
   });
 
-  it('the alerts ask for metrics that there are', () => {
+  it('the alerts use only metrics that exist', () => {
     expect(names).toEqual(
       expect.arrayContaining(namesIn(read('examples/prometheus/alerts.yml').replace(/^#.*$/m, ''), 'raft_')),
     );

@@ -2,21 +2,22 @@ import { type Random, systemRandom } from '@raft/core';
 import { requireNumbers } from './options.js';
 import { pause } from './pause.js';
 
-/** How long to wait before trying again. */
+/** The delays between retries. */
 export interface BackoffOptions {
   /** Upper bound of the first delay, in milliseconds. Default 100. */
   readonly retryDelayMs?: number;
-  /** By what the upper bound grows with every failure, at least 1. Default 2. */
+  /** The factor by which the upper bound grows after each failure, at least 1. Default 2. */
   readonly retryBackoffFactor?: number;
-  /** What the upper bound grows to, in milliseconds. Default 5000. */
+  /** The limit of the upper bound, in milliseconds. Default 5000. */
   readonly maxRetryDelayMs?: number;
   /** Default: `Math.random`. */
   readonly random?: Random;
 }
 
 /**
- * Delays with full jitter: uniform between 0 and a bound that grows with every failure in a row. Clients that lost the
- * same server at the same moment do not all come back at the same moment.
+ * Delays with full jitter: uniform between 0 and a bound that grows with each consecutive failure, so that clients
+ * that lost a server together do not all return together. Cockatiel's `ExponentialBackoff` is not used because its
+ * jitter always comes from `Math.random`, and simulations need a seeded source.
  *
  *     const backoff = new Backoff();
  *     while (!signal.aborted) {
@@ -50,14 +51,14 @@ export class Backoff {
     this.boundMs = this.firstMs;
   }
 
-  /** The delay that follows one more failure, in milliseconds. */
+  /** Records a failure, and returns the next delay in milliseconds. */
   next(): number {
     const delayMs = this.random() * this.boundMs;
     this.boundMs = Math.min(this.boundMs * this.factor, this.maxMs);
     return delayMs;
   }
 
-  /** It worked: the next failure is the first one again. */
+  /** Returns to the first delay. Call it after a success. */
   reset(): void {
     this.boundMs = this.firstMs;
   }

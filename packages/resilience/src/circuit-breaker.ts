@@ -10,17 +10,17 @@ import {
 import { requireNumbers } from './options.js';
 
 export interface CircuitBreakerOptions {
-  /** Failures in a row that open the circuit. 0: it never opens. Default 5. */
+  /** Consecutive failures that open the circuit. 0: it never opens. Default 5. */
   readonly circuitBreakerThreshold?: number;
-  /** How long an open circuit lets nobody through, in milliseconds. The next call is then a probe. Default 30,000. */
+  /** How long an open circuit rejects calls, in milliseconds. The next call is then a probe. Default 30,000. */
   readonly circuitBreakerTimeoutMs?: number;
-  /** The code of the error that an open circuit answers with. Default `RAFT_TRANSPORT_UNAVAILABLE`. */
+  /** The error code with which an open circuit rejects calls. Default `RAFT_TRANSPORT_UNAVAILABLE`. */
   readonly unavailableCode?: RaftErrorCode;
-  /** Called whenever the state changes, after it has. */
+  /** Called after each change of state. */
   onChange?(status: CircuitStatus): void;
 }
 
-/** What can be changed while a circuit is in use. */
+/** The options that can be changed while a circuit is in use. */
 export type CircuitLimits = Pick<CircuitBreakerOptions, 'circuitBreakerThreshold' | 'circuitBreakerTimeoutMs'>;
 
 function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBreakerOptions, 'onChange'>> {
@@ -37,8 +37,8 @@ function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBrea
 }
 
 /**
- * `closed`: calls pass. `open`: the target did not answer several times in a row, and calls fail at once. `half-open`: one
- * call is on its way to find out whether the target is back; the others wait for how it ends.
+ * `closed`: calls pass. `open`: the target failed several times in a row, and calls are rejected at once. `half-open`:
+ * one probe is in flight, and other calls wait for its result.
  */
 export type CircuitState = 'closed' | 'open' | 'half-open';
 
@@ -46,12 +46,12 @@ export type CircuitState = 'closed' | 'open' | 'half-open';
 export interface CircuitStatus {
   readonly target: string;
   readonly state: CircuitState;
-  /** Why it is not closed; empty when it is. */
+  /** The last failure; empty while the circuit is closed. */
   readonly reason: string;
 }
 
-/** The errors that say nothing about the target but that it does not answer. */
-const silences: ReadonlySet<RaftErrorCode> = new Set<RaftErrorCode>([
+/** The errors that mean that the target did not respond. */
+const unresponsiveCodes: ReadonlySet<RaftErrorCode> = new Set<RaftErrorCode>([
   'RAFT_TRANSPORT_UNAVAILABLE',
   'RAFT_CONNECTION_FAILED',
   'RAFT_CONNECTION_TIMEOUT',
@@ -68,8 +68,8 @@ const stateNames: Readonly<Record<CockatielState, CircuitState>> = {
 };
 
 /**
- * Spares a target that does not answer, and its callers the wait. An answer that refuses the call is an answer: only
- * errors of the network and timeouts count as failures.
+ * Fails fast while a target is unresponsive. Only network errors and timeouts count as failures: a rejection by the
+ * target is a response.
  */
 export class CircuitBreaker {
   private options: Required<Omit<CircuitBreakerOptions, 'onChange'>>;
@@ -78,7 +78,7 @@ export class CircuitBreaker {
   private openUntil = 0;
 
   /**
-   * @param target whom the circuit leads to, for messages and statistics
+   * @param target the name of the called service, for messages and statistics
    *
    * Throws `RAFT_INVALID_CONFIG` when an option is out of range.
    */
@@ -97,8 +97,8 @@ export class CircuitBreaker {
   }
 
   /**
-   * Does `work`, unless the circuit is open: then it rejects at once with `unavailableCode`, and `details.retryAfterMs`
-   * says how long that will stay so.
+   * Runs `work`. An open circuit rejects at once with `unavailableCode`; `details.retryAfterMs` is the time until the
+   * next probe.
    */
   async run<T>(work: () => T | Promise<T>): Promise<T> {
     try {
@@ -108,13 +108,13 @@ export class CircuitBreaker {
     }
   }
 
-  /** Takes over other limits. A circuit that is open stays so for the time that it was opened for, and then has them. */
+  /** Changes the limits. An open circuit keeps its current timeout, and uses the new limits once it closes. */
   change(limits: CircuitLimits): void {
     this.options = settingsFrom({ ...this.options, ...limits });
     if (this.policy.state === CockatielState.Closed) this.policy = this.closed();
   }
 
-  /** The target was heard of in another way: calls pass again. */
+  /** Closes the circuit, for example after a message from the target has arrived. */
   reset(): void {
     if (this.policy.state === CockatielState.Closed) return;
     this.policy = this.closed();
@@ -138,22 +138,22 @@ export class CircuitBreaker {
     return policy;
   }
 
-  /** A probe that the caller gave up has not shown that the target is back. */
+  /** An aborted probe counts as a failure: it has not shown that the target is back. */
   private isFailure(error: unknown): boolean {
-    if (error instanceof RaftError) return silences.has(error.code);
+    if (error instanceof RaftError) return unresponsiveCodes.has(error.code);
     return this.policy.state === CockatielState.HalfOpen;
   }
 
   private lastFailure(): Error {
     const failure = this.policy.lastFailure;
-    return failure !== undefined && 'error' in failure ? failure.error : new Error('it does not answer');
+    return failure !== undefined && 'error' in failure ? failure.error : new Error('no response');
   }
 
   private unavailable(): RaftError {
     const { unavailableCode } = this.options;
     const retryAfterMs = Math.max(0, this.openUntil - Date.now());
     const cause = this.lastFailure();
-    const message = `${this.target} is left alone for another ${retryAfterMs} ms, it failed too often: ${cause.message}`;
+    const message = `the circuit to ${this.target} is open for another ${retryAfterMs} ms after repeated failures: ${cause.message}`;
     return new RaftError(unavailableCode, message, { cause, details: { target: this.target, retryAfterMs } });
   }
 }

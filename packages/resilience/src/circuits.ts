@@ -5,7 +5,7 @@ import {
   type CircuitStatus,
 } from './circuit-breaker.js';
 
-/** A circuit breaker for each target, made when it is first called. */
+/** One circuit breaker per target, created on first use. */
 export class Circuits {
   private readonly breakers = new Map<string, CircuitBreaker>();
 
@@ -20,18 +20,18 @@ export class Circuits {
     return breaker;
   }
 
-  /** Takes over other limits, also for the circuits that there are. */
+  /** Changes the limits of existing and future circuits. */
   change(limits: CircuitLimits): void {
     this.options = { ...this.options, ...limits };
     for (const breaker of this.breakers.values()) breaker.change(limits);
   }
 
-  /** Every circuit there is, for statistics and health. */
+  /** The status of every circuit, for statistics and health checks. */
   states(): CircuitStatus[] {
     return [...this.breakers.values()].map(({ status }) => status);
   }
 
-  /** The target is gone for good. */
+  /** Removes the circuit of a target that no longer exists. */
   forget(target: string): void {
     this.breakers.delete(target);
   }

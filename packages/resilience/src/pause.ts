@@ -1,4 +1,4 @@
-/** Resolves after `delayMs`. Rejects with the reason of `signal` as soon as it aborts; no timer is left then. */
+/** Resolves after `delayMs`. When `signal` aborts, clears the timer and rejects with the signal's reason. */
 export function pause(delayMs: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal?.aborted) {

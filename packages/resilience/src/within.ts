@@ -1,25 +1,25 @@
 import { RaftError, type RaftErrorCode } from '@raft/core';
 
 export interface WithinOptions {
-  /** The caller's: once it aborts, the call rejects with its reason. */
+  /** When it aborts, the call rejects with its reason. */
   readonly signal?: AbortSignal;
-  /** How long the work may take, in milliseconds. Default: for ever. */
+  /** The timeout in milliseconds. Default: none. */
   readonly timeoutMs?: number;
-  /** Who is to answer, for the message. */
+  /** The name of the called service, for the timeout message. */
   readonly target?: string;
   /**
-   * The code of the error when the time is over. Default `RAFT_TIMEOUT`, and nobody knows whether the work was done. For a
-   * mere question, which can be asked again, name a retryable code such as `RAFT_DISCOVERY_UNAVAILABLE`.
+   * The error code of a timeout. Default: an indeterminate `RAFT_TIMEOUT`. For a request that is safe to repeat, use a
+   * retryable code such as `RAFT_DISCOVERY_UNAVAILABLE`.
    */
   readonly timeoutCode?: RaftErrorCode;
 }
 
-/** Node's timers fire at once when asked for more: nobody waits for longer than these 24 days. */
+/** Node fires a longer timer at once, so a timeout above these 24 days counts as none. */
 const longestTimerMs = 2 ** 31 - 1;
 
 /**
- * Does `work`, and settles at the deadline or when the caller gives up, whatever `work` does. The signal that `work` is
- * given aborts then, so that it can end as well.
+ * Runs `work`, and rejects at the deadline or when the caller's signal aborts, even if `work` never settles. The signal
+ * passed to `work` aborts at the same time.
  */
 export async function within<T>(
   work: (signal: AbortSignal) => T | Promise<T>,
@@ -47,5 +47,7 @@ export async function within<T>(
 function timeoutError({ target, timeoutMs, timeoutCode }: WithinOptions): RaftError {
   const message = `no answer${target === undefined ? '' : ` from ${target}`} within ${timeoutMs} ms`;
   if (timeoutCode !== undefined) return new RaftError(timeoutCode, message);
-  return new RaftError('RAFT_TIMEOUT', `${message}; it may have been done all the same`, { indeterminate: true });
+  return new RaftError('RAFT_TIMEOUT', `${message}; the operation may still have taken effect`, {
+    indeterminate: true,
+  });
 }

@@ -29,7 +29,7 @@ beforeEach(() => {
 });
 
 describe('a circuit', () => {
-  it('opens after that many failures in a row, and then nobody is called', async () => {
+  it('opens after the threshold of consecutive failures, and then rejects calls', async () => {
     const { breaker } = circuit();
     await fail(breaker, 2);
     expect(await breaker.run(answering)).toBe('answer');
@@ -47,13 +47,13 @@ describe('a circuit', () => {
     expect(breaker.status).toStrictEqual({ target: 'node-2', state: 'open', reason: 'it says nothing' });
   });
 
-  it('is not opened by answers that refuse', async () => {
+  it('is not opened by rejections from the target', async () => {
     const { breaker } = circuit();
     await fail(breaker, 20, refusal);
     expect(breaker.status.state).toBe('closed');
   });
 
-  it('lets one call through after its time, while the others wait for how it ends', async () => {
+  it('lets one probe through after its timeout, while other calls wait for the result', async () => {
     const { breaker, states } = circuit();
     await fail(breaker, 3);
     vi.advanceTimersByTime(1_000);
@@ -68,7 +68,7 @@ describe('a circuit', () => {
     expect(states()).toStrictEqual(['open', 'half-open', 'closed']);
   });
 
-  it('opens again when that call fails, or is given up', async () => {
+  it('opens again when the probe fails or is aborted', async () => {
     const { breaker } = circuit();
     await fail(breaker, 3);
     for (const error of [silence, new DOMException('enough', 'AbortError')]) {
@@ -78,7 +78,7 @@ describe('a circuit', () => {
     }
   });
 
-  it('is closed by a refusal that the probe is answered with', async () => {
+  it('closes when the target rejects the probe', async () => {
     const { breaker } = circuit();
     await fail(breaker, 3);
     vi.advanceTimersByTime(1_000);
@@ -86,7 +86,7 @@ describe('a circuit', () => {
     expect(breaker.status.state).toBe('closed');
   });
 
-  it('closes at once when its target was heard of in another way', async () => {
+  it('closes at once on reset', async () => {
     const { breaker, states } = circuit();
     await fail(breaker, 3);
     breaker.reset();
@@ -102,7 +102,7 @@ describe('a circuit', () => {
     expect(breaker.status.state).toBe('closed');
   });
 
-  it('takes over other limits while it is in use', async () => {
+  it('accepts new limits while in use', async () => {
     const { breaker } = circuit({ circuitBreakerThreshold: 9 });
     await fail(breaker, 1);
     breaker.change({ circuitBreakerThreshold: 2 });
@@ -111,7 +111,7 @@ describe('a circuit', () => {
     expect(() => breaker.change({ circuitBreakerThreshold: -1 })).toThrow(/circuitBreakerThreshold = -1/);
   });
 
-  it('that is open keeps its time, and has the other limits once it is closed', async () => {
+  it('keeps its timeout while open, and uses new limits once closed', async () => {
     const { breaker } = circuit();
     await fail(breaker, 3);
     breaker.change({ circuitBreakerThreshold: 1, circuitBreakerTimeoutMs: 60_000 });
@@ -122,7 +122,7 @@ describe('a circuit', () => {
     await expect(breaker.run(answering)).rejects.toMatchObject({ details: { retryAfterMs: 60_000 } });
   });
 
-  it('refuses an option out of range', () => {
+  it('rejects an option out of range', () => {
     expect(() => circuit({ circuitBreakerTimeoutMs: -1 })).toThrow(/circuitBreakerTimeoutMs = -1/);
   });
 });

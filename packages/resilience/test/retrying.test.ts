@@ -4,7 +4,7 @@ import { type RetryOptions, retrying } from '../src/index.js';
 
 const away = new RaftError('RAFT_CONNECTION_FAILED', 'nobody is there');
 
-/** Fails `failures` times with `error`, then answers. */
+/** Fails `failures` times with `error`, then succeeds. */
 function flaky(failures: number, error: unknown = away) {
   let left = failures;
   return vi.fn(async () => {
@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 
 describe('a call that is retried', () => {
-  it('succeeds with the attempt that does', async () => {
+  it('returns the result of the first successful attempt', async () => {
     const work = flaky(2);
     expect(await outcome(work)).toMatchObject({ value: 'answer' });
     expect(work).toHaveBeenCalledTimes(3);
@@ -56,8 +56,8 @@ describe('a call that is retried', () => {
 
   it.each([
     ['may have done its work', new RaftError('RAFT_LEADERSHIP_LOST', 'unknown')],
-    ['was refused for good', new RaftError('RAFT_COMMAND_REJECTED', 'no')],
-    ['failed in a way that nobody has classified', new Error('ECONNREFUSED')],
+    ['was rejected permanently', new RaftError('RAFT_COMMAND_REJECTED', 'no')],
+    ['failed with an unclassified error', new Error('ECONNREFUSED')],
   ])('is not repeated when it %s', async (_what, error) => {
     const work = flaky(1, error);
     expect(await outcome(work)).toMatchObject({ error });
@@ -83,7 +83,7 @@ describe('the deadline', () => {
     expect(ms).toBeLessThan(120);
   });
 
-  it('ends an attempt that does not answer, and tells it', async () => {
+  it('ends an attempt that hangs, and aborts its signal', async () => {
     let told: unknown;
     const work = ({ signal }: { signal: AbortSignal }) =>
       new Promise<string>(() => signal.addEventListener('abort', () => (told = signal.reason)));
@@ -98,8 +98,8 @@ describe('the deadline', () => {
   });
 });
 
-describe('a caller that gives up', () => {
-  it('is answered at once, also between two attempts, and leaves no timer', async () => {
+describe('an aborted call', () => {
+  it('rejects at once, also between two attempts, and leaves no timer', async () => {
     const controller = new AbortController();
     const work = flaky(9);
     const ended = expect(
@@ -113,14 +113,14 @@ describe('a caller that gives up', () => {
     expect(work).toHaveBeenCalledTimes(1);
   });
 
-  it('before the call has begun is answered without an attempt', async () => {
+  it('makes no attempt if it was aborted before it began', async () => {
     const work = flaky(0);
     await expect(retrying(work, { signal: AbortSignal.abort('early') })).rejects.toBe('early');
     expect(work).not.toHaveBeenCalled();
   });
 });
 
-it('an option out of range is refused', async () => {
+it('an option out of range is rejected', async () => {
   await expect(retrying(flaky(0), { maxRetries: -1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
   await expect(retrying(flaky(0), { retryBackoffFactor: 0.5 })).rejects.toThrow(/retryBackoffFactor = 0.5/);
 });

@@ -14,7 +14,7 @@ describe('work with a deadline', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('has the error that was asked for when the time is over', async () => {
+  it('times out with the requested error code', async () => {
     const ended = expect(
       within(forever, { timeoutMs: 100, timeoutCode: 'RAFT_DISCOVERY_UNAVAILABLE', target: 'consul' }),
     ).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE', retryable: true });
@@ -22,7 +22,7 @@ describe('work with a deadline', () => {
     await ended;
   });
 
-  it('that is longer than a timer can be is waited for', async () => {
+  it('does not time out when the timeout exceeds the timer limit', async () => {
     const answer = within(
       async () => {
         await new Promise((resolve) => setTimeout(resolve, 10));
@@ -34,7 +34,7 @@ describe('work with a deadline', () => {
     expect(await answer).toBe('late');
   });
 
-  it('that throws at once is a rejection', async () => {
+  it('rejects when the work throws synchronously', async () => {
     await expect(
       within(() => {
         throw new Error('no');
@@ -51,7 +51,7 @@ describe('a backoff', () => {
     expect(backoff.next()).toBe(10);
   });
 
-  it('pauses, and stops pausing when the caller gives up', async () => {
+  it('pauses until the delay is over or the signal aborts', async () => {
     const backoff = new Backoff({ random: () => 1, retryDelayMs: 10 });
     const first = backoff.pause();
     await vi.advanceTimersByTimeAsync(10);
