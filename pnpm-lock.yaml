@@ -337,6 +337,9 @@ importers:
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1
+      fast-check:
+        specifier: ^4.10.2
+        version: 4.10.2
 
   packages/core:
     devDependencies:
