@@ -130,7 +130,9 @@ export class SqliteEngine implements StorageEngine {
     );
     return andThen(committed, () => {
       this.checkpointer.wrote(size);
+      this.#tracker.committed();
       if (!flush) return;
+      this.#tracker.syncing();
       // The disk is waited for where the driver does its own waiting.
       const synced = committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
       return andThen(synced, () => this.#tracker.synced());
@@ -139,6 +141,7 @@ export class SqliteEngine implements StorageEngine {
 
   /** Empties the change buffer. Needs no sync: the records are the same before and after. */
   merge(): MaybePromise<void> {
+    this.#tracker.committed();
     return explained(() => this.#records.merge(), this.#explainFailure);
   }
 

@@ -25,6 +25,8 @@ export class SyncTracker {
   #isGenerationKnown = false;
   /** A failed transaction may have left frames behind the last commit: from then on frames are verified. */
   #hasFailed = false;
+  /** At least the number of transactions that `#frames` does not include. */
+  #uncounted = 0;
 
   /** @param database a descriptor of the database file, whose log is empty */
   constructor(sideFiles: SideFiles, database: number, log: WriteAheadLog) {
@@ -41,12 +43,27 @@ export class SyncTracker {
 
   epochRaised(epoch: number): void {
     this.#epoch = epoch;
+    this.#uncounted += 2;
   }
 
   /** Call before a checkpoint: the next write may begin a new generation. */
   checkpointing(): void {
     this.#epoch = undefined;
     this.#isGenerationKnown = false;
+    this.#uncounted = Number.POSITIVE_INFINITY;
+  }
+
+  committed(): void {
+    this.#uncounted++;
+  }
+
+  /** Call before a sync. Counting the frames costs half as much now, while they are in the processor's cache. */
+  syncing(): void {
+    try {
+      this.#countWrittenFrames();
+    } catch {
+      // `synced` tries again and reports the error.
+    }
   }
 
   transactionFailed(): void {
@@ -77,10 +94,14 @@ export class SyncTracker {
   }
 
   readonly #describeSynced = (): number[] => {
-    this.#countFrames();
-    this.#isGenerationKnown = true;
+    if (this.#uncounted > 0) this.#countWrittenFrames();
     return this.#describe('open');
   };
+
+  #countWrittenFrames(): void {
+    this.#countFrames();
+    this.#isGenerationKnown = true;
+  }
 
   #findGeneration(): void {
     const header = readWalHeader(this.#log.descriptor);
@@ -93,9 +114,9 @@ export class SyncTracker {
   #countFrames(): void {
     if (!this.#isGenerationKnown) this.#findGeneration();
     if (this.#generation === undefined) return;
-    this.#frames = this.#hasFailed
-      ? this.#generation.recover(this.#frames).count
-      : this.#generation.countCommitted(this.#frames);
+    if (this.#hasFailed) this.#frames = this.#generation.recover(this.#frames).count;
+    else this.#frames = this.#generation.countCommitted(this.#frames, this.#uncounted === 1);
+    this.#uncounted = 0;
   }
 
   #describe(state: SyncMark['state']): number[] {

@@ -86,15 +86,27 @@ export class WalFrames {
   /**
    * As `recover(from).count`, in a few small reads. Only for a generation in which no transaction has failed: its frames are
    * then exactly those that carry its salts.
+   *
+   * @param isOneCommit at most one transaction follows `from`, so the search can end at the first commit frame
    */
-  countCommitted(from: number): number {
-    // Most syncs cover as many frames as the one before.
-    let known = this.#hasSalts(from + this.#lastGrowth - 1) ? from + this.#lastGrowth : from;
-    let step = 1;
-    for (; this.#hasSalts(known + step - 1); step *= 2) known += step;
-    for (step >>= 1; step > 0; step >>= 1) if (this.#hasSalts(known + step - 1)) known += step;
-    this.#lastGrowth = Math.max(1, known - from);
-    return known;
+  countCommitted(from: number, isOneCommit: boolean): number {
+    // Invariant: low ≤ count ≤ high. Most syncs cover about as many frames as the one before, so the search starts there.
+    let low = from;
+    let high = Number.POSITIVE_INFINITY;
+    let index = from + this.#lastGrowth - 1;
+    for (let step = 1; low < high; step *= 2) {
+      if (this.#hasSalts(index)) {
+        low = index + 1;
+        if (isOneCommit && this.#scratch.readUInt32BE(4) !== 0) break;
+        index += step;
+      } else {
+        high = index;
+        index -= step;
+      }
+      if (index < low || index >= high) index = Math.floor((low + high) / 2);
+    }
+    this.#lastGrowth = Math.max(1, low - from);
+    return low;
   }
 
   /**

@@ -1,5 +1,15 @@
-import { closeSync, fdatasync, fdatasyncSync, openSync } from 'node:fs';
+import { closeSync, constants, fdatasync, fdatasyncSync, openSync } from 'node:fs';
 import { promisify } from 'node:util';
+
+/** Read-write, because Windows syncs only such files. Without access times: each read after a write would update the inode. */
+function openLog(path: string): number {
+  try {
+    return openSync(path, constants.O_RDWR | (constants.O_NOATIME ?? 0));
+  } catch {
+    // Only the owner of a file may use O_NOATIME.
+    return openSync(path, 'r+');
+  }
+}
 
 /**
  * SQLite's write-ahead log, opened a second time to sync commits. SQLite would use `fsync`, as the drivers build it, which
@@ -17,8 +27,7 @@ export class WriteAheadLog {
   /** @param database a file to which a connection is open */
   constructor(database: string) {
     this.path = `${database}-wal`;
-    // Windows syncs only what is open for writing.
-    this.descriptor = openSync(this.path, 'r+');
+    this.descriptor = openLog(this.path);
   }
 
   /** Makes every commit so far durable. */

@@ -54,6 +54,21 @@ describe('a corrupt write-ahead log', () => {
     expect(readFileSync(`${dirname(store.path)}/${copy}`).equals(log)).toBe(true);
   });
 
+  it('is noticed in the last synced frame, whatever the sizes of the commits before', async () => {
+    const store = await openStore();
+    // A negative size is a write without a sync.
+    const sizes = [10, 30_000, 30_000, 10, -30_000, 30_000, 90_000, 26_000, -10, -10, 10, 5_000, 9_000, 200_000, 10];
+    for (const [n, size] of sizes.entries()) {
+      await store.set(text(`key ${n}`), Buffer.alloc(Math.abs(size), n), { sync: size > 0 });
+      if (size < 0) continue;
+      const [intact, corrupt] = [killed(store), killed(store)];
+      await intact.open();
+      expect(await countIn(intact)).toBe(n + 1);
+      flip(`${corrupt.path}-wal`, -100);
+      await expect(corrupt.open()).rejects.toMatchObject(lostWrites);
+    }
+  });
+
   it.each([5, 17, 5 * frameBytes])('is reported without a sync mark too, with a flipped bit at %i', async (at) => {
     const store = await killedAfter(10);
     rmSync(`${store.path}-synced`);
