@@ -16,7 +16,7 @@ export async function nonsenseIsAnError({ discover, speak }: Babbler): Promise<v
   speak(true);
   await discovery.start();
   speak(false);
-  const message = expect.stringMatching(/ does not answer as it should: \S/);
+  const message = expect.stringMatching(/ request failed: \S/);
   await expect(discovery.getNodes()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE', message });
   const first = discovery.watch()[Symbol.asyncIterator]().next();
   await expect.poll(() => lines.length, { timeout: 30_000 }).toBeGreaterThanOrEqual(3);

@@ -107,7 +107,7 @@ describe('a configuration that is read again', () => {
     write('raft: { apply_timeout: 5s }');
     await node.reload();
     expect(told).toEqual([5_000]);
-    expect(lines).toContainEqual(expect.objectContaining({ message: 'a listener of events failed' }));
+    expect(lines).toContainEqual(expect.objectContaining({ message: 'an event listener failed' }));
   });
 
   it('is told of with every key that has changed, also those that are no options of the engine', async () => {

@@ -230,5 +230,5 @@ describe('a rejected command', () => {
 
 it('a leader that is handing over does not send the caller to itself', () => {
   const { message } = new NotLeaderError({ nodeId: 'a', leaderId: 'a', leaderAddress: 'a:1' });
-  expect(message).toBe('node a does not lead: it is handing over; ask again');
+  expect(message).toBe('node a is not the leader: it is transferring leadership; try again');
 });

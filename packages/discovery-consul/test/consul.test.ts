@@ -40,10 +40,8 @@ it.skipIf(missing !== undefined)(
       return outcome.then(() => 'registered', String).finally(() => discovery.stop());
     };
     await expect.poll(() => register({ token }), { timeout: 60_000 }).toBe('registered');
-    expect(await register({ token: randomUUID() })).toMatch(
-      /Consul at .* does not answer as it should: .*ACL not found/,
-    );
-    expect(await register({})).toMatch(/Consul at .* does not answer as it should: .*Permission denied/);
+    expect(await register({ token: randomUUID() })).toMatch(/Consul at .* request failed: .*ACL not found/);
+    expect(await register({})).toMatch(/Consul at .* request failed: .*Permission denied/);
   },
   120_000,
 );
@@ -84,6 +82,6 @@ it.each(Object.keys(nonsense))('%s is an error, and Consul is asked again', asyn
 
 it('says who does not answer', async () => {
   const away = consulDiscovery({ url: 'http://127.0.0.1:1' });
-  await expect(away.start()).rejects.toThrow(/Consul at 127.0.0.1:1 does not answer/);
+  await expect(away.start()).rejects.toThrow(/Consul at 127.0.0.1:1 request failed/);
   await away.stop();
 });

@@ -191,7 +191,7 @@ it('hostile packets are not looked at, and silence is an error that says so', as
     return [Buffer.alloc(0), Buffer.alloc(600, 0xff), question.subarray(0, 5), other];
   });
   const discovery = dnsDiscovery({ name, servers: [`127.0.0.1:${hostile.address().port}`], timeoutMs: 300 });
-  await expect(discovery.start()).rejects.toThrow(/DNS for _raft._tcp.raft.test does not answer.*300 ms/);
+  await expect(discovery.start()).rejects.toThrow(/DNS for _raft._tcp.raft.test request failed.*300 ms/);
   await discovery.stop();
   hostile.close();
 });

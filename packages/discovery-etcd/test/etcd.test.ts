@@ -86,6 +86,6 @@ it.each(Object.keys(nonsense))('%s is an error, and etcd is asked again', async 
 
 it('says who does not answer', async () => {
   const away = etcdDiscovery({ endpoints: ['http://127.0.0.1:1'], timeoutMs: 2_000 });
-  await expect(away.start()).rejects.toThrow(/etcd at http:..127.0.0.1:1 does not answer/);
+  await expect(away.start()).rejects.toThrow(/etcd at http:..127.0.0.1:1 request failed/);
   await away.stop();
 });

@@ -40,7 +40,7 @@ describe('options', () => {
       'engine: must be leveldb or rocksdb',
       'database: must be an abstract-level database',
       'cacheBytes: must be a whole number of bytes from 65536 to 2147483647, not 1',
-      'cache: unknown; there are path, engine, database, sync, cacheBytes, writeBufferBytes, logger',
+      'cache: unknown; the options are path, engine, database, sync, cacheBytes, writeBufferBytes, logger',
     ]);
   });
 });
@@ -72,7 +72,7 @@ it('check names a record whose value was changed', async () => {
   for (const key of ['a', 'b', 'c']) await store.set(Buffer.from(key), Buffer.from(key));
   expect(await store.check()).toEqual([]);
   await database.put(Buffer.from('b'), Buffer.from('other bytes'));
-  expect(await store.check()).toEqual(['the record with key 62 is damaged: its checksum does not match']);
+  expect(await store.check()).toEqual(['the record with key 62 is corrupt: its checksum does not match']);
   await expect(store.get(Buffer.from('b'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
   await store.close();
 });

@@ -24,7 +24,7 @@ it('options are reported with all their problems at once', () => {
       'path: required, the name of the database file',
       'sync: must be true or false',
       'mapSizeBytes: must be a whole number of bytes from 1048576 to 9007199254740991, not 1',
-      'mapSize: unknown; there are path, sync, mapSizeBytes, logger',
+      'mapSize: unknown; the options are path, sync, mapSizeBytes, logger',
     ]);
   }
 });

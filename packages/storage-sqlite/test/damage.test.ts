@@ -46,7 +46,7 @@ it.each([
     await node.apply({});
     await node.stop();
     damage(cluster.path('a'), key);
-    const message = `^SQLite storage ${cluster.path('a')}: the record '${record}.*' is damaged.*restore a backup`;
+    const message = `^SQLite storage ${cluster.path('a')}: the record '${record}.*' is corrupt.*restore a backup`;
     await expect(cluster.make('a').start()).rejects.toMatchObject({
       code: 'RAFT_STORAGE_CORRUPT',
       message: expect.stringMatching(new RegExp(message)),

@@ -27,7 +27,7 @@ describe.each(drivers)('check, with %s', (driver) => {
     await store.close();
     damage(store.path, 'unmistakable');
     await store.open();
-    expect(await store.check()).toEqual(['the record with key 62 is damaged: its checksum does not match']);
+    expect(await store.check()).toEqual(['the record with key 62 is corrupt: its checksum does not match']);
     await expect(store.get(text('b'))).rejects.toMatchObject({
       code: 'RAFT_STORAGE_CORRUPT',
       details: { store: store.path, record: '62' },
@@ -38,7 +38,7 @@ describe.each(drivers)('check, with %s', (driver) => {
   it('says that it was interrupted, and not that the file is damaged, when the store is closed', async () => {
     const store = await openStore({ driver });
     for (let n = 0; n < 200; n++) await store.set(text(`k${n}`), text('v'));
-    const checking = expect(store.check()).rejects.toThrow('closed while it was checked');
+    const checking = expect(store.check()).rejects.toThrow('closed during verification');
     await store.close();
     await checking;
   });

@@ -27,7 +27,7 @@ describe('options', () => {
       'sync: must be true or false',
       'pageCacheBytes: must be a whole number of bytes from 65536 to 9007199254740991, not 1',
       'mmapBytes: must be a whole number of bytes from 0 to 2147418112, not -1',
-      'walCheckpoint: unknown; there are path, driver, sync, pageCacheBytes, mmapBytes, walCheckpointBytes, logger',
+      'walCheckpoint: unknown; the options are path, driver, sync, pageCacheBytes, mmapBytes, walCheckpointBytes, logger',
     ]);
   });
 

@@ -87,7 +87,7 @@ describe('sync', () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver, sync: false, logger });
     expect(store.sync).toBe(false);
-    expect(warnings).toEqual([expect.stringContaining('a power cut loses acknowledged ones')]);
+    expect(warnings).toEqual([expect.stringContaining('a power cut can lose acknowledged writes')]);
     // The first write also raises the epoch.
     await store.delete(text('a'));
     driver.log.length = 0;

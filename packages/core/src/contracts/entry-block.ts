@@ -148,7 +148,7 @@ export class EntryBlock {
     if (buffer.length < blockHeaderBytes) throw corrupt(`it has ${buffer.length} bytes, fewer than its header`);
     if (!hasValidChecksum(buffer)) throw corrupt('its checksum does not match');
     if (buffer[4]! > version) throw newerFormat(`a log block has version ${buffer[4]}`);
-    if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is not known; version ${version} is`);
+    if (buffer[4] !== version) throw corrupt(`version ${buffer[4]} is unknown; expected version ${version}`);
     const block = new EntryBlock(buffer);
     block.checkStructure();
     return block;
@@ -279,5 +279,5 @@ function readU64(bytes: Buffer, offset: number): number {
 }
 
 function corrupt(what: string): RaftError {
-  return new RaftError('RAFT_STORAGE_CORRUPT', `a block of log entries is damaged: ${what}`);
+  return new RaftError('RAFT_STORAGE_CORRUPT', `a block of log entries is corrupt: ${what}`);
 }

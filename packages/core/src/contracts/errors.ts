@@ -184,7 +184,7 @@ function messageOf(value: unknown): string {
   try {
     return String(value);
   } catch {
-    return 'something was thrown that cannot be shown';
+    return 'the thrown value cannot be converted to a string';
   }
 }
 
@@ -203,7 +203,9 @@ export class NotLeaderError extends RaftError {
   readonly leaderAddress: string | null;
 
   constructor(details: NotLeaderDetails) {
-    super('RAFT_NOT_LEADER', `node ${details.nodeId} does not lead: ${whoLeads(details)}`, { details: { ...details } });
+    super('RAFT_NOT_LEADER', `node ${details.nodeId} is not the leader: ${whoLeads(details)}`, {
+      details: { ...details },
+    });
     this.name = 'NotLeaderError';
     this.nodeId = details.nodeId;
     this.leaderId = details.leaderId;
@@ -214,7 +216,7 @@ export class NotLeaderError extends RaftError {
 
 function whoLeads({ nodeId, leaderId }: NotLeaderDetails): string {
   if (leaderId === null) return 'no leader is known yet';
-  return leaderId === nodeId ? 'it is handing over; ask again' : `${leaderId} does; ask it`;
+  return leaderId === nodeId ? 'it is transferring leadership; try again' : `send the request to ${leaderId}`;
 }
 
 interface NoQuorumDetails {
@@ -248,7 +250,7 @@ export class NoLeaderError extends RaftError {
   protected static override readonly only = { code: 'RAFT_NO_LEADER' } as const;
 
   constructor(
-    message = 'no leader is known: try again in a moment, and see why() if it lasts',
+    message = 'no leader is known: try again in a moment, and see why() if this persists',
     options?: RaftErrorOptions,
   ) {
     super('RAFT_NO_LEADER', message, options);
@@ -291,8 +293,8 @@ export class StaleTermError extends RaftError {
   readonly receivedTerm: number;
 
   constructor({ currentTerm, receivedTerm }: StaleTermDetails) {
-    const what = `the request was for the leader of term ${receivedTerm}, and this is term ${currentTerm}`;
-    super('RAFT_STALE_TERM', `${what}: look who leads now, and decide again`, {
+    const what = `the request was for the leader of term ${receivedTerm}, but the current term is ${currentTerm}`;
+    super('RAFT_STALE_TERM', `${what}: check the current leader before you retry`, {
       details: { currentTerm, receivedTerm },
     });
     this.name = 'StaleTermError';
@@ -317,9 +319,9 @@ function isStaleTermDetails(details: Details): details is Details & StaleTermDet
 function noQuorumMessage({ required, available, missing }: NoQuorumDetails): string {
   if (required === 0) return 'there is no quorum: this node belongs to no cluster yet; add it, or start its peers';
   if (missing === null) {
-    return `this node hears no leader, so no quorum of ${required} voters is known here; look at its network and peers`;
+    return `this node has no contact with a leader, so it cannot confirm a quorum of ${required} voters; check its network and peers`;
   }
-  const heard = `only ${available} of the ${required} voters that a quorum needs can be heard`;
+  const heard = `only ${available} of the ${required} voters that a quorum needs are reachable`;
   return `${heard}: bring back ${missing.join(' or ')}`;
 }
 

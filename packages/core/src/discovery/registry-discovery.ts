@@ -62,7 +62,7 @@ class RegistryDiscovery implements Discovery {
 
   /** Finds out whether the registry answers. */
   async start(): Promise<void> {
-    if (this.#ending.signal.aborted) throw this.#error('was stopped; make another one');
+    if (this.#ending.signal.aborted) throw this.#error('was stopped; create a new instance');
     await this.#call((signal) => this.#backend.view(signal));
     this.#isStarted = true;
   }
@@ -129,7 +129,7 @@ class RegistryDiscovery implements Discovery {
         // From the beginning: what changed meanwhile shows in the difference.
         position = undefined;
         wasAway = true;
-        logger?.warn({ err: error, pauseMs }, `${name} does not answer as it should; trying again`);
+        logger?.warn({ err: error, pauseMs }, `${name} request failed; retrying`);
         await pause(pauseMs * (0.5 + Math.random() / 2), ended);
         pauseMs = Math.min(2 * pauseMs, lastPauseMs);
       }
@@ -153,7 +153,7 @@ class RegistryDiscovery implements Discovery {
       return await within(this.#options.timeoutMs, this.#ending.signal, work);
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
-      throw this.#error(`does not answer as it should: ${reason}`, cause);
+      throw this.#error(`request failed: ${reason}`, cause);
     }
   }
 
@@ -166,7 +166,7 @@ class RegistryDiscovery implements Discovery {
 async function within<T>(limitMs: number, signal: AbortSignal, work: (own: AbortSignal) => Promise<T>): Promise<T> {
   const own = new AbortController();
   const end = (): void => own.abort(signal.reason);
-  const timer = setTimeout(() => own.abort(new Error(`no answer within ${limitMs} ms`)), limitMs);
+  const timer = setTimeout(() => own.abort(new Error(`no response within ${limitMs} ms`)), limitMs);
   signal.addEventListener('abort', end, { once: true });
   try {
     return await unlessAborted(work(own.signal), own.signal);

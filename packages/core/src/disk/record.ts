@@ -55,7 +55,7 @@ export function decodeRecord<T>(record: Uint8Array): T | null {
   try {
     return JSON.parse(payload.toString('utf8')) as T;
   } catch {
-    throw newerFormat('a record of the node has an encoding');
+    throw newerFormat('a stored record has an encoding');
   }
 }
 
@@ -86,11 +86,11 @@ export function corruptRecord(storage: Storage, record: string, cause?: unknown)
 
 /** A running node can have this entry from nowhere. Only in a new life may it take back that it holds it. */
 export function lostEntry(storage: Storage, index: number): RaftError {
-  return damage(storage, `log entry ${index}`, 'Start the node again: a leader then sends it what it lacks');
+  return damage(storage, `log entry ${index}`, 'Start the node again: the leader then resends the missing entries');
 }
 
 function damage(storage: Storage, record: string, next: string, cause?: unknown): RaftError {
   const store = storage.name ?? "this node's storage";
-  const what = `${store}: the record '${record}' is damaged or missing. Nothing was dropped or changed`;
+  const what = `${store}: the record '${record}' is corrupt or missing. Nothing was dropped or changed`;
   return new RaftError('RAFT_STORAGE_CORRUPT', `${what}. ${next}`, { cause, details: { store, record } });
 }

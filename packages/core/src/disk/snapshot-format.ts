@@ -89,7 +89,8 @@ export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<Sta
     const parts = [read];
     for (let length = read.length; length < bytes; length += parts.at(-1)!.length) {
       const { done, value } = await chunks.next();
-      if (done === true) throw new RaftError('RAFT_STORAGE_CORRUPT', 'a snapshot ends before the state machine begins');
+      if (done === true)
+        throw new RaftError('RAFT_STORAGE_CORRUPT', 'a snapshot is truncated before its state machine data');
       parts.push(value);
     }
     const joined = Buffer.concat(parts);

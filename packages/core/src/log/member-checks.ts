@@ -34,7 +34,7 @@ export function checkMember({
   const problems: string[] = [];
   if (typeof id !== 'string' || !/^[A-Za-z0-9._-]{1,128}$/.test(id))
     problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
-  if (!isAddress(address)) problems.push(`its address '${shortened(address)}' is no host name or IP address`);
+  if (!isAddress(address)) problems.push(`its address '${shortened(address)}' is not a host name or IP address`);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     problems.push(`its port ${port} is not between 1 and 65535`);
   if (metadata !== undefined) problems.push(...metadataProblems(metadata));
@@ -45,7 +45,7 @@ export function checkMember({
 /** Throws `RAFT_INVALID_PEER` for an address that only a listener can use. */
 export function checkDialable(id: string, address: string): void {
   if (isDialable(address)) return;
-  const message = `other nodes cannot dial node '${id}' at ${address}: give the host name or IP address at which they reach it`;
+  const message = `other nodes cannot dial node '${id}' at ${address}: give the host name or IP address at which they can reach it`;
   throw new RaftError('RAFT_INVALID_PEER', message);
 }
 
@@ -82,7 +82,7 @@ export function checkConfigurationSize(
   }
   const bytes = configurationBytes(next);
   if (bytes <= messageBytes - minChunkBytes || next.members.length <= current.members.length) return;
-  const what = `the members and their metadata would take ${bytes} bytes, and ${member} receives messages of ${messageBytes}`;
+  const what = `the members and their metadata would take ${bytes} bytes, and ${member} accepts messages of at most ${messageBytes}`;
   throw new RaftError('RAFT_INVALID_PEER', `${what}; nothing was changed. Use less metadata`, { details: { bytes } });
 }
 

@@ -104,8 +104,8 @@ export class Lifecycle<C, R, Q, A> {
     return new Promise((resolve, reject) => {
       const timer = this.options.clock.setTimer(() => {
         this.loaded?.clock.end();
-        const what = `node ${this.nodeId} takes no part any more, but its storage has not closed within ${closeTimeoutMs} ms`;
-        reject(new TimeoutError(`${what}: it hangs. Nothing acknowledged is lost; end the process`));
+        const what = `node ${this.nodeId} has left the protocol, but its storage has not closed within ${closeTimeoutMs} ms`;
+        reject(new TimeoutError(`${what}. No acknowledged write is lost; terminate the process`));
       }, closeTimeoutMs);
       closed.then(resolve, reject).finally(() => timer.cancel());
     });
@@ -211,7 +211,7 @@ export class Lifecycle<C, R, Q, A> {
     if (this.loaded?.replica.leadership === null) return;
     const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
     await this.loaded!.leaderService.transfers.transfer(null, limit).catch((error: unknown) => {
-      this.options.logger.info({ err: error }, 'stopping without a successor');
+      this.options.logger.info({ err: error }, 'stopping without transferring leadership');
     });
   }
 
@@ -229,7 +229,7 @@ export class Lifecycle<C, R, Q, A> {
   private fail(error: RaftError): void {
     if (this.current !== 'running' && this.current !== 'starting') return;
     this.failureReason = error;
-    this.options.logger.error({ err: error }, 'the node has failed and stops');
+    this.options.logger.error({ err: error }, 'the node has failed and is stopping');
     if (this.current === 'starting') return;
     this.current = 'failed';
     this.health.stop();

@@ -173,7 +173,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    */
   requireFeatureLevel(level: number): void {
     if (!Number.isInteger(level) || level < 1)
-      throw invalidCall('RAFT_VALIDATION', `level ${level} must be a whole number from 1`);
+      throw invalidCall('RAFT_VALIDATION', `level ${level} must be an integer from 1`);
     this.lifecycle.running().capabilities.require(level);
   }
 
@@ -421,7 +421,7 @@ const nobody: Answering<undefined, undefined> = { query: () => undefined };
 
 function checkIndex(name: string, index: number): void {
   if (Number.isInteger(index) && index >= 0) return;
-  throw invalidCall('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, a whole number`);
+  throw invalidCall('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, an integer`);
 }
 
 function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {

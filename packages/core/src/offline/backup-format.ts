@@ -64,7 +64,7 @@ function checkMagic(found: Buffer): void {
   if (found.equals(magic)) return;
   const version = /^RAFTBAK([2-9])$/.exec(found.toString('latin1'))?.[1];
   throw version === undefined
-    ? damaged('it does not begin like one')
+    ? damaged('it does not start with a backup header')
     : newerFormat(`the backup has version ${version}`);
 }
 
@@ -78,7 +78,7 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
       total = crc32(data, total);
       yield data;
     } else if (size === snapshot.size && total === snapshot.checksum && total === checksum) break;
-    else throw damaged('its snapshot is not the one it names');
+    else throw damaged('its snapshot does not match its header');
   }
   if (!(await reader.isAtEnd())) throw damaged('more bytes follow its end, as when two are appended to one file');
 }
@@ -88,7 +88,7 @@ async function nextFrame(reader: Reader): Promise<{ readonly data: Buffer; reado
   const header = await reader.take(frameHeaderBytes);
   const length = header.readUInt32LE(0);
   const checksum = header.readUInt32LE(4);
-  if (length > largestFrame) throw damaged(`a part of it would have ${length} bytes`);
+  if (length > largestFrame) throw damaged(`a frame declares ${length} bytes`);
   const data = await reader.take(length);
   if (length > 0 && crc32(data) !== checksum) throw damaged('a checksum does not match');
   return { data, checksum };
@@ -109,7 +109,7 @@ function* frameOf(data: Uint8Array): Generator<Uint8Array> {
 function damaged(what: string): RaftError {
   return new RaftError(
     'RAFT_STORAGE_CORRUPT',
-    `this is not a whole backup: ${what}. Nothing was restored; use another`,
+    `the backup is incomplete or corrupt: ${what}. Nothing was restored; use another`,
   );
 }
 
@@ -127,7 +127,7 @@ class Reader {
     let length = this.buffered.length;
     while (length < bytes) {
       const { done, value } = await this.chunks.next();
-      if (done === true) throw damaged('it ends too early');
+      if (done === true) throw damaged('it is truncated');
       if (!isUint8Array(value)) throw damaged('it was read as text, not as bytes');
       // A copy: the source may reuse its buffer.
       parts.push(Buffer.from(value));

@@ -41,7 +41,7 @@ export function hasState(storage: Storage): Promise<boolean> {
 
 export async function refuseState(storage: Storage, opened: OpenedStorage): Promise<void> {
   if (!(await holdsState(storage, opened))) return;
-  const what = 'the storage holds the data of a member already, and nothing was changed';
+  const what = 'the storage already holds the data of a member, and nothing was changed';
   throw new RaftError(
     'RAFT_ALREADY_BOOTSTRAPPED',
     `${what}. Start the node as it is, or move its data directory aside first`,

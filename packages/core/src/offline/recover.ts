@@ -80,27 +80,29 @@ export function recoverCluster(options: RecoverOptions): Promise<RecoveryReport>
 function requireLog({ log, damaged }: StoredState): void {
   if (log.lastIndex > 0) return;
   if (damaged.length === 0) {
-    const message = 'the storage belongs to no cluster, so there is nothing to recover; use that of a member';
+    const message = 'the storage belongs to no cluster, so there is nothing to recover; use the storage of a member';
     throw new RaftError('RAFT_INVALID_CONFIG', message);
   }
   const message = `nothing can be recovered from this storage: it lacks ${damaged.join(', ')}`;
-  throw new RaftError('RAFT_STORAGE_CORRUPT', `${message}. Use that of another member, or restore a backup`);
+  throw new RaftError('RAFT_STORAGE_CORRUPT', `${message}. Use the storage of another member, or restore a backup`);
 }
 
 function memberFor({ log }: StoredState, { nodeId, address, port }: RecoverOptions): PeerAddress {
   const known = memberOf(log.configuration, nodeId);
   const member = { id: nodeId, address: address ?? known?.address, port: port ?? known?.port };
   if (member.address !== undefined && member.port !== undefined) return member as PeerAddress;
-  const message = `the configuration does not say where node '${nodeId}' is reached: give its address and port`;
+  const message = `the configuration has no address for node '${nodeId}': give its address and port`;
   throw new RaftError('RAFT_INVALID_CONFIG', message);
 }
 
 function reportOn(state: StoredState, nodeId: string, clusterId: string, recovered: boolean): RecoveryReport {
   const { log, damaged, snapshot } = state;
   const { lastIndex, lastTerm, promised } = log;
-  const mayBeLost = [`what the other members committed after entry ${lastIndex}, if they did: nobody here knows of it`];
+  const mayBeLost = [
+    `any entries that the other members committed after entry ${lastIndex}: this node has no record of them`,
+  ];
   if (promised !== null && promised.index > lastIndex) {
-    mayBeLost.push(`entries ${lastIndex + 1} to ${promised.index}: this node had them, and its storage is damaged`);
+    mayBeLost.push(`entries ${lastIndex + 1} to ${promised.index}: this node had them, but its storage is corrupt`);
   }
   const sure = snapshot?.metadata.index ?? 0;
   const mayAppear = sure < lastIndex ? [`entries ${sure + 1} to ${lastIndex}: some may never have been committed`] : [];

@@ -130,7 +130,7 @@ function settle(
   const address = options.address ?? known?.address;
   const port = options.port ?? known?.port;
   if (address !== undefined && port !== undefined) return { nodeId, clusterId, address, port };
-  const message = `the backup does not say where node '${nodeId}' is reached: give its address and port`;
+  const message = `the backup has no address for node '${nodeId}': give its address and port`;
   throw new RaftError('RAFT_INVALID_CONFIG', message);
 }
 

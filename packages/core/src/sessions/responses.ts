@@ -19,20 +19,25 @@ export function answerOf<R>(verdict: DeduplicationResult, question: Question, co
     case 'done':
       return resultOf(verdict.outcome, question, codec);
     case 'expired':
-      throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Go on with a new session`, question);
+      throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Continue with a new session`, question);
     case 'resumed':
       throw problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, question);
     case 'mismatched': {
-      const what = `number ${question.sequence} of ${name} belongs to another command, and this one was not applied`;
-      throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command a number of its own`, question, false);
+      const what = `sequence number ${question.sequence} of ${name} belongs to another command, and this one was not applied`;
+      throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, question, false);
     }
     case 'forgotten': {
-      const what = `number ${question.sequence} of ${name} is behind what the client has said to be done with`;
-      throw problem('RAFT_SESSION_CONFLICT', `${what}: its answer is not kept, and it is not applied`, question, true);
+      const what = `sequence number ${question.sequence} of ${name} was already acknowledged by the client`;
+      throw problem(
+        'RAFT_SESSION_CONFLICT',
+        `${what}: its response is no longer cached, and the command is not applied`,
+        question,
+        true,
+      );
     }
     case 'opened':
     case 'full':
-      throw RaftError.internal(`a command was answered with '${verdict.type}'`);
+      throw RaftError.internal(`a command returned '${verdict.type}'`);
   }
 }
 
@@ -48,17 +53,17 @@ function resultOf<R>(outcome: Outcome, question: Question, codec: Codec<R>): App
       if (data !== '') throw RaftError.fromJSON(JSON.parse(data) as RaftErrorJson);
       throw problem(
         'RAFT_COMMAND_REJECTED',
-        'the command was refused; the reason is not kept any more',
+        'the command was rejected; the reason is no longer cached',
         question,
         false,
       );
     case 'unwritable': {
-      const what = `the command was applied as entry ${index}, but the result codec cannot write its result`;
-      throw problem('RAFT_INVALID_COMMAND', `${what}. Answer with JSON values, or set resultCodec`, question, true);
+      const what = `the command was applied as entry ${index}, but the result codec cannot encode its result`;
+      throw problem('RAFT_INVALID_COMMAND', `${what}. Return JSON values, or set resultCodec`, question, true);
     }
     case 'lost': {
       const what = `the command was applied as entry ${index}, but its result was lost`;
-      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not repeat it; look at the state`, question, true);
+      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not retry it; check the state`, question, true);
     }
   }
 }

@@ -63,7 +63,7 @@ export function checkBatch(ops: readonly BatchOp[], errors: StoreErrors): BatchS
         hasRange = true;
         break;
       default:
-        throw errors.refused(`a batch has no step of type ${String((op as { type?: unknown }).type)}`);
+        throw errors.refused(`a batch cannot contain an operation of type ${String((op as { type?: unknown }).type)}`);
     }
   }
   return { steps: ops.length, bytes, hasRange };

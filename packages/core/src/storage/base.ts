@@ -83,7 +83,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   protected sessionOverEngine(engine: Engine): Session<Engine> {
     const session = new Session(engine, this.errors, this.sync);
     if (!this.sync)
-      this.errors.warn(this.logger, 'writes do not wait for the disk: a power cut loses acknowledged ones');
+      this.errors.warn(this.logger, 'writes are not synced to disk: a power cut can lose acknowledged writes');
     return session;
   }
 

@@ -14,9 +14,9 @@ const systemTroubles: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only. Mount it writable, or choose another path',
   ENOSPC: 'the disk is full. Free some space',
   EDQUOT: 'the disk quota is used up. Free some space',
-  ENOTDIR: 'a file is in the place of a directory of the path. Choose another path',
-  EEXIST: 'a file is in the place of the directory. Choose another path',
-  ENOENT: 'the path leads nowhere (a broken link?). Choose another path',
+  ENOTDIR: 'a component of the path is a file, not a directory. Choose another path',
+  EEXIST: 'the path is a file, not a directory. Choose another path',
+  ENOENT: 'the path does not exist (a broken link?). Choose another path',
 };
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -131,7 +131,7 @@ export class StoreErrors {
 
   #unexpected(error: unknown, what: string): RaftError {
     const trouble = this.diagnose(error);
-    if (trouble === 'damaged') return this.corrupt(`the data are damaged (${reasonOf(error)})`, error);
+    if (trouble === 'damaged') return this.corrupt(`the data are corrupt (${reasonOf(error)})`, error);
     const reason = trouble === 'full' ? `the disk is full (${reasonOf(error)})` : reasonOf(error);
     return this.make('RAFT_STORAGE_FAILED', `${what}: ${reason}. Check the disk and the system log`, { cause: error });
   }

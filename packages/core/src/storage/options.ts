@@ -39,7 +39,7 @@ export function checkOptions(factory: string, options: object, { rules, required
   );
   for (const [name, value] of given) {
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
-    const problem = rule === undefined ? `unknown; there are ${Object.keys(rules).join(', ')}` : rule(value);
+    const problem = rule === undefined ? `unknown; the options are ${Object.keys(rules).join(', ')}` : rule(value);
     if (problem !== undefined) problems.push(`${name}: ${problem}`);
   }
   if (problems.length === 0) return;

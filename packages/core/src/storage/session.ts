@@ -17,7 +17,7 @@ const aboveAllKeys = new Uint8Array(1025).fill(0xff);
 const isIntact = ({ key, value, sum }: StoredRecord): boolean => sum === checksum(key, value);
 
 const damage = ({ key }: StoredRecord): string =>
-  `the record with key ${hex(key)} is damaged: its checksum does not match`;
+  `the record with key ${hex(key)} is corrupt: its checksum does not match`;
 
 /** A store while it is open: its operations one at a time, in the order of the calls, until a write fails. */
 export class Session<Engine extends StorageEngine> {
@@ -96,7 +96,7 @@ export class Session<Engine extends StorageEngine> {
         start = last && Uint8Array.of(...last.key, 0);
         return records.filter((record) => !isIntact(record)).map(damage);
       });
-      if (this.#isClosing) throw this.#errors.refused('it was closed while it was checked: check it again');
+      if (this.#isClosing) throw this.#errors.refused('it was closed during verification: verify it again');
       problems.push(...found);
       // Other work gets its turn, also with a synchronous library.
       await nextTurn();

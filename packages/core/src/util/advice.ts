@@ -4,7 +4,7 @@
  */
 
 export const recoverAdvice =
-  'if they are lost for good, stop the survivors and run recoverCluster() on the one with the longest log';
+  'if they are lost permanently, stop the survivors and run recoverCluster() on the one with the longest log';
 
 /** For a member whose data cannot be used any more. */
 export function replaceAdvice(id: string): string {

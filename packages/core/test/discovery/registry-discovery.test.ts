@@ -26,7 +26,7 @@ it('a registry that does not answer any more is asked again', async () => {
   const lines: Line[] = [];
   const { discovery } = await waiting(() => never, lines);
   await expect.poll(() => lines.length).toBeGreaterThan(1);
-  expect(lines[0]?.message).toBe('The registry does not answer as it should; trying again');
+  expect(lines[0]?.message).toBe('The registry request failed; retrying');
   await discovery.stop();
 });
 

@@ -94,7 +94,7 @@ it('adding a node that is not reached says so within seconds, and it gets its vo
   const startedAt = clock.now();
   await expect(node.addNode(...placeOf('b'))).rejects.toMatchObject({
     code: 'RAFT_CATCH_UP_TIMEOUT',
-    message: expect.stringContaining('cannot be reached at memory:99 (nobody listens there)'),
+    message: expect.stringContaining('cannot be reached at memory:99 (no node listens at that address)'),
     details: { reached: false },
   });
   expect(clock.now() - startedAt).toBeLessThan(6_000);

@@ -12,7 +12,7 @@ export function checkCommitted({ log, commit }: RaftState, index: number, term: 
   const own = log.termAt(index);
   // Of a compacted entry only an upper bound of the term is known.
   if (own === undefined ? term <= log.start.term : own === term) return;
-  const what = `entry ${index} was committed here, but the leader has another one of term ${term} in its place`;
+  const what = `entry ${index} was committed here, but the leader has a different entry of term ${term} at that index`;
   const why = 'a majority has lost acknowledged writes, as a power cut with syncWrites off can cause';
   const next = 'Restart this node; if it stops again, move its data directory aside and run replaceNode() for it';
   throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: ${why}. ${next}`, { details: { index, term } });

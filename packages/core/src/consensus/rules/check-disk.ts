@@ -9,5 +9,5 @@ export function checkDisk(replica: RaftState): void {
   const { time, writes, options } = replica;
   if (time.now < writes.writingSince + options.diskStallTimeoutMs) return;
   replica.emit({ type: 'diskStalled', sinceMs: time.now - writes.writingSince });
-  stepDown(replica, 'its disk does not answer');
+  stepDown(replica, 'its disk is stalled');
 }

@@ -5,10 +5,10 @@ import { becomeFollower } from './roles.js';
 /** The leader of the current term was heard: follow it, and do not campaign or vote for a while. */
 export function onLeaderMessage(replica: RaftState, leader: string): void {
   if (replica.leadership !== null) {
-    throw RaftError.internal(`${leader} and ${replica.id} both lead in term ${replica.term}`);
+    throw RaftError.internal(`${leader} and ${replica.id} are both leader in term ${replica.term}`);
   }
   if (replica.leader !== leader || replica.role !== 'follower' || replica.campaign !== null) {
-    becomeFollower(replica, replica.term, leader, `${leader} leads`);
+    becomeFollower(replica, replica.term, leader, `${leader} is the leader`);
   }
   replica.resetElectionDeadline();
   replica.leaderHeardAt = replica.time.now;

@@ -70,7 +70,7 @@ export function advanceTransfer(replica: RaftState, leadership: Leadership): voi
  * it elects nobody; the others vote as they do for whoever a leader names.
  */
 function leadAnew(replica: RaftState): void {
-  stepDown(replica, 'a transfer has failed: leads on in a new term');
+  stepDown(replica, 'leadership transfer failed: campaigning in a new term');
   stand(replica, true, replica.time.now);
 }
 

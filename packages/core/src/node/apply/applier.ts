@@ -214,7 +214,7 @@ export class Applier<C, R, Q, A> {
     if (cached !== undefined) return cached;
     const blocks = await durable.read(next, maxEntries, maxBytes);
     if (blocks.length > 0 || this.restore !== null || this.awaitsRestore || this.stopped) return blocks;
-    throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is committed and not in the log`);
+    throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is committed but missing from the log`);
   }
 
   /**
@@ -347,7 +347,7 @@ export class Applier<C, R, Q, A> {
       return new Rejection(commandRejected(index, error));
     }
     const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
-    const next = 'The node has stopped and skipped nothing; fix the state machine and start it again';
+    const next = 'The node has stopped without skipping the entry; fix the state machine and start it again';
     throw new RaftError('RAFT_STATE_MACHINE_FAILED', `${what}. ${next}`, { cause: error, details: { index } });
   }
 
@@ -380,7 +380,7 @@ export class Applier<C, R, Q, A> {
           continue;
         }
         if (index < this.machineApplied) {
-          throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the damaged log is not whole again yet: try again later');
+          throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the corrupt log is still being repaired: try again later');
         }
         const term = log.termAt(index)!;
         const { clusterTime } = this;

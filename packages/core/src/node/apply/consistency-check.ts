@@ -95,11 +95,14 @@ export class Divergence {
     if (part === 'result' && clock.now() < this.silentUntil) return;
     if (part === 'result') this.silentUntil = clock.now() + repeatAfterMs;
     if (part === 'result' || right === null || ours === '' || ours === agreed?.value) {
-      options.logger.error({ index, part, right }, 'the members differ: the state machine may not be deterministic');
+      options.logger.error(
+        { index, part, right },
+        'state hashes differ between members: the state machine may not be deterministic',
+      );
       return;
     }
     const what = `the ${part} of node '${replica.id}' differs from that of ${right.join(', ')} at entry ${index}`;
-    const why = 'its memory or storage is damaged, or its state machine is not deterministic';
+    const why = 'its memory or storage is corrupt, or its state machine is not deterministic';
     const next = replaceAdvice(replica.id);
     const code = part === 'log' ? 'RAFT_LOG_INCONSISTENT' : 'RAFT_STATE_MACHINE_FAILED';
     onFailure(new RaftError(code, `${what}: ${why}. To use it again: ${next}`, { details: { index, part, right } }));

@@ -17,7 +17,7 @@ export function keptOf(kept: number, last: number | null, { snapshot }: Pick<Sto
   // The log goes on from it, and it takes the place of whatever the state machine has.
   if (snapshot !== null) return 0;
   if (last !== null && kept <= last) return kept;
-  const what = `the state machine has applied ${kept} entries, and the log has others from entry ${(last ?? 0) + 1} on`;
-  const next = "Move the state machine's own data aside and start again: the log has everything that it needs";
+  const what = `the state machine has applied ${kept} entries, but the log has different entries from entry ${(last ?? 0) + 1} on`;
+  const next = "Move the state machine's own data aside and start again: it is rebuilt from the log";
   throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}. ${next}`, { details: { kept, last } });
 }

@@ -47,7 +47,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   const { snapshot, log } = state;
   const snapshotIndex = snapshot?.metadata.index ?? 0;
   if (machineApplied > log.lastIndex && !state.isDamaged) {
-    const what = `the state machine has applied ${machineApplied} entries, and the log ends at ${log.lastIndex}`;
+    const what = `the state machine has applied ${machineApplied} entries, but the log ends at ${log.lastIndex}`;
     throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: their data do not belong together`);
   }
   if (snapshot !== null) {

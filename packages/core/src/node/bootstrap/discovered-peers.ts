@@ -128,7 +128,7 @@ export class DiscoveredPeers {
   private tryAgain(error: unknown): void {
     if (this.ending.signal.aborted) return;
     const { logger, clock } = this.parts;
-    logger.warn({ err: error, retryMs: this.retryMs }, 'the registry does not answer; members are not affected');
+    logger.warn({ err: error, retryMs: this.retryMs }, 'the registry is unavailable; members are not affected');
     this.timer = clock.setTimer(() => this.start(), this.retryMs);
     this.retryMs = Math.min(2 * this.retryMs, longestRetryMs);
   }
@@ -141,7 +141,7 @@ export class DiscoveredPeers {
     }
     if (this.isForeign(node)) return;
     if (type === 'added' && !this.known.has(node.id) && isStranger(node.id)) {
-      logger.warn({ node: node.id }, 'a node that is no member is registered; ignored until it asks to be added');
+      logger.warn({ node: node.id }, 'a non-member is registered; ignored until it requests to join');
     }
     if (type === 'removed') this.known.delete(node.id);
     else this.known.set(node.id, { id: node.id, address: node.address, port: node.port });
@@ -152,7 +152,7 @@ export class DiscoveredPeers {
   private isForeign({ id, address, port, metadata }: DiscoveredNode): boolean {
     const { nodeId, clusterId, logger } = this.parts;
     const cluster = metadata?.[clusterKey] ?? clusterId;
-    if (id === nodeId) logger.warn({ address, port }, 'somebody is registered under the name of this node; ignored');
+    if (id === nodeId) logger.warn({ address, port }, 'another process is registered under this node id; ignored');
     else if (cluster !== clusterId)
       logger.warn({ node: id, cluster }, 'a node of another cluster is registered; ignored');
     else return false;

@@ -267,10 +267,7 @@ export class Formation {
     if (message.proposal !== null) this.highestId = higherId(this.highestId, message.proposal.id);
     if (this.proposed !== null && isLost(this.proposed, from, message)) this.proposed = null;
     if (!this.isBound || !isLost(this.promised, from, message)) return;
-    this.parts.logger.info(
-      { peer: from.id },
-      'the founding members that were accepted cannot found a cluster any more',
-    );
+    this.parts.logger.info({ peer: from.id }, 'the accepted initial members can no longer bootstrap a cluster');
     this.isFreed = true;
   }
 
@@ -281,8 +278,8 @@ export class Formation {
     this.heard.set(id, { incarnation, agrees, intends });
     if (agrees || !ours.includes(id)) return;
     const fields = { peer: id, theirs, ours };
-    if (discovers) logger.debug(fields, 'a peer sees other founding members; looking again');
-    else logger.warn(fields, 'a peer was configured with other founding members; no cluster is formed');
+    if (discovers) logger.debug(fields, 'a peer discovered different initial members; retrying discovery');
+    else logger.warn(fields, 'a peer was configured with different initial members; no cluster is formed');
   }
 
   /** The other belongs to a cluster that exists. */
@@ -354,7 +351,7 @@ export class Formation {
       return;
     }
     if (isOpen) {
-      this.parts.logger.warn({ peer: from.id }, 'a founding proposal does not fit this node and was not accepted');
+      this.parts.logger.warn({ peer: from.id }, 'rejected a bootstrap proposal that does not match this node');
     }
     // The proposer learns from it why not.
     answer();

@@ -52,9 +52,9 @@ export class Joining {
     // Every member that is heard is asked in turn, and none of them in a hurry: adding a node waits for it to catch up.
     if (clock.now() < this.askedAt + 2 * options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
-    logger.info({ peer }, 'asking to be added to the cluster');
+    logger.info({ peer }, 'requesting to join the cluster');
     peerRpc.ask(peer, 'join', address(), ({ refusal }: JoinAnswer) => {
-      if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node; it will ask again');
+      if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node; retrying');
     });
   }
 
@@ -78,12 +78,15 @@ export class Joining {
     // It listens everywhere, and knows less than those who have listed it.
     if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
     this.hasMoved = true;
-    logger.info({ before: `${member.address}:${member.port}`, now: `${now.address}:${now.port}` }, 'has moved');
+    logger.info(
+      { before: `${member.address}:${member.port}`, now: `${now.address}:${now.port}` },
+      'the address of this node has changed',
+    );
     leaderRpc
       .call('updateNode', { id: replica.id, ...now }, options.membershipTimeoutMs, true)
       .catch((error: unknown) => {
         this.hasMoved = false;
-        logger.warn({ err: error }, 'the cluster does not know yet that this node has moved; it will be told again');
+        logger.warn({ err: error }, 'could not update the address of this node in the cluster; retrying');
         clock.setTimer(() => this.announceAddress(), options.electionTimeoutMaxMs);
       });
   }
@@ -93,7 +96,7 @@ export class Joining {
     try {
       if (source === sourceOf(replica.configuration.origin)) this.parts.onRestoredPeer(id);
       else if (replica.wasRemoved(id)) {
-        const message = `node '${id}' was removed from this cluster; run addNode('${id}') if it is to come back`;
+        const message = `node '${id}' was removed from this cluster; run addNode('${id}') to add it again`;
         throw new RaftError('RAFT_NODE_REMOVED', message);
       }
       await leaderRpc.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);

@@ -66,12 +66,12 @@ export class PeerAgreement {
     const warning = { kind: 'otherCluster', peer, level: 'degraded' } as const;
     if (loss !== null && otherClusterId.test(loss)) {
       const nextStep = 'give all nodes the same clusterId, or correct the address in peers';
-      return { ...warning, message: `peer ${peer} belongs to another cluster, with another cluster id`, nextStep };
+      return { ...warning, message: `peer ${peer} belongs to another cluster, with a different cluster id`, nextStep };
     }
     const [ours, theirs = ''] = [originOf(replica), report?.origin];
     if (ours === '' || theirs === '' || ours === theirs) return null;
     const call = memberOf(replica.configuration, peer) === undefined ? `addNode('${peer}')` : `replaceNode('${peer}')`;
-    const nextStep = `decide whose data to keep; to keep this cluster's, stop ${peer}, move its data directory aside, run ${call} here, and start it`;
+    const nextStep = `decide which cluster's data to keep; to keep this cluster's, stop ${peer}, move its data directory aside, run ${call} here, and start it`;
     return { ...warning, message: `peer ${peer} belongs to another cluster, with data of its own`, nextStep };
   }
 
@@ -84,7 +84,7 @@ export class PeerAgreement {
       const where = configured === undefined ? 'the registry' : 'peers';
       const isGone = replica.wasRemoved(peer) && !probes.of(peer).isAnswered;
       const message = `${peer} is listed in ${where}, but is not a member`;
-      const nextStep = `run addNode('${peer}'), or take it out of ${where}`;
+      const nextStep = `run addNode('${peer}'), or remove it from ${where}`;
       return { kind: 'notMember', peer, level: isGone ? 'notice' : 'degraded', message, nextStep };
     }
     if (hasOtherData(peer)) {

@@ -36,7 +36,7 @@ export class RestoredStart {
   private held: HeldStart | null;
   private readonly since: number;
   /** Why the cluster has not started, in words for `why()`. */
-  private obstacle: Obstacle = { reason: 'asks its peers whether they were restored too', isConflict: false };
+  private obstacle: Obstacle = { reason: 'is checking whether its peers were restored too', isConflict: false };
   private logged = '';
   /** An operator adds members here, so this node is the one that was meant to start. */
   private isChosen = false;
@@ -98,7 +98,7 @@ export class RestoredStart {
 
   private withoutRegistry(): Obstacle | null {
     if (this.isChosen) return null;
-    return { reason: 'waits for the registry, to ask its peers whether they were restored too', isConflict: false };
+    return { reason: 'is waiting for the registry, to check whether its peers were restored too', isConflict: false };
   }
 
   private obstacleAmong(peers: readonly string[], held: HeldStart, now: number): Obstacle | null {
@@ -108,7 +108,7 @@ export class RestoredStart {
     // Also those that refuse connections: nodes that are started together listen a moment apart.
     const unheard = peers.filter((id) => !probes.of(id).isAnswered);
     if (unheard.length === 0 || now - this.since >= options.electionTimeoutMaxMs) return null;
-    return { reason: `asks ${unheard.join(', ')} whether they were ${held.kind} too`, isConflict: false };
+    return { reason: `is checking whether ${unheard.join(', ')} were ${held.kind} too`, isConflict: false };
   }
 
   private againstRestore(peers: readonly string[], { source }: HeldStart): Obstacle | null {
@@ -144,7 +144,7 @@ export class RestoredStart {
     if (first === undefined) return null;
     const next = `start ${first}; or, to continue from this node alone, run addNode() here for the other members`;
     return {
-      reason: `waits for ${first}, which starts the cluster if it was restored too: ${next}`,
+      reason: `is waiting for ${first}, which starts the cluster if it was restored too: ${next}`,
       isConflict: false,
     };
   }

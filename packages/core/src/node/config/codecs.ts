@@ -7,7 +7,7 @@ function encodeJson(value: unknown): Uint8Array {
   try {
     text = JSON.stringify(value);
   } catch (cause) {
-    throw new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be written as JSON', { cause });
+    throw new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be serialized as JSON', { cause });
   }
   if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
   return Buffer.from(text);

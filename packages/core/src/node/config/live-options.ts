@@ -87,7 +87,7 @@ export class LiveOptions<C, R, Q, A> {
     }
     const cold = Object.keys(changes).filter((name) => !isHotOption[name as keyof RaftTuning]);
     const problems = [
-      ...unknown.map((name) => `${name} is no option that can be changed`),
+      ...unknown.map((name) => `${name} is not an option that can be changed`),
       ...cold.map((name) => `${name} needs a restart`),
     ];
     if (problems.length > 0) throw invalidOptions(problems, false);

@@ -181,7 +181,7 @@ export function resolveOptions<C, R, Q, A>(
 
 /** `fatal` is false for a rejected update: the node keeps running with the options that it has. */
 export function invalidOptions(problems: readonly string[], fatal: boolean): RaftError {
-  const message = `the node's options are wrong: ${problems.join('; ')}`;
+  const message = `invalid node options: ${problems.join('; ')}`;
   return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems }, fatal });
 }
 
@@ -227,7 +227,7 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
     problems.push(`nodeId '${options.nodeId}' must be 1 to 128 letters, digits, dots, underscores or hyphens`);
   }
   if (typeof options.clusterId !== 'string' || options.clusterId === '') {
-    problems.push('clusterId must be a text that is not empty');
+    problems.push('clusterId must be a non-empty string');
   }
   for (const part of ['stateMachine', 'storage', 'transport'] as const) {
     if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);
@@ -264,8 +264,10 @@ function discoveryProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): st
   if (!Number.isInteger(bootstrapExpect) || bootstrapExpect < 1) {
     problems.push(`bootstrapExpect ${bootstrapExpect} must be a positive integer`);
   }
-  if (discovery === undefined) problems.push('bootstrapExpect needs a discovery in which the nodes find each other');
-  if (peers.length > 0) problems.push('the founders are either listed in peers or found by bootstrapExpect, not both');
+  if (discovery === undefined)
+    problems.push('bootstrapExpect needs the discovery option, so that the nodes can find each other');
+  if (peers.length > 0)
+    problems.push('the initial members are either listed in peers or found by bootstrapExpect, not both');
   return problems;
 }
 
@@ -281,7 +283,7 @@ function tuningProblems(options: RaftTuning): string[] {
     problems.push('leased reads need leaderStickinessMs to be at least leaderLeaseTimeoutMs x (1 + maxClockDrift)');
   }
   if (options.maxMemoryBytes < 2 * (options.logCacheBytes + options.maxAppendBytes)) {
-    problems.push('maxMemoryBytes must be at least twice what logCacheBytes and maxAppendBytes are together');
+    problems.push('maxMemoryBytes must be at least twice the sum of logCacheBytes and maxAppendBytes');
   }
   if (options.priority > 100) problems.push(`priority ${options.priority} must be between 0 and 100`);
   if (electionTimeoutMinMs < 2 * heartbeatIntervalMs) {

@@ -22,7 +22,7 @@ export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
 }
 
 /** Why a check is told to end. One for all, because an error costs more than most checks. */
-const over = new Error('the health check is over');
+const over = new Error('the health check has ended');
 
 async function find({ probe, clock, timeoutMs, signal }: ProbeRun): Promise<HealthFinding | null> {
   const own = new AbortController();
@@ -30,7 +30,7 @@ async function find({ probe, clock, timeoutMs, signal }: ProbeRun): Promise<Heal
   const timer = clock.setTimer(end, timeoutMs);
   signal.addEventListener('abort', end, { once: true });
   const late = new Promise<HealthFinding>((resolve) => {
-    const message = `the check did not end within ${timeoutMs} ms`;
+    const message = `the check timed out after ${timeoutMs} ms`;
     own.signal.addEventListener('abort', () => resolve({ level: 'unhealthy', message }), { once: true });
   });
   try {

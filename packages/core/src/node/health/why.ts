@@ -35,7 +35,7 @@ export function why({ nodeId, state, failure, runtime }: Explained): string {
   const ended = endOf(state, failure);
   if (ended !== null) return `${nodeId} ${ended}.`;
   if (state === 'starting' || runtime === null) {
-    return `${nodeId} is starting: it reads its storage and restores the state machine. Wait until it has started.`;
+    return `${nodeId} is starting: it is loading its storage and restoring the state machine. Wait until it has started.`;
   }
   const { now } = runtime.driver.time();
   const reason = explanations.reduce<string | null>((found, explain) => found ?? explain(runtime, now), null);
@@ -73,7 +73,7 @@ function missingQuorum(running: RunningParts): string | null {
 
 function endOf(state: NodeState, failure: RaftError | null): string | null {
   if (state === 'created') return 'has not been started: await start()';
-  if (state === 'stopping') return 'is stopping: calls go to the other members';
+  if (state === 'stopping') return 'is stopping: send requests to the other members';
   if (state === 'stopped') return 'was stopped: make a new RaftNode over its storage to run it again';
   return state === 'failed' ? `has failed and stopped: ${failure?.message ?? 'see its log'}` : null;
 }
@@ -83,30 +83,30 @@ const notFormed: Explanation = (running) => {
   const { formation } = bootstrapper;
   if (replica.hasCluster || !replica.log.isWhole) return null;
   if (bootstrapper.waitsForRegistry)
-    return 'waits for the registry to answer before it forms or joins a cluster: check the discovery settings';
+    return 'is waiting for the registry to respond before it forms or joins a cluster: check the discovery settings';
   const missing = formation.waitsFor;
   const add = `run addNode('${replica.id}')`;
   if (missing === null)
-    return `belongs to no cluster yet: ${add} on a member of one, or start the other initial members`;
+    return `belongs to no cluster yet: ${add} on a member of an existing cluster, or start the other initial members`;
   const { existing, uncleared } = formation;
   if (existing !== null) {
     const wiped = `if it is a member that has lost its data, run replaceNode('${replica.id}') instead; without a quorum there, see why() on ${existing}`;
-    return `belongs to no cluster yet, and ${existing} to one: ${add} on a member of that; ${wiped}`;
+    return `belongs to no cluster yet, but found an existing cluster on ${existing}: ${add} on one of its members; ${wiped}`;
   }
   if (missing.length === 0 && uncleared.length > 0) {
-    const next = 'start them, or take them out of the registry';
-    return `starts no cluster, because ${located(running, uncleared, ', ')} may have one already and must answer first: ${next}`;
+    const next = 'start them, or remove them from the registry';
+    return `cannot bootstrap a cluster, because ${located(running, uncleared, ', ')} may already belong to one and must respond first: ${next}`;
   }
   if (missing.length === 0) {
-    return 'is forming its cluster with the other founding members; if this lasts, check that all reach each other and list the same peers';
+    return 'is bootstrapping the cluster with the other initial members; if this persists, check that all can reach each other and list the same peers';
   }
   const names = located(running, missing, ', ');
   if (formation.isBound) {
     const next =
       'start them, or correct their addresses in peers; if their data are lost, move the data directories of all waiting nodes aside';
-    return `has agreed to found a cluster with ${names} and hears nothing from them: ${next}`;
+    return `has agreed to bootstrap a cluster with ${names}, but cannot reach them: ${next}`;
   }
-  return `waits for all founding members to come up once, and has not heard from ${names}: start them, or correct peers`;
+  return `is waiting for all initial members to start, and cannot reach ${names}: start them, or correct peers`;
 };
 
 const diskLow: Explanation = ({ disk }) => disk.why;
@@ -114,19 +114,19 @@ const diskLow: Explanation = ({ disk }) => disk.why;
 const diskStalled: Explanation = ({ replica }, now) => {
   const sinceMs = now - replica.writes.writingSince;
   if (sinceMs < replica.options.diskStallTimeoutMs) return null;
-  return `cannot write: its storage has been at one write for ${Math.round(sinceMs)} ms; look whether the disk hangs`;
+  return `cannot write: a storage write has been pending for ${Math.round(sinceMs)} ms; check for a stalled disk`;
 };
 
 const installing: Explanation = ({ replica }) => {
   if (replica.installing === null) return null;
-  return `was far behind and is taking over a snapshot up to entry ${replica.installing.index}: wait until it is restored`;
+  return `was far behind and is installing a snapshot up to entry ${replica.installing.index}: wait until it is restored`;
 };
 
 const outside: Explanation = ({ replica }) => {
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
   if (replica.wasRemoved(replica.id))
-    return `is no member of the cluster any more: run addNode('${replica.id}') on a member, or stop it`;
-  return 'is catching up, and has not come to the entry yet that adds it: wait';
+    return `is no longer a member of the cluster: run addNode('${replica.id}') on a member, or stop it`;
+  return 'is catching up, and has not yet received the entry that adds it: wait';
 };
 
 const notAdmitted: Explanation = (running) => {
@@ -134,7 +134,7 @@ const notAdmitted: Explanation = (running) => {
   if (replica.admitted) return null;
   const missing = replica.hasCluster ? missingQuorum(running) : null;
   if (missing !== null) return `cannot start, because a majority must confirm its data and it ${missing}`;
-  return `waits for a majority of the members to confirm its data; if this lasts, look at their logs and their data; ${recoverAdvice}`;
+  return `is waiting for a majority of the members to confirm its data; if this persists, check their logs and their data; ${recoverAdvice}`;
 };
 
 const incomplete: Explanation = ({ replica }) => {
@@ -151,17 +151,17 @@ const leaderless: Explanation = (running, now) => {
   const missing = missingQuorum(running);
   if (missing !== null) return `has no leader and ${missing}`;
   if (isSilent) {
-    return `has not heard from its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: an election follows`;
+    return `has had no contact with its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: an election will start`;
   }
-  return 'has no leader: an election is under way; if it lasts, look at the logs of the other voters';
+  return 'has no leader: an election is in progress; if this persists, check the logs of the other voters';
 };
 
 const cutOff: Explanation = ({ replica }, now) => {
   if (replica.leadership === null) return null;
   const lack = quorumLack(replica.configuration, (id) => statusOf(replica, id, now) === 'active');
   if (lack === null) return null;
-  const heard = `hears only ${lack.available} of the ${lack.required} voters that a quorum needs`;
-  return `leads, but ${heard}, so nothing can be committed: bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
+  const heard = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
+  return `is the leader, but ${heard}, so nothing can be committed: bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
 };
 
 const stalled: Explanation = ({ replica }, now) => {
@@ -176,12 +176,12 @@ const leading: Explanation = ({ replica }) => {
   if (leadership === null) return null;
   if (commit < leadership.firstIndex) return 'was just elected and is committing its first entry: wait a moment';
   if (leadership.transfer !== null) {
-    return `is handing leadership over to ${leadership.transfer.target}: writes wait until it has taken over`;
+    return `is transferring leadership to ${leadership.transfer.target}: writes wait until the transfer ends`;
   }
   if (leadership.uncommittedBytes >= options.maxUncommittedBytes) {
-    return `leads and refuses writes, because ${leadership.uncommittedBytes} bytes are not committed yet: send less, or look at the followers' disks`;
+    return `is the leader but throttles writes, because ${leadership.uncommittedBytes} bytes are not committed yet: reduce the write rate, or check the followers' disks`;
   }
-  return 'leads and accepts writes';
+  return 'is the leader and accepts writes';
 };
 
 const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {

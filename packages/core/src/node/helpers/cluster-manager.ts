@@ -22,8 +22,9 @@ export class ClusterManager {
     const nodes = this.nodes();
     const found = nodes.find((node) => node.id === id);
     if (found !== undefined) return found;
-    const known = nodes.length === 0 ? 'there are none yet' : `they are ${nodes.map((node) => node.id).join(', ')}`;
-    throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${id}' is not one of the members: ${known}`);
+    const known =
+      nodes.length === 0 ? 'there are no members yet' : `the members are ${nodes.map((node) => node.id).join(', ')}`;
+    throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${id}' is not a member: ${known}`);
   }
 
   /** The member that leads, as far as it is known here. */

@@ -178,7 +178,7 @@ export class Admission {
     this.accepted = true;
     this.timer?.cancel();
     life.admitted(() => {
-      logger.debug({ boot: life.boot }, 'accepted by the others');
+      logger.debug({ boot: life.boot }, 'admitted by the other members');
       replica.admitted = true;
     });
   }
@@ -251,7 +251,7 @@ export class Admission {
 }
 
 function outdated(id: string, witness: string): RaftError {
-  const what = `the data of node '${id}' are an old copy, or another process runs with them: ${witness} knows newer ones`;
+  const what = `the data of node '${id}' are an old copy, or another process is using them: ${witness} has seen a newer boot of this node`;
   return new RaftError(
     'RAFT_IDENTITY_CONFLICT',
     `${what}. Stop the other process if there is one. ${replaceAdvice(id)}`,
@@ -262,13 +262,13 @@ function outdated(id: string, witness: string): RaftError {
 const refusals = { otherData, otherCluster };
 
 function otherCluster(id: string, witnesses: readonly string[]): RaftError {
-  const what = `the data of node '${id}' are another cluster's, or from before this one was recovered or restored`;
+  const what = `the data of node '${id}' belong to another cluster, or date from before this one was recovered or restored`;
   const next = `To join the cluster of ${witnesses.join(', ')}, move this node's data directory aside, run addNode('${id}') there (replaceNode('${id}') if it is a member), and start it`;
   return new RaftError('RAFT_CLUSTER_MISMATCH', `${what}. ${next}`, { details: { nodeId: id, witnesses } });
 }
 
 function otherData(id: string, witnesses: readonly string[]): RaftError {
-  const what = `the cluster knows '${id}' with other data: its storage was emptied or replaced`;
+  const what = `the data of node '${id}' do not match the cluster's record of it: its storage was emptied or replaced`;
   return new RaftError(
     'RAFT_IDENTITY_CONFLICT',
     `${what}. If the original data exist, start it with them. ${replaceAdvice(id)}`,

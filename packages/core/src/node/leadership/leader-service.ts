@@ -85,7 +85,7 @@ export class LeaderService {
       return replica.commit >= index;
     };
     const late = (): RaftError =>
-      new TimeoutError('the barrier was not committed before its deadline; ask again', { retryable: true });
+      new TimeoutError('the barrier was not committed before its deadline; try again', { retryable: true });
     await conditions.until(isCommitted, late, timeoutMs);
     return index;
   }

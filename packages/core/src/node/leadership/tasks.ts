@@ -143,7 +143,7 @@ export class LeadershipTasks {
     const { restMs } = this;
     this.restsUntil = now + restMs;
     this.restMs = Math.min(longestRestMs, 2 * restMs);
-    logger.error({ err: error, term, restMs }, 'a leadership task has failed; handing leadership over');
+    logger.error({ err: error, term, restMs }, 'a leadership task has failed; transferring leadership');
     this.end();
     onThrow();
   }

@@ -28,7 +28,7 @@ export class Transfers {
   /** Consensus has given a transfer up; this node goes on leading. */
   failed(target: string, reason: 'timeout' | 'notVoter'): void {
     const why = reason === 'timeout' ? 'it did not take over in time' : 'it is no longer a voter';
-    this.failure = new RaftError('RAFT_TRANSFER_FAILED', `leadership stays here: ${target} was to lead, but ${why}`);
+    this.failure = new RaftError('RAFT_TRANSFER_FAILED', `leadership was not transferred to ${target}: ${why}`);
   }
 
   async transfer(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
@@ -47,14 +47,17 @@ export class Transfers {
       if (replica.leader === wanted) return true;
       if (this.failure !== null) throw this.failure;
       if (replica.leader === null || replica.leadership === leadership) return false;
-      const message = `${wanted} was to lead, and ${replica.leader} does: it won the election`;
+      const message = `leadership was not transferred to ${wanted}: ${replica.leader} won the election`;
       throw new RaftError('RAFT_TRANSFER_FAILED', message);
     };
     const late = (): RaftError =>
-      new RaftError('RAFT_TRANSFER_FAILED', `${wanted} has not taken over before the deadline; look who leads`);
+      new RaftError(
+        'RAFT_TRANSFER_FAILED',
+        `${wanted} did not become leader before the deadline; check the current leader`,
+      );
     await conditions.until(isDone, late, timeoutMs, options).catch((error: unknown) => {
       if (error !== options?.signal?.reason) throw error;
-      const message = `the call was aborted after ${wanted} was asked to lead; it may still take over`;
+      const message = `the call was aborted after the transfer to ${wanted} started; it may still become leader`;
       throw new TimeoutError(message, { indeterminate: true, cause: error });
     });
     emitter.emit('leader.transfer', { from: replica.id, to: wanted });
@@ -68,7 +71,10 @@ export class Transfers {
       case 'notVoter': {
         const members = this.parts.replica.configuration.members.map(({ id }) => id);
         if (target !== null && members.includes(target)) {
-          return new RaftError('RAFT_TRANSFER_FAILED', `'${target}' is a learner and cannot lead; promote it first`);
+          return new RaftError(
+            'RAFT_TRANSFER_FAILED',
+            `'${target}' is a learner and cannot be the leader; promote it first`,
+          );
         }
         return new RaftError(
           'RAFT_PEER_NOT_FOUND',
@@ -82,7 +88,7 @@ export class Transfers {
       case 'noneHeard':
         return new RaftError(
           'RAFT_NO_AVAILABLE_PEERS',
-          'no other voter is heard that could lead: bring one back first',
+          'no other voter is reachable to become leader: bring one back first',
         );
     }
   }

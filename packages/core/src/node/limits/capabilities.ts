@@ -88,7 +88,7 @@ export class Capabilities {
     if (this.use(level)) return;
     const { replica } = this.parts;
     const members = [replica.id, ...replica.others()].filter((id) => (this.levelOf(id) ?? 0) < level);
-    const names = members.map((id) => `${id} (${this.levelOf(id) ?? 'not heard from yet'})`).join(', ');
+    const names = members.map((id) => `${id} (${this.levelOf(id) ?? 'no contact yet'})`).join(', ');
     const message = `this needs feature level ${level} on every member; nothing happened. Upgrade or start ${names}`;
     throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { level, members } });
   }

@@ -63,7 +63,7 @@ export class DiskReserve {
 
   /** Why commands are rejected, in words for `why()`; null when they are not. */
   get why(): string | null {
-    const next = 'free disk space there, and writes resume by themselves';
+    const next = 'free disk space there, and writes resume automatically';
     if (this.isLow) return `rejects writes, because ${this.described} (diskReserveBytes): ${next}`;
     if (this.blocking.length === 0) return null;
     return `rejects writes, because the disk of ${this.blocking.join(', ')} is below its free-space reserve: ${next}`;
@@ -165,7 +165,7 @@ export class DiskReserve {
     this.isLow = !this.isLow;
     const fields = { freeBytes: space.freeBytes, reserveBytes: reserve };
     if (this.isLow) options.logger.error(fields, `this node ${this.why}`);
-    else options.logger.info(fields, 'the disk has room again: this node accepts writes');
+    else options.logger.info(fields, 'the disk has free space again: this node accepts writes');
     onChange();
   }
 

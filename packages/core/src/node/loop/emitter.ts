@@ -70,7 +70,7 @@ export class Emitter {
 
   private call(listener: Listener, event: RaftEvent): void {
     const failed = (error: unknown): void => {
-      this.logger.error({ err: error, event: event.type }, 'a listener of events failed');
+      this.logger.error({ err: error, event: event.type }, 'an event listener failed');
     };
     try {
       const done = listener(event);

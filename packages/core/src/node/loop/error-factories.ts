@@ -2,11 +2,11 @@ import { NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '../../co
 import type { MessageLimit } from '../../log/message-limit.js';
 
 /** See `maxMemoryBytes`. */
-export const memoryIsShort = 'the log and its queues take nearly all the memory that they may have';
+export const memoryIsShort = 'the log and its queues are close to maxMemoryBytes';
 
 /** Backpressure: the command was refused before it reached a log. */
 export function overloaded(why: string, retryAfterMs: number): RaftError {
-  const message = `the command was refused because ${why}; nothing happened, try again after ${retryAfterMs} ms`;
+  const message = `the command was rejected because ${why}; nothing happened, try again after ${retryAfterMs} ms`;
   return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs } });
 }
 
@@ -17,7 +17,7 @@ export function leaderElsewhere(where: ConstructorParameters<typeof NotLeaderErr
 
 /** The command was meant for another term's leader. */
 export function fenced(wanted: number, actual: number): RaftError {
-  const message = `the command was for term ${wanted}, and the leader is in term ${actual}; nothing happened`;
+  const message = `the command was for term ${wanted}, but the leader is in term ${actual}; nothing happened`;
   return new RaftError('RAFT_TERM_MISMATCH', message, { details: { wanted, actual } });
 }
 

@@ -54,18 +54,18 @@ class LeaderCall extends Call<unknown> {
   }
 
   override timeoutError(): RaftError {
-    const message = `the leader ${this.leader} did not answer '${this.method}' in time; it may still do it`;
+    const message = `the leader ${this.leader} did not respond to '${this.method}' in time; the request may still take effect`;
     return new TimeoutError(message, { indeterminate: true });
   }
 
   override stopError(why: RaftError): RaftError {
-    const message = `${why.message}; '${this.method}' may be done all the same`;
+    const message = `${why.message}; '${this.method}' may still take effect`;
     return new RaftError(why.code, message, { cause: why, indeterminate: true });
   }
 
   override abortError(reason: unknown): unknown {
     if (!this.isAsked) return reason;
-    const message = `'${this.method}' was aborted after the leader was asked; it may still do it`;
+    const message = `'${this.method}' was aborted after it was sent to the leader; it may still take effect`;
     return new TimeoutError(message, { indeterminate: true, cause: reason });
   }
 }
@@ -149,7 +149,7 @@ export class LeaderRpc {
     if (run === undefined) {
       const error = new RaftError(
         'RAFT_UNSUPPORTED_VERSION',
-        `the leader ${replica.id} does not know the call '${method}': upgrade it`,
+        `the leader ${replica.id} does not support the request '${method}': upgrade it`,
       );
       return answer('', JSON.stringify(error));
     }
@@ -179,7 +179,7 @@ export class LeaderRpc {
     // For so long a node that leads no more may still answer.
     const graceMs = this.parts.options.electionTimeoutMinMs;
     this.parts.clock.setTimer(() => {
-      const message = 'the leader was lost while it was at work; it may have done it';
+      const message = 'the leader was lost during the request, which may have taken effect';
       for (const call of lost) {
         const { leader, term } = this.parts.replica;
         if (call.leader === leader && call.term === term) continue;
@@ -227,7 +227,7 @@ export class LeaderRpc {
       const body = JSON.stringify({ args, timeoutMs: itsTimeoutMs, term } satisfies RequestBody);
       const { messageBytes, member } = this.parts.capabilities.limit;
       if (Buffer.byteLength(body) + callOverheadBytes > messageBytes) {
-        const message = `the arguments of '${method}' exceed the ${messageBytes} bytes that ${member} receives; nothing happened`;
+        const message = `the arguments of '${method}' exceed the ${messageBytes} bytes that ${member} accepts; nothing happened`;
         calls.reject(call, new RaftError('RAFT_COMMAND_TOO_LARGE', message));
         return;
       }
@@ -247,7 +247,7 @@ export class LeaderRpc {
   private async leader(timeoutMs: number, options?: CallOptions): Promise<string> {
     const { replica, conditions } = this.parts;
     const late = (): RaftError =>
-      new RaftError('RAFT_ELECTION_TIMEOUT', 'no leader was elected before the deadline; why() says what is missing');
+      new RaftError('RAFT_ELECTION_TIMEOUT', 'no leader was elected before the deadline; see why() for the cause');
     await conditions.until(() => replica.leader !== null, late, timeoutMs, options);
     return replica.leader!;
   }
@@ -295,6 +295,6 @@ function saysNothing(error: unknown): boolean {
 }
 
 function uncertain(method: string, cause: unknown): RaftError {
-  const message = `a leader was asked for '${method}', and nobody could say what became of it; look before you repeat it`;
+  const message = `'${method}' was sent to a leader, and its outcome is unknown; check the state before you retry`;
   return new TimeoutError(message, { indeterminate: true, cause });
 }

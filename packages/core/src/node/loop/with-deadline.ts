@@ -5,7 +5,7 @@ import { TimeoutError } from '../../contracts/errors.js';
 /** What `work` comes to, unless the caller gives up first: it goes on then, and changes nothing. */
 export function within<T>(work: Promise<T>, clock: Clock, { signal, timeoutMs }: CallOptions = {}): Promise<T> {
   return new Promise((resolve, reject) => {
-    const late = (): void => reject(new TimeoutError('it has not come to its end in time', { retryable: true }));
+    const late = (): void => reject(new TimeoutError('the operation did not finish in time', { retryable: true }));
     const timer = timeoutMs === undefined ? null : clock.setTimer(late, timeoutMs);
     const onAbort = (): void => reject(signal!.reason);
     signal?.addEventListener('abort', onAbort, { once: true });

@@ -47,7 +47,7 @@ export class Autopilot {
     const ready = members.find(
       ({ id, promote }) => promote === true && learners.includes(id) && this.isStable(id, now),
     );
-    if (ready !== undefined) this.change(planPromote([ready.id], replica.leadership), ready.id, 'gets its vote');
+    if (ready !== undefined) this.change(planPromote([ready.id], replica.leadership), ready.id, 'is promoted to voter');
     else if (options.deadServerCleanup) this.removeDead(now);
   }
 

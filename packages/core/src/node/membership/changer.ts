@@ -92,7 +92,7 @@ export class Membership {
   private async untilVoter(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const { replica } = this.parts;
     const isVoter = (): boolean => this.isSettled() && replica.configuration.voters.includes(id);
-    const next = 'it gets its vote once it has been healthy for stabilizationTimeMs';
+    const next = 'it is promoted once it has been healthy for stabilizationTimeMs';
     await this.untilCaughtUp([id], isVoter, next, timeoutMs, options);
     return { index: replica.log.configurationIndex };
   }
@@ -158,7 +158,7 @@ export class Membership {
     for (const member of add) checkMember(member);
     const both = add.find(({ id }) => remove.includes(id));
     if (both !== undefined) {
-      const message = `'${both.id}' is to be added and to be removed`;
+      const message = `'${both.id}' is listed both to add and to remove`;
       const next = `to put an empty node in its place, use replaceNode('${both.id}')`;
       throw new RaftError('RAFT_INVALID_PEER', `${message}: ${next}`);
     }
@@ -227,7 +227,7 @@ export class Membership {
     const expected = options?.expectedIndex;
     const actual = replica.log.configurationIndex;
     if (expected !== undefined && expected !== actual) {
-      const message = `the configuration has index ${actual}, not ${expected}: look at it again and repeat the change`;
+      const message = `the configuration has index ${actual}, not ${expected}: read it again and retry the change`;
       throw new RaftError('RAFT_CONFIG_MISMATCH', message, { details: { expected, actual } });
     }
     if (!this.isSettled()) throw refusal('inProgress');
@@ -255,7 +255,7 @@ export class Membership {
       timeoutMs,
       options,
       () => {
-        const message = 'the change was appended and is not complete yet; it may still be';
+        const message = 'the change was appended but is not complete yet; it may still complete';
         return new TimeoutError(message, { indeterminate: true });
       },
     );
@@ -303,7 +303,7 @@ export class Membership {
 
 function leadershipLost(): RaftError {
   return new LeadershipLostError(
-    'leadership was lost during the change; its successor completes or undoes it, ask again',
+    'leadership was lost during the change; the next leader completes or undoes it, try again',
   );
 }
 
@@ -311,19 +311,19 @@ function refusal(reason: Exclude<MembershipRefusal, 'notLeader'>): RaftError {
   switch (reason) {
     case 'notReady':
     case 'inProgress':
-      return new RaftError('RAFT_CONFIG_CHANGE_IN_PROGRESS', 'another change is under way; try again when it is done');
+      return new RaftError(
+        'RAFT_CONFIG_CHANGE_IN_PROGRESS',
+        'another change is in progress; try again when it is done',
+      );
     case 'transferring':
       return new RaftError('RAFT_TRANSFER_IN_PROGRESS', 'leadership is being transferred; try again when it is done');
     case 'noVoters':
-      return new RaftError(
-        'RAFT_UNSAFE_MEMBERSHIP',
-        'the change would leave nobody to vote; a cluster needs one voter',
-      );
+      return new RaftError('RAFT_UNSAFE_MEMBERSHIP', 'the change would leave no voters; a cluster needs at least one');
     case 'losesQuorum': {
-      const message = 'fewer than a majority of the new voters can be reached, so nothing could be committed any more';
+      const message = 'fewer than a majority of the new voters can be reached, so the cluster would lose its quorum';
       return new RaftError(
         'RAFT_UNSAFE_MEMBERSHIP',
-        `${message}. Bring them back first, or remove the dead ones instead`,
+        `${message}. Bring them back first, or remove the failed members instead`,
       );
     }
   }

@@ -52,9 +52,9 @@ export class MemberWatch {
         this.failed.add(id);
         const silentMs = Math.round(silenceOf(replica, id, now)!);
         logger.warn({ peer: id, silentMs }, 'a member has failed');
-        emitter.emit('node.failed', { nodeId: id, error: `it has been silent for ${silentMs} ms` });
+        emitter.emit('node.failed', { nodeId: id, error: `no contact for ${silentMs} ms` });
       } else if (status === 'active' && this.failed.delete(id)) {
-        logger.info({ peer: id }, 'a member is back');
+        logger.info({ peer: id }, 'a member is reachable again');
         emitter.emit('node.recovered', { nodeId: id });
       }
     }

@@ -28,11 +28,11 @@ export async function readLog(
   { from, limit = 100 }: ReadLogOptions,
 ): Promise<readonly LogEntry[]> {
   if (!Number.isInteger(limit) || limit < 1 || limit > maxLimit) {
-    throw invalidCall('RAFT_VALIDATION', `limit ${limit} must be a whole number from 1 to ${maxLimit}`);
+    throw invalidCall('RAFT_VALIDATION', `limit ${limit} must be an integer from 1 to ${maxLimit}`);
   }
   const first = from ?? Math.max(log.firstIndex, log.lastIndex - limit + 1);
   if (!Number.isInteger(first) || first < 1) {
-    throw invalidCall('RAFT_VALIDATION', `from ${first} must be the index of an entry, a whole number from 1`);
+    throw invalidCall('RAFT_VALIDATION', `from ${first} must be the index of an entry, an integer from 1`);
   }
   const entries: LogEntry[] = [];
   for (let next = first, bytes = 0; entries.length < limit && bytes < maxBytes; next = first + entries.length) {

@@ -30,7 +30,7 @@ export class Stalls {
     if (isTold) return;
     this.parts.logger.error(
       { blockedMs },
-      'the event loop was blocked: something computes for too long, or the process stood still',
+      'the event loop was blocked: synchronous code ran for too long, or the process was paused',
     );
     this.parts.emitter.emit('loop.stalled', { blockedMs });
   }
@@ -39,7 +39,7 @@ export class Stalls {
     const { writingSince } = this.parts.replica.writes;
     if (writingSince === this.toldWrite) return;
     this.toldWrite = writingSince;
-    this.parts.logger.error({ sinceMs }, 'the storage does not complete a write');
+    this.parts.logger.error({ sinceMs }, 'a storage write is stalled');
     this.parts.emitter.emit('storage.stalled', { sinceMs });
   }
 }

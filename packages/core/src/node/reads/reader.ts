@@ -156,7 +156,10 @@ export class Consistencies {
     let grace: Timer | null = null;
     call.onAbandoned = () => {
       grace = clock.setTimer(() => {
-        this.rules.logger.warn({ index }, 'a query of the state machine outlived its read; applies continue beside it');
+        this.rules.logger.warn(
+          { index },
+          'a state machine query is still running after its read ended; applying continues concurrently',
+        );
         endQuery();
       }, this.rules.electionTimeoutMinMs);
     };
@@ -195,7 +198,7 @@ export class Consistencies {
   private leased<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, replica } = this.source;
     if (!this.rules.enableLeasedReads) {
-      const message = 'leased reads are off on this node; set enableLeasedReads, or ask for a linearizable read';
+      const message = 'leased reads are off on this node; set enableLeasedReads, or use a linearizable read';
       calls.reject(call, invalidCall('RAFT_INVALID_CONFIG', message));
     } else if (replica.leadership === null) {
       calls.reject(call, replica.leader === null ? new NoLeaderError() : this.source.notLeader());
@@ -222,8 +225,8 @@ export class Consistencies {
     const cause = lateBecause(stage, leader);
     const { consistency, maxStalenessMs = defaultStalenessMs } = options;
     if (consistency !== 'bounded' || stage === 'answer') return cause;
-    const message = `this node could not show in time that its state is at most ${maxStalenessMs} ms old`;
-    return new RaftError('RAFT_STALE_READ', `${message}; ask another node or allow more`, { cause });
+    const message = `this node could not confirm in time that its state is at most ${maxStalenessMs} ms old`;
+    return new RaftError('RAFT_STALE_READ', `${message}; try another node, or raise maxStalenessMs`, { cause });
   }
 }
 
@@ -233,10 +236,10 @@ function lateBecause(stage: ReadCall<never, never>['stage'], leader: string | nu
       return indexIsLate(leader);
     case 'applied':
       return lateRead(
-        'the entries that the read has to see were not applied here before its deadline; this node is behind',
+        'the entries that the read depends on were not applied here before its deadline; this node is behind',
       );
     case 'answer':
-      return lateRead('the state machine did not answer before the deadline of the read');
+      return lateRead('the state machine did not respond before the deadline of the read');
   }
 }
 

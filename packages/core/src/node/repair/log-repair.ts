@@ -64,7 +64,7 @@ export class LogRepair {
   /** The entries that a truncation keeps of a damaged record. Votes and acknowledgements wait for that write. */
   async salvage({ first, last }: EntryRange): Promise<readonly EntryBlock[] | null> {
     const { replica, options } = this.parts;
-    options.logger.error({ first, last }, 'a record of the log is damaged; what stays of it is written again');
+    options.logger.error({ first, last }, 'a log record is corrupt; rewriting the entries that remain');
     const start = Math.max(first, replica.log.firstIndex);
     const blocks = this.fromMemory(start, last) ?? (await this.fromOthers(start, last));
     if (typeof blocks === 'string') return null;
@@ -102,7 +102,7 @@ export class LogRepair {
       const { damaged } = await inspectLog(options.storage, start, writes.durableIndex);
       if (damaged === null) return;
       const { first, last } = damaged;
-      options.logger.error({ first, last }, 'a record of the log is damaged; it is written again');
+      options.logger.error({ first, last }, 'a log record is corrupt; rewriting it');
       await this.replace(damaged);
     } finally {
       replica.repairing = false;

@@ -35,7 +35,7 @@ export async function openData(
     const last = log.lastIndex;
     logger.error(
       { damaged, last, forgot },
-      'the storage is damaged: this node does not vote until the other members have repaired it',
+      'the storage is corrupt: this node does not vote until the other members have repaired it',
     );
   }
   const known = forgot || state.identity === null ? newIdentity(state, options) : state.identity;

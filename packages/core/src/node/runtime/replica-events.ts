@@ -62,7 +62,7 @@ export class ReplicaEvents {
       commitStalled: ({ type: _, ...stall }) =>
         logger.error(
           stall,
-          `stepping down: entries do not commit although a quorum answers heartbeats; ${stallAdvice}`,
+          `stepping down: entries do not commit although a quorum responds to heartbeats; ${stallAdvice}`,
         ),
       truncated: ({ from, to }) => {
         logger.info({ from, to }, 'uncommitted entries were replaced by the leader');
@@ -84,7 +84,10 @@ export class ReplicaEvents {
         );
       },
       identityConflict: ({ peer, expected, actual }) =>
-        logger.warn({ peer, expected, actual }, 'a node with other data uses the name of a member; ignored'),
+        logger.warn(
+          { peer, expected, actual },
+          'incarnation mismatch: a node with different storage uses the id of a member; ignored',
+        ),
     };
   }
 

@@ -155,7 +155,7 @@ export class Snapshots {
   /** The latest snapshot is damaged: another takes its place as soon as there is anything new. */
   private renew(then?: () => void): void {
     const { logger } = this.parts.options;
-    logger.error({ index: this.latest?.metadata.index }, 'the latest snapshot is damaged; another one is taken');
+    logger.error({ index: this.latest?.metadata.index }, 'the latest snapshot is corrupt; taking a new one');
     this.renewing ??= [];
     if (then !== undefined) this.renewing.push(then);
     this.parts.onStale();

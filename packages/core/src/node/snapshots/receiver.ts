@@ -89,7 +89,10 @@ export class SnapshotReceiver {
       onComplete(from, snapshot);
       return;
     }
-    logger.warn({ peer: from, index: snapshot.index }, 'a received snapshot does not match its checksum; again');
+    logger.warn(
+      { peer: from, index: snapshot.index },
+      'a received snapshot does not match its checksum; restarting the transfer',
+    );
     await store.remove(staging.key, snapshot.size);
     onStored(from, snapshot.index, 0);
   }

@@ -16,7 +16,7 @@ const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_ST
 /** A caller that waits for a snapshot. */
 export class SnapshotCall extends Call<SnapshotResult> {
   override timeoutError(): RaftError {
-    const message = 'the snapshot is not finished yet; it goes on, and calling again waits for it';
+    const message = 'the snapshot is not finished yet; it continues, and calling again waits for it';
     return new TimeoutError(message, { retryable: true });
   }
 }
@@ -75,7 +75,7 @@ export class Snapshotter {
       const existing = latest();
       if (existing === null) {
         throw new NoLeaderError(
-          'there is no state to save yet: no entry of a leader was applied here; repeat it later',
+          'there is no state to save yet: this node has not applied an entry from a leader; try again later',
         );
       }
       return resultOf(existing.metadata, 0);

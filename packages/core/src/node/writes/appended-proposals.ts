@@ -120,6 +120,6 @@ export class AppendedProposals<R> {
 
 function overwritten(proposedIn: number, committedIn: number): RaftError {
   const what = `the command of term ${proposedIn} was replaced by an entry of term ${committedIn}`;
-  const message = `${what}: it did not happen and never will, try again`;
+  const message = `${what}: it was not applied and never will be; try again`;
   return new LeadershipLostError(message, { indeterminate: false, retryable: true });
 }

@@ -50,7 +50,7 @@ export class ClientSession<C, R> {
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
     if (this.waiting >= maxPendingProposals) {
-      throw overloaded(`${this.waiting} commands wait for their session to open`, heartbeatIntervalMs);
+      throw overloaded(`${this.waiting} commands are waiting for their session to open`, heartbeatIntervalMs);
     }
     this.waiting++;
     try {

@@ -74,6 +74,6 @@ export function unsettled(
   what: string,
   cause?: unknown,
 ): RaftError {
-  const message = `${what}; it may still commit. Look at the state before repeating it, or use a session`;
+  const message = `${what}; it may still commit. Check the state before you retry, or use a session`;
   return new kind(message, { cause, indeterminate: true });
 }

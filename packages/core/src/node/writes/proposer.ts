@@ -118,7 +118,7 @@ export class Proposals<R> {
 
   /** Why there is no room for another call; null when there is. */
   private refusal(call: ApplyCall<R>): string | null {
-    if (this.isFull) return `${this.limits.maxPendingProposals} commands of this node are under way`;
+    if (this.isFull) return `${this.limits.maxPendingProposals} commands of this node are pending`;
     return this.memory.admits(call.bytes) ? null : memoryIsShort;
   }
 
@@ -339,7 +339,7 @@ export class Proposals<R> {
     for (const [id] of forwarded) this.forwarded.delete(id);
     const lost = [...forwarded.flatMap(([, { calls }]) => calls), ...this.logged.giveUp(now)];
     if (lost.length === 0) return;
-    const error = unsettled(LeadershipLostError, 'leadership was lost while the command was on its way');
+    const error = unsettled(LeadershipLostError, 'leadership was lost while the command was in flight');
     for (const call of lost) this.lose(call, error);
   }
 

@@ -39,7 +39,7 @@ class WrittenCall extends Call<void> {
   }
 
   private notKept(what: string, cause?: unknown): RaftError {
-    return new TimeoutError(notKept(`${what} before the answer was on the disk`), { cause, indeterminate: true });
+    return new TimeoutError(notKept(`${what} before the response was persisted`), { cause, indeterminate: true });
   }
 }
 
@@ -96,7 +96,7 @@ export class SessionCalls<C, R> {
     const { sequence, acknowledged = acknowledgedBefore(sequence) } = session;
     const id = checkedId(session.id);
     if (!isNumber(sequence) || sequence === 0 || !isNumber(acknowledged) || acknowledged >= sequence) {
-      const message = `number ${sequence} of session '${id}' must be a whole number from 1, above what is acknowledged`;
+      const message = `sequence number ${sequence} of session '${id}' must be a positive integer above the acknowledged one`;
       throw new RaftError('RAFT_INVALID_COMMAND', message);
     }
     return this.apply(command, { id, holder: 0, sequence, acknowledged }, options);
@@ -114,7 +114,7 @@ export class SessionCalls<C, R> {
   /** Opens a session for `holder`, or has it take over one that exists. Gives the first number that was never used. */
   async open(id: string, holder: number): Promise<number> {
     const { verdict } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, {});
-    if (verdict.type !== 'opened') throw RaftError.internal(`a session was opened and answered with '${verdict.type}'`);
+    if (verdict.type !== 'opened') throw RaftError.internal(`opening a session returned '${verdict.type}'`);
     return verdict.next;
   }
 
@@ -169,7 +169,7 @@ function tableIsFull(ttlMs: number, indeterminate: boolean): RaftError {
 }
 
 function notKept(why: string): string {
-  return `${why}; the command is done all the same`;
+  return `${why}; the command was applied nevertheless`;
 }
 
 /** What a caller that does not say so has seen the answers to. */

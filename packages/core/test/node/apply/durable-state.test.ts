@@ -157,7 +157,7 @@ describe('with a state machine that is durable by itself', () => {
     };
     const applied = node.apply({ add: 3 }, { session });
     await expect(applied).rejects.toMatchObject({
-      message: expect.stringContaining('the disk is full; the command is done all the same'),
+      message: expect.stringContaining('the disk is full; the command was applied nevertheless'),
       indeterminate: true,
       retryable: false,
     });

@@ -87,7 +87,10 @@ describe('an asynchronous query', () => {
     const read = node.read('total', { consistency: 'local', timeoutMs: 50 }).catch(({ code }) => code);
     expect((await node.apply({ add: 1 }, { timeoutMs: 200 })).value).toBe(1);
     expect(await read).toBe('RAFT_TIMEOUT');
-    expect(logger.warn).toHaveBeenCalledWith(expect.anything(), expect.stringContaining('outlived its read'));
+    expect(logger.warn).toHaveBeenCalledWith(
+      expect.anything(),
+      expect.stringContaining('still running after its read ended'),
+    );
   });
 });
 

@@ -162,16 +162,8 @@ describe('a stale or forged registration is ignored with a warning', () => {
       { id: 'x', metadata: { cluster: 'other' } },
       'a node of another cluster is registered; ignored',
     ],
-    [
-      'of an unknown node',
-      { id: 'x', metadata: {} },
-      'a node that is no member is registered; ignored until it asks to be added',
-    ],
-    [
-      'of this node elsewhere',
-      { id: 'a', metadata: {} },
-      'somebody is registered under the name of this node; ignored',
-    ],
+    ['of an unknown node', { id: 'x', metadata: {} }, 'a non-member is registered; ignored until it requests to join'],
+    ['of this node elsewhere', { id: 'a', metadata: {} }, 'another process is registered under this node id; ignored'],
   ])('%s', async (_, forged, message) => {
     const registry = new MemoryRegistry();
     const lines: Line[] = [];
@@ -190,7 +182,9 @@ describe('a stale or forged registration is ignored with a warning', () => {
 
 it('founders are listed or found, not both, and finding needs a registry', () => {
   const cluster = new TestCluster(['a']);
-  expect(() => cluster.make('a', { bootstrapExpect: 3 })).toThrow(/bootstrapExpect needs a discovery.*not both/);
+  expect(() => cluster.make('a', { bootstrapExpect: 3 })).toThrow(
+    /bootstrapExpect needs the discovery option.*not both/,
+  );
 });
 
 describe('a registry that lists the nodes by itself, as Kubernetes does', () => {

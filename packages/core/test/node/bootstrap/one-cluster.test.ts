@@ -103,7 +103,7 @@ describe('a backup restored on one node', () => {
       await node.apply({ add: 0 });
     } else {
       await after(1_000);
-      expect(node.why()).toMatch(/waits for a.*addNode/);
+      expect(node.why()).toMatch(/is waiting for a.*addNode/);
     }
     for (const other of others)
       await Promise.all([node.addNode(...placeOf(other)), when === 'after' && cluster.start(other)]);
@@ -185,7 +185,7 @@ describe('bootstrapExpect 1', () => {
     cluster.network.isolate('c');
     const node = await cluster.start('a', slow(registry, 0));
     await after(5_000);
-    expect(node.why()).toMatch(/c \(memory:100\) may have one already/);
+    expect(node.why()).toMatch(/c \(memory:100\) may already belong to one/);
     cluster.network.heal();
     expect((await node.read('total')).value).toBe(1);
   });

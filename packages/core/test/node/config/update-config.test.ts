@@ -35,7 +35,7 @@ describe('updateConfig', () => {
     const cold = { snapshotThreshold: 5, syncWrites: false, nonsense: 1 };
     await expect(node.updateConfig(cold)).rejects.toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
-      details: { problems: ['nonsense is no option that can be changed', 'syncWrites needs a restart'] },
+      details: { problems: ['nonsense is not an option that can be changed', 'syncWrites needs a restart'] },
     });
     expect(await node.updateConfig({ snapshotThreshold: 5 })).toHaveProperty('snapshotThreshold');
   });

@@ -83,7 +83,7 @@ describe('the storage check', () => {
     storage.get = async () => Buffer.from('something else');
     expect(await storageCheck()).toMatchObject({
       level: 'unhealthy',
-      message: expect.stringContaining('something else'),
+      message: expect.stringContaining('different data'),
     });
     storage.get = get;
     expect(await storageCheck()).toMatchObject({ level: 'healthy' });

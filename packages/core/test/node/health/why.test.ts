@@ -7,9 +7,9 @@ describe('why()', () => {
     const node = cluster.make('a');
     expect(node.why()).toBe('a has not been started: await start().');
     await node.start();
-    expect(node.why()).toContain('has not heard from b (memory:99), c (memory:100): start them');
+    expect(node.why()).toContain('cannot reach b (memory:99), c (memory:100): start them');
     await cluster.start('b');
-    await until(() => node.why().includes('has not heard from c (memory:100):'));
+    await until(() => node.why().includes('cannot reach c (memory:100):'));
     await node.stop();
     expect(node.why()).toMatch(/^a was stopped: /);
   });
@@ -24,7 +24,9 @@ describe('why()', () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const node = await cluster.start('d', { peers: ['a', 'b', 'c', 'd'].map(addressOf) });
-    await until(() => /belongs to no cluster yet, and [abc] to one: run addNode/.test(node.why()));
+    await until(() =>
+      /belongs to no cluster yet, but found an existing cluster on [abc]: run addNode/.test(node.why()),
+    );
   });
 
   it('tells who leads, and who follows', async () => {
@@ -32,7 +34,7 @@ describe('why()', () => {
     const leader = await cluster.leader();
     const follower = await cluster.follower();
     await leader.apply({ add: 1 });
-    expect(leader.why()).toBe(`${leader.nodeId} leads and accepts writes.`);
+    expect(leader.why()).toBe(`${leader.nodeId} is the leader and accepts writes.`);
     await until(() => follower.why().includes(`follows ${leader.nodeId} and is ready`));
   });
 

@@ -39,7 +39,7 @@ describe('ClusterManager', () => {
     expect(manager.clusterSize()).toBe(0);
     expect(manager.healthyNodes()).toBeNull();
     expect(manager.hasQuorum()).toBe(false);
-    expect(() => manager.node('a')).toThrow('there are none yet');
+    expect(() => manager.node('a')).toThrow('there are no members yet');
   });
 
   it('adds, moves and removes members from any node', async () => {

@@ -90,7 +90,7 @@ describe('requireQuorum', () => {
     expect(error).toMatchObject({
       code: 'RAFT_NO_QUORUM',
       details: { required: 2, available: 1, missing: others },
-      message: `only 1 of the 2 voters that a quorum needs can be heard: bring back ${others.join(' or ')}`,
+      message: `only 1 of the 2 voters that a quorum needs are reachable: bring back ${others.join(' or ')}`,
     });
     expect(leader.clusterInfo()).toMatchObject({ hasQuorum: false, healthyNodes: 1, quorumSize: 2 });
     cluster.network.heal();
@@ -107,7 +107,7 @@ describe('requireQuorum', () => {
     await until(() => refused(checker));
     const error = thrown(() => checker.requireQuorum());
     expect(error).toMatchObject({ required: 2, available: null, missing: null });
-    expect((error as RaftError).message).toContain('hears no leader');
+    expect((error as RaftError).message).toContain('has no contact with a leader');
   });
 
   it('says of a node without a cluster that it has none', async () => {

@@ -106,7 +106,7 @@ describe('events', () => {
     const [first, second] = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId) as [string, string];
     cluster.network.isolate(first);
     await until(() => heard.of('node.failed').length === 1);
-    expect(heard.of('node.failed')).toEqual([{ nodeId: first, error: expect.stringMatching(/silent for \d+ ms/) }]);
+    expect(heard.of('node.failed')).toEqual([{ nodeId: first, error: expect.stringMatching(/no contact for \d+ ms/) }]);
     expect(heard.of('cluster.quorum.lost')).toEqual([]);
     cluster.network.isolate(second);
     await until(() => heard.of('cluster.quorum.lost').length === 1);

@@ -99,7 +99,7 @@ describe('a transfer of leadership', () => {
     const [first, second] = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId);
     cluster.network.isolate(first!);
     const transfer = leader.transferLeadership(first).catch((error: unknown) => error);
-    await until(() => leader.why().includes('handing leadership over'));
+    await until(() => leader.why().includes('transferring leadership'));
     const busy = { code: 'RAFT_TRANSFER_IN_PROGRESS', retryable: true };
     await expect(leader.transferLeadership(second)).rejects.toMatchObject(busy);
     await expect(leader.demoteNode(second!)).rejects.toMatchObject(busy);

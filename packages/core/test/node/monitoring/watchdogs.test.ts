@@ -53,7 +53,7 @@ describe('a storage that hangs', () => {
       new Promise<void>((resolve) => (release = resolve)).then(() => batch.apply(storage, args));
     await leader.apply({ add: 1 });
     await until(() => told > 0);
-    expect(follower.why()).toContain('cannot write: its storage has been at one write');
+    expect(follower.why()).toContain('cannot write: a storage write has been pending');
     await after(2_000);
     expect(told).toBe(1);
     storage.batch = batch;

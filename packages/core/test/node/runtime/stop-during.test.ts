@@ -135,7 +135,7 @@ it('a node that is asked to stop says so while it hands leadership over', async 
   const leader = await cluster.leader();
   const stopped = leader.stop();
   expect([leader.state, leader.isLeader]).toEqual(['stopping', true]);
-  expect(leader.why()).toContain('calls go to the other members');
+  expect(leader.why()).toContain('send requests to the other members');
   await stopped;
   expect(leader.state).toBe('stopped');
 });

@@ -85,7 +85,7 @@ describe('an observer', () => {
       'snapshot begins',
       'snapshot of this node ends: well',
       'membership begins',
-      expect.stringMatching(/^membership of removeNode ends: the change would leave nobody to vote/),
+      expect.stringMatching(/^membership of removeNode ends: the change would leave no voters/),
       'membership begins',
       'membership of updateNode ends: well',
     ]);

@@ -4,7 +4,7 @@ import type { Clock } from '../../../contracts/clock.js';
 import type { Transport } from '../../../contracts/transport.js';
 
 const dayMs = 86_400_000;
-const renewOwn = 'renew the certificate; a running node takes over the new one';
+const renewOwn = 'renew the certificate; a running node reloads it';
 const renewIssuer = 'have every node trust a new authority, then issue new certificates from it';
 
 /**

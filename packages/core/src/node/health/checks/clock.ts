@@ -24,7 +24,7 @@ export function clockCheck({ peers, options, others }: ClockCheckParts): HealthP
     }
     // Only after all were compared: another's drift is worse.
     if (offset !== undefined) return offset;
-    return compared === 0 ? null : { level: 'healthy', message: `the clocks agree with those of ${compared} others` };
+    return compared === 0 ? null : { level: 'healthy', message: `the clock agrees with ${compared} other members` };
   };
 }
 
@@ -32,11 +32,11 @@ function drifts(id: string, drift: number, leases: boolean): HealthFinding {
   const speed = `the monotonic clock of ${id} runs ${Math.abs(drift * 100).toFixed(1)} % ${drift > 0 ? 'faster' : 'slower'}`;
   const nextStep = 'have both machines use the same time source';
   if (!leases) return { level: 'degraded', message: speed, nextStep };
-  const message = `${speed}, more than maxClockDrift: leased reads may be old`;
+  const message = `${speed}, more than maxClockDrift: leased reads may be stale`;
   return { level: 'unhealthy', message, nextStep: `${nextStep}, or turn enableLeasedReads off` };
 }
 
 function differs(id: string, wallMs: number): HealthFinding {
   const message = `the wall clock of ${id} is ${Math.round(Math.abs(wallMs))} ms ${wallMs > 0 ? 'ahead' : 'behind'}`;
-  return { level: 'degraded', message, nextStep: 'look whether NTP runs on both machines' };
+  return { level: 'degraded', message, nextStep: 'check that NTP runs on both machines' };
 }

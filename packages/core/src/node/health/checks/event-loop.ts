@@ -6,7 +6,7 @@ export interface EventLoopCheckParts {
   delayMs(): number;
 }
 
-const nextStep = 'find what computes for long with `node --cpu-prof`, and move it to a worker thread';
+const nextStep = 'find the blocking code with `node --cpu-prof`, and move it to a worker thread';
 
 /** A loop that is late by a heartbeat is `degraded`; by an election timeout, `unhealthy`: it would lose leadership. */
 export function eventLoopCheck({ options, delayMs }: EventLoopCheckParts): HealthProbe {

@@ -11,8 +11,12 @@ const MiB = 1024 ** 2;
 export function memoryCheck({ memory, options }: MemoryCheckParts): HealthProbe {
   return () => {
     const { bytes } = memory;
-    const message = `the log and its queues take ${Math.ceil(bytes / MiB)} of ${Math.ceil(options.maxMemoryBytes / MiB)} MiB`;
+    const message = `the log and its queues use ${Math.ceil(bytes / MiB)} of ${Math.ceil(options.maxMemoryBytes / MiB)} MiB`;
     if (bytes <= options.maxMemoryBytes) return { level: 'healthy', message };
-    return { level: 'degraded', message, nextStep: 'send less, keep fewer entries in memory, or raise maxMemoryBytes' };
+    return {
+      level: 'degraded',
+      message,
+      nextStep: 'reduce the write rate, keep fewer entries in memory, or raise maxMemoryBytes',
+    };
   };
 }

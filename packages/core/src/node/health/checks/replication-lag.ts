@@ -17,14 +17,18 @@ export function replicationLagCheck({ clusterInfo, applyLagMs }: ReplicationLagC
     const ownLagMs = applyLagMs();
     if (ownLagMs >= maxLagMs) return catchesUp(commitIndex - lastApplied, ownLagMs);
     const slow = nodes.filter(({ lagMs }) => lagMs !== null && lagMs >= maxLagMs);
-    if (slow.length === 0) return { level: 'healthy', message: `everything up to entry ${lastApplied} is applied` };
+    if (slow.length === 0) return { level: 'healthy', message: `all entries up to ${lastApplied} are applied` };
     const described = slow.map(({ id, lag, lagMs }) => `${id} by ${lag} entries, ${Math.round(lagMs! / 1_000)} s`);
     const message = `members are behind: ${described.join('; ')}`;
-    return { level: 'degraded', message, nextStep: 'look at their disks, their load and the network between' };
+    return { level: 'degraded', message, nextStep: 'check their disks, their load and the network to them' };
   };
 }
 
 function catchesUp(entries: number, ms: number): HealthFinding {
   const message = `${entries} committed entries are not applied here, for ${Math.round(ms / 1_000)} s`;
-  return { level: 'degraded', message, nextStep: 'wait while it catches up; else the state machine is too slow' };
+  return {
+    level: 'degraded',
+    message,
+    nextStep: 'wait while it catches up; if this persists, the state machine is too slow',
+  };
 }

@@ -29,7 +29,7 @@ export function storageCheck(parts: StorageCheckParts): HealthProbe {
     } catch (cause) {
       const error = RaftError.from(cause, 'RAFT_STORAGE_FAILED');
       if (!signal.aborted && error.code !== 'RAFT_STORAGE_UNAVAILABLE') onFailure(error);
-      return { level: 'unhealthy', message: error.message, nextStep: 'look at the disk and at the log of this node' };
+      return { level: 'unhealthy', message: error.message, nextStep: 'check the disk and the log of this node' };
     }
     return options.syncWrites ? works : unsynced;
   };
@@ -40,16 +40,16 @@ const works: HealthFinding = { level: 'healthy', message: 'a record was written,
 const unsynced: HealthFinding = {
   level: 'degraded',
   message: 'syncWrites is off: a power cut can lose acknowledged writes',
-  nextStep: 'set syncWrites to true, unless the data may be lost',
+  nextStep: 'set syncWrites to true, unless losing data is acceptable',
 };
 
 const differs: HealthFinding = {
   level: 'unhealthy',
-  message: 'the storage gave back something else than was written',
+  message: 'the storage returned different data than was written',
   nextStep: 'replace the disk of this node, then run replaceNode() for it',
 };
 
 function hangs(ms: number): HealthFinding {
-  const message = `a write has been under way for ${Math.round(ms)} ms`;
-  return { level: 'unhealthy', message, nextStep: 'look whether the disk hangs' };
+  const message = `a write has been pending for ${Math.round(ms)} ms`;
+  return { level: 'unhealthy', message, nextStep: 'check for a stalled disk' };
 }

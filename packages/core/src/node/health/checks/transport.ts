@@ -8,20 +8,20 @@ export interface TransportCheckParts {
   others(): readonly string[];
 }
 
-const nextStep = 'look whether they run, and whether their addresses and ports are reached from here';
+const nextStep = 'check that they are running, and that their addresses and ports are reachable from this node';
 
 /** Members to whom messages are lost: some is `degraded`, all is `unhealthy`. */
 export function transportCheck({ peers, clock, others }: TransportCheckParts): HealthProbe {
   return () => {
     const ids = others();
-    if (ids.length === 0) return { level: 'healthy', message: 'there is nobody else to reach' };
+    if (ids.length === 0) return { level: 'healthy', message: 'there are no other members' };
     const lost = ids.filter((id) => peers.lossOf(id) !== null);
-    if (lost.length === 0) return { level: 'healthy', message: `all ${ids.length} others are reached` };
+    if (lost.length === 0) return { level: 'healthy', message: `all ${ids.length} other members are reachable` };
     const described = lost.map((id) => {
       const { reason, since } = peers.lossOf(id)!;
       return `${id} (${reason}, for ${Math.round((clock.now() - since) / 1_000)} s)`;
     });
-    const message = `not reached: ${described.join(', ')}`;
+    const message = `unreachable: ${described.join(', ')}`;
     return { level: lost.length === ids.length ? 'unhealthy' : 'degraded', message, nextStep };
   };
 }
