@@ -27,7 +27,7 @@ export type RaftStats = Stats;
 export type PeerConfig = PeerAddress;
 export type NodeChangeEvent = DiscoveryChange;
 
-/** The event of one type, as listeners get it. */
+/** The event of one type, as passed to listeners. */
 export type EventOf<T extends RaftEventType> = Extract<RaftEvent, { readonly type: T }>;
 
 export type ConsensusEvent = RaftEvent;

@@ -1,13 +1,13 @@
 import type { Role } from '../contracts/configuration.js';
 import type { OptionChanges } from './tuning.js';
 
-/** What a committed change made of a member. */
+/** How a committed configuration change affected a member. */
 export type MembershipAction = 'added' | 'removed' | 'promoted' | 'demoted' | 'updated';
 
-/** How many voters there are, are heard, and have to be. */
+/** Voter counts: total, reachable, and required for a quorum. */
 export interface QuorumStatus {
   readonly totalNodes: number;
-  /** Voters that the leader hears; elsewhere, those that this node reaches. */
+  /** On the leader, the voters with recent contact; elsewhere, the voters that this node can reach. */
   readonly healthyNodes: number;
   readonly required: number;
 }
@@ -18,20 +18,20 @@ export interface RaftEvents {
   'node.stopped': Record<string, never>;
   'node.joined': { readonly nodeId: string; readonly address: string; readonly port: number };
   'node.left': { readonly nodeId: string };
-  /** This node itself cannot go on; or, on the leader, a member has been silent until its status is `failed`. */
+  /** This node has failed; or, on the leader, a member has had no contact for so long that its status is `failed`. */
   'node.failed': { readonly nodeId: string; readonly error: string };
-  /** A member that had failed is heard again. */
+  /** A failed member is reachable again. */
   'node.recovered': { readonly nodeId: string };
   'leader.elected': {
     readonly leaderId: string;
     readonly term: number;
-    /** Only the winner knows these; null elsewhere. */
+    /** Set only on the node that won the election; null elsewhere. */
     readonly votesReceived: number | null;
     readonly votesTotal: number | null;
     readonly electionDurationMs: number | null;
   };
   'leader.stepdown': { readonly reason: string };
-  /** This node has handed leadership over. */
+  /** This node has transferred leadership. */
   'leader.transfer': { readonly from: string; readonly to: string };
   'leader.lost': { readonly term: number };
   'role.changed': { readonly from: Role; readonly to: Role; readonly term: number; readonly reason: string };
@@ -39,11 +39,11 @@ export interface RaftEvents {
   'role.candidate': { readonly term: number };
   'role.leader': { readonly term: number };
   'cluster.formed': { readonly members: readonly string[] };
-  /** Another configuration is committed: who takes part, or where somebody is reached. */
+  /** A new configuration is committed: the membership or an address has changed. */
   'cluster.updated': { readonly index: number; readonly members: readonly string[] };
   'cluster.quorum.achieved': QuorumStatus;
   'cluster.quorum.lost': QuorumStatus;
-  /** One for each member that a committed change has touched. */
+  /** Emitted once for each member affected by a committed change. */
   'cluster.membership.changed': {
     readonly action: MembershipAction;
     readonly nodeId: string;
@@ -69,28 +69,31 @@ export interface RaftEvents {
   /** The names of the checks that failed. */
   'health.unhealthy': { readonly failed: readonly string[] };
   'health.degraded': { readonly failed: readonly string[] };
-  /** The checks of an unhealthy node pass again: it is well after `required` such rounds. */
+  /** The checks of an unhealthy node pass again. It becomes healthy after `required` such rounds. */
   'health.recovering': { readonly passed: number; readonly required: number };
-  /** Options of the running node have other values. */
+  /** Options of the running node have changed. */
   'config.updated': { readonly changes: OptionChanges };
-  /** `updateConfig` has succeeded, whether or not anything is different. */
+  /** `updateConfig` has succeeded, whether or not any value changed. */
   'config.reloaded': { readonly changed: readonly string[] };
-  /** A write has not completed for `diskStallTimeoutMs`. A leader has given leadership up. */
+  /** A write has been pending for `diskStallTimeoutMs`. If this node was the leader, it has stepped down. */
   'storage.stalled': { readonly sinceMs: number };
   'storage.failed': { readonly error: string };
-  /** The event loop was blocked for `loopStallTimeoutMs` or more. A leader has given leadership up. */
+  /** The event loop was blocked for `loopStallTimeoutMs` or more. If this node was the leader, it has stepped down. */
   'loop.stalled': { readonly blockedMs: number };
-  /** A client session was silent for its time to live, or memory was short: its commands are refused from now on. */
+  /**
+   * A client session was idle for its time to live, or was evicted to save memory. Its commands are rejected from now
+   * on.
+   */
   'session.expired': { readonly session: string };
 }
 
 export type RaftEventType = keyof RaftEvents;
 
-/** One event, as listeners get it. */
+/** An event, as passed to listeners. */
 export type RaftEvent = {
   [T in RaftEventType]: {
     readonly type: T;
-    /** The node that says so. */
+    /** The node that emitted the event. */
     readonly nodeId: string;
     readonly clusterId: string;
     /** Wall-clock milliseconds. */

@@ -1,18 +1,18 @@
-/** `degraded`: works, and somebody should look at it. `unhealthy`: does not do what it is there for. */
+/** `degraded`: the node works but needs attention. `unhealthy`: it does not work. */
 export type HealthLevel = 'healthy' | 'degraded' | 'unhealthy';
 
-/** What a check has found. */
+/** The result of a health probe. */
 export interface HealthFinding {
   readonly level: HealthLevel;
   /** What was found, in a sentence. */
   readonly message: string;
-  /** What to do about it; only where something should be done. */
+  /** The recommended action, if one is needed. */
   readonly nextStep?: string;
 }
 
-/** Finds out about one thing; null when there is nothing to say about it on this node. A throw is `unhealthy`. */
+/** Checks one thing. Returns null if the check does not apply to this node. A throw counts as `unhealthy`. */
 export type HealthProbe = (options: {
-  /** Aborts when nobody waits for the answer any more. */
+  /** Aborted when the result is no longer awaited. */
   readonly signal: AbortSignal;
 }) => HealthFinding | null | Promise<HealthFinding | null>;
 
@@ -23,7 +23,7 @@ export interface HealthCheck {
   readonly healthy: boolean;
   readonly level: HealthLevel;
   readonly message: string;
-  /** Null when there is nothing to be done. */
+  /** Null when no action is needed. */
   readonly nextStep: string | null;
   readonly durationMs: number;
   /** Wall-clock milliseconds. */

@@ -2,7 +2,7 @@ import type { RaftErrorCode } from '../contracts/errors.js';
 import type { RaftEvent } from './events.js';
 import type { Consistency } from './types.js';
 
-/** Entries from `from` to `to`, both included. */
+/** Entries from `from` to `to`, inclusive. */
 export interface EntryRange {
   readonly from: number;
   readonly to: number;
@@ -16,14 +16,14 @@ export interface DurableWrite {
   readonly entries: number;
 }
 
-/** Entries on their way to one follower, in one message. */
+/** One append request sent to a follower. */
 export interface SentAppend {
   readonly peer: string;
   readonly bytes: number;
   readonly entries: number;
 }
 
-/** A follower has everything up to `index` on its disk. */
+/** A follower has persisted all entries up to `index`. */
 export interface AcknowledgedAppend {
   readonly peer: string;
   readonly index: number;
@@ -31,7 +31,7 @@ export interface AcknowledgedAppend {
   readonly roundTripMs: number;
 }
 
-/** Entries that the state machine has applied, out of one write of the leader. */
+/** Applied entries that belong to one write of the leader. */
 export interface AppliedBatch extends EntryRange {
   readonly durationMs: number;
 }
@@ -43,31 +43,31 @@ export interface CallBatch {
 
 /** Calls of `apply` on this node whose commands were committed and applied. */
 export interface FinishedCalls extends CallBatch {
-  /** From the call to its result, of the one that waited longest. */
+  /** From the call to its result, for the slowest call of the batch. */
   readonly durationMs: number;
 }
 
-/** Calls of `apply` on this node that have ended with an error. */
+/** Calls of `apply` on this node that failed. */
 export interface FailedCalls extends CallBatch {
-  /** The code of the error, or `aborted` when the caller's signal has ended it. */
+  /** The error code, or `aborted` if the caller's signal ended the call. */
   readonly reason: RaftErrorCode | 'aborted';
 }
 
 export interface FinishedRead {
   readonly consistency: Consistency;
   readonly durationMs: number;
-  /** Null when the read has succeeded. `other`: the caller's signal has ended it, or the state machine has thrown. */
+  /** Null on success. `other`: the caller's signal ended the read, or the state machine threw. */
   readonly error: RaftErrorCode | 'other' | null;
 }
 
 /**
- * One step of a command that was given a trace or a request id.
+ * One step of a command that has a trace or a request id.
  *
- * - `forward`: from the node that was called to the leader and back, when these are two.
- * - `append`: written to this node's disk.
- * - `replicate`: from the leader to the disk of `peer` and back.
- * - `commit`: from its place in the leader's log to the knowledge of this node that it is committed.
- * - `apply`: applied by this node's state machine, together with what was written with it.
+ * - `forward`: round trip from the called node to the leader, if they differ.
+ * - `append`: write to this node's disk.
+ * - `replicate`: round trip from the leader to the disk of `peer`.
+ * - `commit`: from the leader's append until this node learns that the entry is committed.
+ * - `apply`: applied by this node's state machine, with the rest of its batch.
  */
 export interface TracedStep {
   readonly step: 'forward' | 'append' | 'replicate' | 'commit' | 'apply';
@@ -77,7 +77,7 @@ export interface TracedStep {
   readonly requestId: string;
   readonly index: number;
   readonly term: number;
-  /** The follower, of `replicate`; the leader, of `forward`; else null. */
+  /** The follower for `replicate`, the leader for `forward`, otherwise null. */
   readonly peer: string | null;
   /** Wall-clock milliseconds. */
   readonly startedAt: number;
@@ -86,40 +86,41 @@ export interface TracedStep {
 
 export type SpanAttributes = Readonly<Record<string, string | number | boolean>>;
 
-/** Something that takes a while, and begins now. */
+/** A long-running operation that starts now. */
 export interface ObservedSpan {
   readonly name: 'election' | 'snapshot' | 'membership';
   readonly attributes: SpanAttributes;
 }
 
-/** How it ended. */
+/** The result of a span. */
 export interface SpanEnd {
   readonly attributes: SpanAttributes;
-  /** Null when it has succeeded. */
+  /** Null on success. */
   readonly error: string | null;
 }
 
 /**
- * Hears what a node does as it happens: for metrics and traces. Figures of a moment are in `stats()` and `clusterInfo()`.
+ * Receives a node's activity as it happens, for metrics and traces. For current values, see `stats()` and
+ * `clusterInfo()`.
  *
- * Every method is optional, and what nobody asks for costs nothing. Each is called once for a batch, never for each entry,
- * within the node's own turn of the event loop: count and return. One that throws is logged and harms nobody.
+ * Every method is optional, and an omitted one costs nothing. Methods are called synchronously, once per batch and
+ * never per entry, so they must return quickly. An exception is logged and does not affect the node.
  */
 export interface Observer {
-  /** Every event, also those that `silentEvents` keeps from listeners. */
+  /** Every event, including those that `silentEvents` hides from listeners. */
   happened?(event: RaftEvent): void;
   written?(write: DurableWrite): void;
   appendSent?(append: SentAppend): void;
   appendAcknowledged?(append: AcknowledgedAppend): void;
   committed?(entries: EntryRange): void;
   applied?(batch: AppliedBatch): void;
-  /** Commands of this node's callers were appended to the leader's log, here or elsewhere. */
+  /** Commands submitted to this node were appended to the leader's log, locally or after forwarding. */
   callsAccepted?(calls: CallBatch): void;
   callsFinished?(calls: FinishedCalls): void;
   callsFailed?(calls: FailedCalls): void;
   readFinished?(read: FinishedRead): void;
-  /** Only for commands that were given a `trace` or a `requestId`: those that took this step together. */
+  /** Commands with a `trace` or a `requestId` that completed this step together. */
   traced?(steps: readonly TracedStep[]): void;
-  /** Something begins. What is returned is called at its end, unless the node ends first. */
+  /** A span starts. The returned function is called when it ends, unless the node stops first. */
   spanBegan?(span: ObservedSpan): (end: SpanEnd) => void;
 }

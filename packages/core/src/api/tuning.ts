@@ -1,12 +1,12 @@
-/** The numbers that shape a node. Every one has a default; durations are milliseconds, sizes bytes. */
+/** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. */
 export interface RaftTuning {
-  /** How often a leader is heard from. Default 150. */
+  /** Interval between the leader's heartbeats. Default 150. */
   readonly heartbeatIntervalMs: number;
-  /** A follower that hears no leader for a random time between min and max stands for election. Default 1000. */
+  /** A follower campaigns after a random time between min and max without contact with a leader. Default 1000. */
   readonly electionTimeoutMinMs: number;
   /** Default 2000. Must exceed the minimum. */
   readonly electionTimeoutMaxMs: number;
-  /** Ask whether an election could be won before disturbing a leader (thesis 9.6). Default true. */
+  /** Check that an election could be won before disrupting the leader (thesis 9.6). Default true. */
   readonly preVote: boolean;
   /** A leader that lost contact with a quorum steps down. Default true. */
   readonly checkQuorum: boolean;
@@ -15,75 +15,77 @@ export interface RaftTuning {
   /** A leader whose storage does not complete a write for this long steps down. Default `electionTimeoutMaxMs`. */
   readonly diskStallTimeoutMs: number;
   /**
-   * A node whose event loop was blocked for this long says so, and stops leading as the first thing that it does when it
-   * wakes. Default `electionTimeoutMaxMs`.
+   * A node whose event loop was blocked for this long reports it, and a leader steps down before it does anything else.
+   * Default `electionTimeoutMaxMs`.
    */
   readonly loopStallTimeoutMs: number;
   /**
-   * How long after a quorum was heard a leader may count on being the only one. Shortened by `maxClockDrift` and by what
-   * each follower states. Default 0.9 × `electionTimeoutMinMs`.
+   * How long after contact with a quorum the leader may assume that no other leader exists. Shortened by
+   * `maxClockDrift` and by the stickiness that each follower reports. Default 0.9 × `electionTimeoutMinMs`.
    */
   readonly leaderLeaseTimeoutMs: number;
-  /** By how much the speeds of two nodes' clocks may differ; shortens leases. Default 0.01, one percent. */
+  /** Maximum difference in clock rate between two nodes; shortens leases. Default 0.01, one percent. */
   readonly maxClockDrift: number;
-  /** Allows `consistency: 'lease'`. Leases rest on clocks, so they are asked for and not given. Default false. */
+  /** Allows `consistency: 'lease'`. Opt-in, because leases depend on clocks. Default false. */
   readonly enableLeasedReads: boolean;
-  /** `false`: linearizable reads go through the log, as writes do. Slower, and it needs no read index. Default true. */
+  /** `false`: linearizable reads go through the log like writes, which is slower than a read index. Default true. */
   readonly enableReadIndex: boolean;
   /**
-   * A leader that is removed has its successor stand for election at once. `false`: the others notice that it is gone by
-   * their election timeout. Default true.
+   * A removed leader tells its successor to campaign at once. `false`: the others wait for their election timeout.
+   * Default true.
    */
   readonly stepDownOnRemove: boolean;
-  /** Nodes with a higher `priority` stand for election earlier. Default false. */
+  /** Nodes with a higher `priority` campaign earlier. Default false. */
   readonly priorityElection: boolean;
   /** 0 to 100. Default 0. */
   readonly priority: number;
-  /** Entries in one append. Default 4096. */
+  /** Maximum entries per append. Default 4096. */
   readonly maxAppendEntries: number;
-  /** Bytes of entries in one append; one larger command still goes, alone. Default 1 MiB. */
+  /** Maximum bytes of entries per append; a larger command is sent alone. Default 1 MiB. */
   readonly maxAppendBytes: number;
-  /** Appends on their way to one follower. Default 64. */
+  /** Maximum appends in flight to one follower. Default 64. */
   readonly maxInflightAppends: number;
-  /** Bytes on their way to one follower. Default 16 MiB. */
+  /** Maximum bytes in flight to one follower. Default 16 MiB. */
   readonly maxInflightBytes: number;
   /** One append at a time. Default false. */
   readonly disablePipeline: boolean;
-  /** Proposals are refused with `RAFT_OVERLOADED` while more than this is not committed. Default 64 MiB. */
+  /** Proposals are rejected with `RAFT_OVERLOADED` while more than this is uncommitted. Default 64 MiB. */
   readonly maxUncommittedBytes: number;
-  /** Larger commands are refused with `RAFT_COMMAND_TOO_LARGE`. Default 1 MiB. */
+  /** Larger commands are rejected with `RAFT_COMMAND_TOO_LARGE`. Default 1 MiB. */
   readonly maxCommandBytes: number;
-  /** Calls of `apply` that wait at one time; more are refused with `RAFT_OVERLOADED`. Default 100 000. */
+  /** Maximum pending calls of `apply`; more are rejected with `RAFT_OVERLOADED`. Default 100 000. */
   readonly maxPendingProposals: number;
-  /** Proposals gathered for one write. Default 4096. */
+  /** Maximum proposals batched into one write. Default 4096. */
   readonly replicationBatchSize: number;
-  /** How long a leader waits for more proposals before it writes; each waits for as long at most. Default 0: not at all. */
+  /** Maximum time that the leader delays a proposal to batch it with later ones. Default 0: no delay. */
   readonly maxBatchDelayMs: number;
-  /** Recent entries kept in memory. Default 64 MiB. */
+  /** Size of the in-memory cache of recent entries. Default 64 MiB. */
   readonly logCacheBytes: number;
-  /** Entries since the last snapshot that call for a new one; 0 turns snapshots by entries and by bytes off. Default 10 000. */
+  /**
+   * Entries since the last snapshot that trigger a new one; 0 turns off both this and the size trigger. Default 10 000.
+   */
   readonly snapshotThreshold: number;
   /**
-   * The threshold is ignored until the log since the last snapshot has so many bytes, and as many as that snapshot. At twice
-   * as many, a snapshot is taken however few entries they are. Default 64 MiB.
+   * `snapshotThreshold` is ignored until the log since the last snapshot is at least this large, and at least as large
+   * as that snapshot. At twice that size, a snapshot is taken regardless of the entry count. Default 64 MiB.
    */
   readonly snapshotMinBytes: number;
-  /** A snapshot is also taken after this long, when there is anything new; 0 turns this off. Default 30 minutes. */
+  /** A snapshot is also taken after this long, if there are new entries; 0 turns this off. Default 30 minutes. */
   readonly snapshotIntervalMs: number;
   /** Bytes of one chunk of a snapshot, on disk and in a message. Default 1 MiB. */
   readonly snapshotChunkBytes: number;
-  /** Bytes of snapshots that one follower is sent per second; 0 is no limit. Default 0. */
+  /** Rate limit for sending a snapshot to one follower; 0 means no limit. Default 0. */
   readonly snapshotBytesPerSecond: number;
-  /** Entries kept after a snapshot, so that a follower a little behind needs none. Default 10 000. */
+  /** Entries kept after a snapshot, so that a slightly lagging follower can catch up from the log. Default 10 000. */
   readonly trailingLogs: number;
-  /** Bytes kept after a snapshot at most, also for a live follower that needs them. Default 64 MiB. */
+  /** Maximum bytes of log kept after a snapshot, even if a live follower needs more. Default 64 MiB. */
   readonly trailingBytes: number;
   /**
-   * How often the entries are dropped that a snapshot had to leave for a follower that was behind. 0: no entry is ever
-   * dropped, and the log grows for ever. Default one hour.
+   * How often to compact the entries that were kept for a lagging follower. 0 turns off all compaction, so the log
+   * grows without bound. Default one hour.
    */
   readonly compactionIntervalMs: number;
-  /** A client session that is silent for this long expires, by the clock of the cluster. Default one hour. */
+  /** A client session expires after this long without activity, in cluster time. Default one hour. */
   readonly sessionTtlMs: number;
   /** Default deadline of `apply`. Default 30 000. */
   readonly applyTimeoutMs: number;
@@ -94,13 +96,13 @@ export interface RaftTuning {
   /** Default deadline of `snapshot`. Default 300 000. */
   readonly snapshotTimeoutMs: number;
   /**
-   * How often the boot number is raised while the node runs: an old copy of its data is certain to be noticed when it is
-   * older than this. 0: only at each start. Default 10 minutes.
+   * How often a running node raises its boot epoch. A copy of its data that is older than this is always detected. 0:
+   * only at each start. Default 10 minutes.
    */
   readonly identityRenewalMs: number;
   /**
-   * Bytes of the log and the latest snapshot that are read again per second, to find what has become unreadable while the
-   * other members still have it. Each read counts as at least 64 KiB; 0 turns this off. Default 1 MiB.
+   * Rate at which the log and the latest snapshot are re-read, to detect corruption while the other members can still
+   * repair it. Each read counts as at least 64 KiB; 0 turns this off. Default 1 MiB.
    */
   readonly scrubBytesPerSecond: number;
   /**
@@ -108,39 +110,41 @@ export interface RaftTuning {
    * membership changes have room. At most a quarter of the disk; 0 turns it off. Default 128 MiB.
    */
   readonly diskReserveBytes?: number;
-  /** `false`: writes survive a crash of the process but not of the machine. Loud. Default true. */
+  /** `false`: writes survive a crash of the process but not of the machine. Logs a warning. Default true. */
   readonly syncWrites: boolean;
   /**
-   * Memory that the log, its queues and what is in flight may take. Proposals are refused with `RAFT_OVERLOADED` at nine
-   * tenths of it, and past it the node's health is `degraded`. Default 1 GiB.
+   * Memory limit for the log, its queues and messages in flight. Proposals are rejected with `RAFT_OVERLOADED` at 90 %
+   * of it, and above it the node's health is `degraded`. Default 1 GiB.
    */
   readonly maxMemoryBytes: number;
-  /** How often the health checks run by themselves; 0: only when `healthCheck()` is called. Default 10 000. */
+  /** Interval between health checks; 0 runs them only when `healthCheck()` is called. Default 10 000. */
   readonly healthCheckIntervalMs: number;
   /** A health check that takes longer has failed. Default 5 000. */
   readonly healthCheckTimeoutMs: number;
-  /** Rounds of checks that have to fail in a row before the node is `unhealthy`. Default 3. */
+  /** Consecutive failed rounds of checks before the node is `unhealthy`. Default 3. */
   readonly unhealthyThreshold: number;
-  /** Rounds that have to pass in a row before an `unhealthy` node is well again. Default 2. */
+  /** Consecutive passed rounds before an `unhealthy` node is healthy again. Default 2. */
   readonly healthyThreshold: number;
-  /** For how long a learner must have been healthy before it gets its vote by itself. Default 10 000; 0 waits for nothing. */
+  /** How long a learner must be healthy before it is promoted automatically; 0 means no wait. Default 10 000. */
   readonly stabilizationTimeMs: number;
   /** A learner that is further behind than this is not healthy. Default 250 entries. */
   readonly maxTrailingEntries: number;
-  /** A learner whose answer to a heartbeat is overdue by more than this is not healthy. Default 200. */
+  /** A learner whose heartbeat response is overdue by more than this is not healthy. Default 200. */
   readonly lastContactThresholdMs: number;
   /**
-   * Whether the leader removes members that are dead: `failed`, and silent for `autoRemoveAfterMs`. Never more than the
-   * rest can do without. Default false.
+   * Whether the leader removes dead members: `failed`, and without contact for `autoRemoveAfterMs`. It never removes
+   * more than the cluster can tolerate. Default false.
    */
   readonly deadServerCleanup: boolean;
-  /** Long enough for a reboot. 0: a member is removed as soon as its status is `failed`. Default 30 minutes. */
+  /**
+   * Set this long enough for a reboot. 0: a member is removed as soon as its status is `failed`. Default 30 minutes.
+   */
   readonly autoRemoveAfterMs: number;
-  /** Dead members are kept where fewer voters than this would be left. Default 3. */
+  /** Dead members are not removed if fewer voters than this would remain. Default 3. */
   readonly minQuorum: number;
-  /** The time that the speeds and percentiles in `stats()` are about: this long, up to twice as long. Default 15,000. */
+  /** Window of the rates and percentiles in `stats()`: they cover one to two periods. Default 15 000. */
   readonly statsPeriodMs: number;
-  /** Writes a line for every message, at level `debug`. Default false. */
+  /** Logs every message at level `debug`. Default false. */
   readonly logRaftDetails: boolean;
 }
 
@@ -150,5 +154,5 @@ export interface OptionChange {
   readonly to: Required<RaftTuning>[keyof RaftTuning];
 }
 
-/** What has changed, by the name of the option. Defaults that follow from another option change with it. */
+/** The changed options by name, including defaults that are derived from a changed option. */
 export type OptionChanges = { readonly [K in keyof RaftTuning]?: OptionChange };

@@ -4,52 +4,58 @@ import type { SnapshotMetadata } from '../contracts/messages.js';
 /**
  * - `created`: not started yet.
  * - `starting`: opening storage and transport, restoring the state machine.
- * - `running`: takes part, or waits for its cluster to form or to accept it.
- * - `stopping`: settles what is pending and closes.
- * - `stopped`: closed; it is not started again.
- * - `failed`: closed after an error that it could not go on from; the reason was logged and is in `failure`.
+ * - `running`: participating, or waiting for its cluster to bootstrap or to admit it.
+ * - `stopping`: finishing pending requests and closing.
+ * - `stopped`: closed; it cannot be started again.
+ * - `failed`: closed after a fatal error, which was logged and is in `failure`.
  */
 export type NodeState = 'created' | 'starting' | 'running' | 'stopping' | 'stopped' | 'failed';
 
 export interface CallOptions {
-  /** Aborts the call: with its reason while nothing was proposed, else with an indeterminate error. */
+  /** Aborts the call: with the signal's reason if nothing was proposed yet, otherwise with an indeterminate error. */
   readonly signal?: AbortSignal;
-  /** Milliseconds until the call gives up. Default: the option of the kind of call. */
+  /** Timeout in milliseconds. Default: the node's option for this kind of call. */
   readonly timeoutMs?: number;
 }
 
-/** A command that its caller numbers, to be able to repeat it: later, through another node, or from another process. */
+/**
+ * A session id and sequence number, with which a command can be retried safely: later, on another node, or from another
+ * process.
+ */
 export interface SessionCommand {
-  /** A name that no other client uses, such as a UUID: 1 to 128 printable ASCII characters without spaces. */
+  /** An id that no other client uses, such as a UUID: 1 to 128 printable ASCII characters without spaces. */
   readonly id: string;
-  /** From 1; the same number means the same command. */
+  /** Starts at 1. The same sequence number means the same command. */
   readonly sequence: number;
-  /** The answers to all commands up to this number are no longer needed. Default `sequence` − 128. */
+  /** The responses up to this sequence number are no longer needed. Default `sequence` − 128. */
   readonly acknowledged?: number;
 }
 
-/** What `apply` needs of a `ClientSession`. */
+/** The part of `ClientSession` that `apply` uses. */
 export interface NumberingSession {
   apply(command: never, options?: ApplyOptions): Promise<ApplyResult<unknown>>;
 }
 
 export interface ApplyOptions extends CallOptions {
-  /** Has the command applied exactly once, however often it is sent: by a `ClientSession` of this node, or as numbered. */
+  /**
+   * Applies the command exactly once, however often it is sent. Pass a `ClientSession` of this node, or an id and
+   * sequence number.
+   */
   readonly session?: NumberingSession | SessionCommand;
-  /** `false`: refuse with `RAFT_NOT_LEADER` unless this node leads. Default: forward to the leader. */
+  /** `false`: reject with `RAFT_NOT_LEADER` unless this node is the leader. Default: forward to the leader. */
   readonly forward?: boolean;
-  /** Fencing: refuse with `RAFT_TERM_MISMATCH` when the leader's term is not this one. */
+  /** Fencing: reject with `RAFT_TERM_MISMATCH` if the leader's term differs from this one. */
   readonly term?: number;
   /** W3C `traceparent` that travels with the command: see `Observer.traced`. */
   readonly trace?: string;
   /**
-   * The caller's own name for what it does, at most 126 printable ASCII characters without spaces: it travels with the
-   * command, and is in the lines that every node writes about it at level `debug`.
+   * The caller's id for this request: at most 126 printable ASCII characters without spaces. It is replicated with the
+   * command, and every node includes it in its `debug` logs about the command.
    */
   readonly requestId?: string;
 }
 
-/** What became of a command: committed at `index` in `term`, applied on this node with the result `value`. */
+/** The command was committed at `index` in `term`, and applied on this node with the result `value`. */
 export interface ApplyResult<R> {
   readonly value: R;
   readonly index: number;
@@ -61,13 +67,13 @@ export type Consistency = 'linearizable' | 'lease' | 'bounded' | 'local';
 export interface ReadOptions extends CallOptions {
   /**
    * - `linearizable`: reflects every write acknowledged anywhere before the call, on any node. Default.
-   * - `lease`: as linearizable, without asking anybody, while the leader's lease holds; only on the leader, and only with
-   *   `enableLeasedReads`.
+   * - `lease`: linearizable without a round trip while the leader's lease holds. Leader only; needs
+   * `enableLeasedReads`.
    * - `bounded`: no older than `maxStalenessMs`, on any node.
-   * - `local`: what this node has applied, which may be old.
+   * - `local`: this node's applied state, which may be stale.
    */
   readonly consistency?: Consistency;
-  /** For `bounded`: how old the answer may be at most, measured against the leader. Default 5 000. */
+  /** For `bounded`: the maximum staleness relative to the leader. Default 5 000. */
   readonly maxStalenessMs?: number;
   /** Waits until this index is applied here first: read-your-writes with the index of an `apply`. */
   readonly minIndex?: number;
@@ -75,7 +81,7 @@ export interface ReadOptions extends CallOptions {
 
 export interface ReadResult<A> {
   readonly value: A;
-  /** The index applied here when the state machine was asked. */
+  /** This node's applied index when the state machine was queried. */
   readonly index: number;
 }
 
@@ -89,49 +95,49 @@ export interface SnapshotResult {
 
 export interface BackupOptions extends CallOptions {
   /**
-   * `linearizable`, the default: holds every write that was acknowledged before the call, from any node. `local`: what
-   * this node has applied, also when no leader can be asked.
+   * `linearizable`, the default: contains every write that any node acknowledged before the call. `local`: this node's
+   * applied state; works without a leader.
    */
   readonly consistency?: 'linearizable' | 'local';
 }
 
 export interface StopOptions {
-  /** Waits for what is pending before closing. Default true. */
+  /** Waits for pending requests before closing. Default true. */
   readonly graceful?: boolean;
   /**
-   * How long to wait at most for a successor, and for what is pending: milliseconds. Default 5 000. Closing the storage comes
-   * on top: one that takes more than 30 s hangs, and `stop` rejects with `RAFT_TIMEOUT`.
+   * Maximum wait for the leadership transfer and pending requests, in milliseconds. Default 5 000. Closing the storage
+   * is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`.
    */
   readonly timeoutMs?: number;
 }
 
 /**
- * How long a member has been silent, in minimal election timeouts: less than 1 is `active`, less than 3 `inactive`, less
- * than 10 `suspected`, more is `failed`.
+ * Time since the last contact with a member, in minimum election timeouts: less than 1 is `active`, less than 3
+ * `inactive`, less than 10 `suspected`, more is `failed`.
  */
 export type NodeStatus = 'active' | 'inactive' | 'suspected' | 'failed';
 
 export interface NodeInfo extends Member {
   readonly role: Role;
   readonly suffrage: 'voter' | 'learner';
-  /** Follows from `lastContactMs`; of this node itself always `active`; null where it is not known. */
+  /** Derived from `lastContactMs`. Always `active` for this node; null if unknown. */
   readonly status: NodeStatus | null;
   /** Known on the leader; null elsewhere. */
   readonly matchIndex: number | null;
-  /** Entries behind the leader's log; null where it is not known. */
+  /** Entries behind the leader's log; null if unknown. */
   readonly lag: number | null;
-  /** For how long it has been behind, 0 while it is not; null where it is not known. */
+  /** How long the member has been behind; 0 if it is not, null if unknown. */
   readonly lagMs: number | null;
   /**
-   * Milliseconds since this node heard from it: on the leader every other member, from its election on; elsewhere only
-   * the leader. Null where it is not known.
+   * Milliseconds since the last message from the member; null if unknown. The leader tracks all members from its
+   * election on. Other nodes track only the leader.
    */
   readonly lastContactMs: number | null;
-  /** Of `@raft/core` on the member; null until it has introduced itself. */
+  /** The member's version of `@raft/core`; null until it has reported it. */
   readonly version: string | null;
   /** The highest feature level that its release supports; null until it has stated it. */
   readonly featureLevel?: number | null;
-  /** Where its administrators' interface is reached; null when it has none, or has not introduced itself. */
+  /** The URL of the member's admin API; null if it has none or has not reported it. */
   readonly adminUrl: string | null;
 }
 
@@ -156,12 +162,12 @@ export interface ClusterInfo {
   readonly activeNodes: number | null;
   /** The voters whose status is `active`, out of `clusterSize`. Only the leader knows; null elsewhere. */
   readonly healthyNodes: number | null;
-  /** The voters; during a change of them, the new ones. */
+  /** The number of voters; in a joint configuration, the new voters. */
   readonly clusterSize: number;
   /**
-   * Whether this node belongs to a working quorum. On the leader: a majority of the voters is `active`, during a change
-   * of them one of each set. Elsewhere: the leader is `active`, and it gives up without a quorum (unless `checkQuorum`
-   * is off); false means that this node hears no leader, not that there is none.
+   * Whether this node belongs to a working quorum. On the leader: a majority of the voters is `active` (of both sets in
+   * a joint configuration). Elsewhere: the leader is `active`, which implies a quorum unless `checkQuorum` is off.
+   * There, false means that this node has no contact with a leader, not that there is none.
    */
   readonly hasQuorum: boolean;
   /** The majority of `clusterSize`; 0 before there is a cluster. */
@@ -184,14 +190,14 @@ export interface Stats {
   readonly role: Role;
   readonly state: NodeState;
   /**
-   * Of this node: `active`, `suspected` while it runs without a quorum, `inactive` while it does not run, `failed` once it
-   * has.
+   * This node's status: `active`; `suspected` while it runs without a quorum; `inactive` while it is not running; or
+   * `failed`.
    */
   readonly status: NodeStatus;
   readonly term: number;
   readonly leaderId: string | null;
   readonly commitIndex: number;
-  /** What a leader has reported as committed, while this node still lacks a part of it. Absent otherwise. */
+  /** The leader's commit index, while this node's log has not reached it. Absent otherwise. */
   readonly leaderCommitIndex?: number;
   readonly lastApplied: number;
   readonly lastLogIndex: number;
@@ -204,7 +210,7 @@ export interface Stats {
   readonly snapshotTerm: number;
   /** Snapshots taken or installed since the start. */
   readonly snapshotsTotal: number;
-  /** Wall-clock milliseconds at which the latest snapshot was taken, here or where it came from; null without one. */
+  /** Wall-clock milliseconds at which the latest snapshot was taken, on this node or its sender; null without one. */
   readonly lastSnapshotAt: number | null;
   /** As in `ClusterInfo`. */
   readonly clusterSize: number;
@@ -218,37 +224,37 @@ export interface Stats {
   readonly failedOps: number;
   /** Commands applied on this node per second, over the last `statsPeriodMs`. */
   readonly operationsPerSecond: number;
-  /** The share of the last minute's commands that were rejected, 0 to 1. */
+  /** The fraction of the last minute's commands that were rejected, 0 to 1. */
   readonly errorRate: number;
   /**
-   * From a call of `apply` on this node to its result, over the last `statsPeriodMs` or twice that; 0 when there was none.
-   * Measured once for each write, by the call that waited longest.
+   * From a call of `apply` on this node to its result, over the last one to two `statsPeriodMs`; 0 without calls.
+   * Sampled once per write, from its slowest call.
    */
   readonly avgApplyLatencyMs: number;
   readonly applyLatencyP50Ms: number;
   readonly applyLatencyP95Ms: number;
   readonly applyLatencyP99Ms: number;
-  /** How long the storage takes for a write, over the same time. */
+  /** Storage write latency, over the same window. */
   readonly storageSyncP50Ms: number;
   readonly storageSyncP99Ms: number;
-  /** How late the event loop gets to a timer, over the same time. */
+  /** Event-loop delay, over the same window. */
   readonly loopDelayP99Ms: number;
-  /** Whether writes wait for the disk; if not, a power cut can lose acknowledged ones. */
+  /** Whether writes are synced to disk; if not, a power cut can lose acknowledged writes. */
   readonly syncWrites: boolean;
   /** Client sessions that are open. */
   readonly sessions: number;
-  /** Calls of `apply` on this node that have not settled. */
+  /** Pending calls of `apply` on this node. */
   readonly inflightProposals: number;
   /** Bytes appended by this leader and not committed. */
   readonly uncommittedBytes: number;
-  /** Memory that recent entries, callers' commands and what waits to be sent take: see `maxMemoryBytes`. */
+  /** Memory used by cached entries, pending commands and send queues: see `maxMemoryBytes`. */
   readonly memoryBytes: number;
   readonly uptimeMs: number;
   /** Wall-clock milliseconds; 0 before the start. */
   readonly startedAt: number;
 }
 
-/** What a snapshot is, and a name for it. */
+/** A snapshot's metadata and id. */
 export interface SnapshotInfo extends SnapshotMetadata {
   readonly id: string;
 }

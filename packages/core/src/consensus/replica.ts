@@ -34,11 +34,11 @@ import type { PeerIdentity } from './state/peer-identity.js';
 import { RaftState } from './state/raft-state.js';
 
 /**
- * One node's consensus, pure: inputs change the state in memory, `drain` says what has to happen in the world. It reads
- * no clock, does no I/O and draws randomness only from `options.random`: the same inputs give the same effects.
+ * One node's consensus as a pure state machine: inputs change the in-memory state, and `drain` returns the effects to
+ * execute. It reads no clock, does no I/O and uses only `options.random`, so the same inputs give the same effects.
  */
 export class Replica extends RaftState {
-  /** Until when this node is certainly the only leader, in monotonic milliseconds; in the past when it is not known. */
+  /** The end of the leader lease, in monotonic milliseconds; in the past if there is no lease. */
   get leaseUntil(): number {
     return leaseUntil(this);
   }
@@ -58,7 +58,7 @@ export class Replica extends RaftState {
     return this.options.checkQuorum ? Math.min(deadline, quorumDeadline) : deadline;
   }
 
-  // Inputs. Each moves time first, so that a leader that was held up finds out before it does anything else.
+  // Inputs. Each advances time first, so that a leader that was paused notices before it does anything else.
 
   tick(time: Time): void {
     this.advance(time);
@@ -67,13 +67,13 @@ export class Replica extends RaftState {
   }
 
   /**
-   * The first configuration, agreed on by all of its members: the first entry of every log, in term 1, in which there
-   * was no leader. `campaign`: stand for election at once, because the others will not.
+   * Appends the initial configuration, which all of its members have accepted. It is the first entry of every log, in
+   * term 1, which has no leader. `campaign`: campaign at once, because the others will not.
    */
   bootstrap(configuration: Configuration, campaign: boolean, time: Time): void {
     this.advance(time);
     if (this.log.lastIndex > 0) return;
-    // It may have voted for another founding member, and be in a later term, before it heard that all have accepted.
+    // This node may already be in a later term, having voted for an initial member that bootstrapped earlier.
     if (this.term === 0) this.setHardState(1, null);
     const proposal = { type: EntryType.config, data: encodeConfiguration(configuration) };
     appendToLog(this, EntryBlock.encode(1, 1, { clusterTime: 0, wallTime: 0 }, [proposal]));
@@ -91,30 +91,30 @@ export class Replica extends RaftState {
   receive(from: PeerIdentity, message: ConsensusMessage, time: Time): void {
     this.advance(time);
     if (isFromOtherCluster(this, message) || hasOtherIncarnation(this, from, message)) return;
-    // What is of another term says nothing about the life that follows this leader.
+    // Only a message of the current term identifies the boot that follows this leader.
     if (message.term === this.term) this.leadership?.heard(from, this.log.lastIndex + 1, time.now);
     dispatch(this, from.id, message);
   }
 
-  /** Appends proposals, when this node leads; they are settled by what `applyTo` later covers. */
+  /** Appends proposals if this node is the leader. Their outcome is known once `applyTo` covers them. */
   propose(proposals: readonly Proposal[], time: Time): ProposeOutcome {
     this.advance(time);
     return propose(this, proposals);
   }
 
-  /** Begins a change of the membership, when this node leads and nothing speaks against it. */
+  /** Starts a configuration change, if this node is the leader and the change is allowed. */
   changeMembership(target: MembershipTarget, time: Time): MembershipOutcome {
     this.advance(time);
     return changeMembership(this, target);
   }
 
-  /** Begins to hand leadership over; `target` null picks the voter that is furthest. */
+  /** Starts a leadership transfer. A null `target` picks the most up-to-date voter. */
   transferLeadership(target: string | null, time: Time): TransferOutcome {
     this.advance(time);
     return beginTransfer(this, target);
   }
 
-  /** Asks for an index that makes a read linearizable; answered once, in `reads`. */
+  /** Requests a read index. The result appears once in `reads`. */
   readIndex(id: number, time: Time): void {
     this.advance(time);
     requestRead(this, { from: null, id });
@@ -130,17 +130,17 @@ export class Replica extends RaftState {
     if (this.leadership !== null) this.leadership.commitMayAdvance = true;
   }
 
-  /** The answer to a log read; `blocks` is empty when the entries are gone. */
+  /** The result of a log read; `blocks` is empty if the entries were compacted. */
   logRead(peer: string, from: number, blocks: readonly EntryBlock[], time: Time): void {
     this.advance(time);
     const progress = this.leadership?.progress.get(peer);
     if (progress?.readingFrom !== from) return;
     progress.readingFrom = 0;
-    // The question may be that of an earlier leadership: what was replaced since is not to be sent.
+    // The read may date from an earlier term: entries that were replaced since must not be sent.
     progress.fetched = blocks.every(({ lastIndex, term }) => this.log.matches(lastIndex, term)) ? blocks : [];
   }
 
-  /** Entries after `end` that this node had until its storage was damaged, from another member. */
+  /** Restores entries after `end` that were lost to corruption and fetched from a peer. */
   restoreEntries(end: LogPosition, blocks: readonly EntryBlock[]): void {
     restoreEntries(this, end, blocks);
   }
@@ -150,7 +150,7 @@ export class Replica extends RaftState {
     this.advance(time);
     const progress = this.leadership?.progress.get(peer);
     if (progress === undefined || progress.state === 'snapshot') return;
-    // The question may be lost too; but a peer that is away is not asked more often than heartbeats go out.
+    // The probe may be lost too, but an unreachable peer is probed at most once per heartbeat interval.
     const isNew = progress.state === 'replicate';
     if (isNew || time.now - progress.sentAt >= this.options.heartbeatIntervalMs) progress.ask();
   }
@@ -162,13 +162,13 @@ export class Replica extends RaftState {
     if (progress?.state === 'snapshot') progress.becomeProbe();
   }
 
-  /** A chunk is kept, up to `offset`: tell the sender to go on. */
+  /** The snapshot is stored up to `offset`: requests the next chunk. */
   snapshotChunkStored(from: string, snapshotIndex: number, offset: number, time: Time): void {
     this.advance(time);
     snapshotChunkStored(this, from, snapshotIndex, offset);
   }
 
-  /** All chunks are on the disk and verified. False when the snapshot is no longer wanted. */
+  /** All chunks are stored and verified. Returns false if the snapshot is no longer needed. */
   installSnapshot(from: string, snapshot: SnapshotMetadata, time: Time): boolean {
     this.advance(time);
     return snapshotInstalled(this, from, snapshot);
@@ -179,30 +179,30 @@ export class Replica extends RaftState {
     this.installing = null;
   }
 
-  /** A snapshot of this node's own state is durable, and the entries up to `compactTo` are no longer wanted. */
+  /** A local snapshot is durable, and the entries up to `compactTo` are compactable. */
   snapshotTaken(snapshot: SnapshotMetadata, compactTo: number): void {
     if (snapshot.index <= (this.log.snapshot?.index ?? 0)) return;
     this.log.snapshotTaken(snapshot);
     this.compact(compactTo);
   }
 
-  /** The entries up to `index` are no longer wanted, and go a part at a time. */
+  /** Marks the entries up to `index` as compactable. They are removed in steps. */
   compact(index: number): void {
     compact(this, index);
   }
 
-  /** Takes over another timing while it runs. */
+  /** Changes the timing options at run time. */
   retime(timing: Timing, time: Time): void {
     this.advance(time);
     retime(this, timing);
   }
 
-  /** A restart would remember a promise of this length: from now on it may be given. */
+  /** This stickiness is now persisted, so it may be promised to leaders. */
   promiseStickiness(ms: number): void {
     Object.assign(this.options, { promisedStickinessMs: ms });
   }
 
-  /** Nothing but heartbeats is sent to these members until they are left out again. */
+  /** Sends only heartbeats to these members, until a later call omits them. */
   pauseReplication(peers: ReadonlySet<string>): void {
     this.pausedPeers = peers;
   }
@@ -212,13 +212,13 @@ export class Replica extends RaftState {
     Object.assign(this.options, { maxAppendBytes });
   }
 
-  /** Gives up leadership, or a candidacy; the others elect a new leader. */
+  /** Ends leadership or a candidacy; the others elect a new leader. */
   stepDown(reason: string, time: Time): void {
     this.advance(time);
     if (this.leadership !== null || this.campaign !== null) becomeFollower(this, this.term, null, reason);
   }
 
-  /** Takes everything that has to happen now. */
+  /** Returns and clears the pending effects. */
   drain(): Effects {
     const { leadership, writes } = this;
     this.log.cache.evict(this.options.logCacheBytes, Math.min(this.commit, writes.durableIndex));

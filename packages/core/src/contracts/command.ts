@@ -1,4 +1,4 @@
-/** The customary shape of a command: what shall happen, and with what. A state machine may take any other. */
+/** The conventional shape of a command. A state machine may use any other. */
 export interface Command<P = unknown> {
   readonly type: string;
   readonly payload: P;

@@ -4,31 +4,31 @@ export interface Member {
   readonly address: string;
   readonly port: number;
   /**
-   * The random name of the member's data, drawn at its first start. A node that was wiped has another one and is
-   * therefore not this member. Empty until the member was first contacted.
+   * The random id of the member's storage, generated at its first start. A wiped node has a different one, so it is not
+   * this member. Empty until the first contact with the member.
    */
   readonly incarnation: string;
   readonly metadata?: Readonly<Record<string, string>>;
-  /** A learner that becomes a voter as soon as it has caught up, whoever leads then. */
+  /** Marks a learner that any leader promotes to voter once it has caught up. */
   readonly promote?: boolean;
 }
 
 /**
- * Who takes part: an entry of the log, in effect from the moment it is appended (thesis 4.1).
- * While `oldVoters` is not null the configuration is joint: elections and commitment need a majority of both sets.
+ * The cluster membership: a log entry that takes effect when it is appended (thesis 4.1). While `oldVoters` is not null
+ * the configuration is joint: elections and commits need a majority of both sets.
  */
 export interface Configuration {
   /** Every id that occurs in any of the sets below, sorted by id. */
   readonly members: readonly Member[];
   /** The new (or only) voters, sorted. */
   readonly voters: readonly string[];
-  /** The voters being replaced while a change is under way, sorted; null outside of a change. */
+  /** The previous voters in a joint configuration, sorted; otherwise null. */
   readonly oldVoters: readonly string[] | null;
   /** Members that receive the log and never vote, sorted. */
   readonly learners: readonly string[];
-  /** Who was removed and not added again, the last 64 of them: their elections are ignored (thesis 4.2.3). */
+  /** The last 64 members that were removed and not added again. Their vote requests are ignored (thesis 4.2.3). */
   readonly removed?: readonly string[];
-  /** The random name of the cluster's founding: data of another cluster are told apart by it, whatever that is called. */
+  /** The cluster UUID, generated at bootstrap. It distinguishes clusters that have the same `clusterId`. */
   readonly origin?: string;
 }
 

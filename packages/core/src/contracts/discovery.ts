@@ -1,4 +1,4 @@
-/** Where a node can be reached, as a registry knows it. */
+/** A node's address, as listed in a registry. */
 export interface DiscoveredNode {
   readonly id: string;
   readonly address: string;
@@ -12,20 +12,23 @@ export type DiscoveryChange =
   | { readonly type: 'removed'; readonly node: DiscoveredNode };
 
 /**
- * Finds the addresses of nodes. It never decides who is a voter: only the replicated configuration does.
- * A registry that goes away is reported with `RAFT_DISCOVERY_UNAVAILABLE`, retried with backoff, and changes nothing.
+ * Finds the addresses of nodes. It never decides membership: only the replicated configuration does. An unavailable
+ * registry is reported with `RAFT_DISCOVERY_UNAVAILABLE` and retried with backoff; the cluster is not affected.
  */
 export interface Discovery {
   start(): Promise<void>;
   stop(): Promise<void>;
-  /** Announces this node, and keeps the announcement alive until `unregister` or `stop`. */
+  /** Registers this node, and keeps the registration alive until `unregister` or `stop`. */
   register(self: DiscoveredNode): Promise<void>;
   unregister(): Promise<void>;
   /**
-   * The nodes registered now, without the one that was registered through this instance. Somebody else under its name is
-   * among them.
+   * The registered nodes, except this instance's own registration. Another process registered under the same id is
+   * included.
    */
   getNodes(): Promise<DiscoveredNode[]>;
-  /** Changes as they happen, starting with an `added` for every node there is. Ends on `stop` or when `signal` aborts. */
+  /**
+   * Yields changes as they happen, starting with an `added` for every registered node. Ends on `stop` or when `signal`
+   * aborts.
+   */
   watch(options?: { readonly signal?: AbortSignal }): AsyncIterable<DiscoveryChange>;
 }

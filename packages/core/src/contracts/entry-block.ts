@@ -3,13 +3,15 @@ import { crc32 } from 'node:zlib';
 import { RaftError } from './errors.js';
 import { newerFormat } from './newer-format.js';
 
-/** What an entry is for. Unknown types are refused, so that a newer leader cannot make an older node skip one. */
+/**
+ * The kinds of log entry. Unknown types are rejected, so that a newer leader cannot make an older node skip an entry.
+ */
 export const EntryType = Object.freeze({
   /** A command of the state machine. */
   normal: 0,
   /** A configuration of the cluster. */
   config: 1,
-  /** The entry by which a new leader commits what it inherited (thesis 6.4). */
+  /** A new leader's first entry, which commits the entries of earlier terms (thesis 6.4). */
   noop: 2,
   /** An empty entry that a caller waits for. */
   barrier: 3,
@@ -22,7 +24,7 @@ export type EntryType = (typeof EntryType)[EntryTypeName];
 
 const highestType = EntryType.session;
 
-/** One position of the log. */
+/** One entry of the log. */
 export interface LogEntry {
   readonly index: number;
   readonly term: number;
@@ -37,7 +39,7 @@ export interface LogEntry {
   readonly trace: string;
 }
 
-/** An entry before it has a position. */
+/** An entry that has no index yet. */
 export interface Proposal {
   readonly type: EntryType;
   readonly data: Uint8Array;
@@ -74,8 +76,8 @@ export function entrySize(proposal: Proposal): number {
 }
 
 /**
- * Consecutive entries of one term as one immutable piece of bytes: what a leader encodes once is what goes to every
- * follower, into every log record, and back out of it.
+ * Consecutive entries of one term as one immutable buffer. The leader encodes it once; the same bytes are sent to every
+ * follower and stored in the log.
  */
 export class EntryBlock {
   readonly bytes: Buffer;
@@ -86,7 +88,7 @@ export class EntryBlock {
   readonly wallTime: number;
   /** Whether an entry has a trace. */
   readonly traced: boolean;
-  /** Where the last search for an entry ended. A block is applied in parts, and each begins where the one before ends. */
+  /** Cursor of the last entry lookup. A block is applied in consecutive parts, so the next lookup resumes here. */
   #passed = 0;
   #offset = blockHeaderBytes;
   #isLent = false;
@@ -109,12 +111,12 @@ export class EntryBlock {
     return this.bytes.length;
   }
 
-  /** False when the block was lent, and its bytes were changed. */
+  /** False if the bytes were modified after `lend`. */
   get isIntact(): boolean {
     return !this.#isLent || hasValidChecksum(this.bytes);
   }
 
-  /** Makes a block of at least one proposal, to stand at `firstIndex`. */
+  /** Encodes one or more proposals as a block that starts at `firstIndex`. */
   static encode(firstIndex: number, term: number, times: BlockTimes, proposals: readonly Proposal[]): EntryBlock {
     let size = blockHeaderBytes;
     for (const proposal of proposals) size += entrySize(proposal);
@@ -165,7 +167,10 @@ export class EntryBlock {
     if (offset !== this.bytes.length) throw corrupt('its entries do not fill it');
   }
 
-  /** The entries from `from` to `to`, both within the block. With `copy`, their data can be changed without changing it. */
+  /**
+   * The entries from `from` to `to`, both within the block. With `copy`, modifying their data does not affect the
+   * block.
+   */
   entries(from = this.firstIndex, to = this.lastIndex, copy = false): LogEntry[] {
     const result: LogEntry[] = [];
     const bytes = copy ? Buffer.from(this.payload(from, to)) : this.bytes;
@@ -194,7 +199,7 @@ export class EntryBlock {
     return this.entries(from, to);
   }
 
-  /** The bytes of the entries from `from` to `to`, however they were cut into blocks. */
+  /** The bytes of the entries from `from` to `to`, independent of block boundaries. */
   payload(from: number, to: number): Buffer {
     const start = this.offsetOf(from);
     return this.bytes.subarray(start, to === this.lastIndex ? this.byteLength : this.offsetOf(to + 1));
@@ -210,7 +215,7 @@ export class EntryBlock {
     return false;
   }
 
-  /** The part from `from` to `to`, both within the block, as a block of its own. The whole is returned as it is. */
+  /** The entries from `from` to `to`, both within the block, as a block. Returns this block for the full range. */
   slice(from: number, to: number): EntryBlock {
     if (from === this.firstIndex && to === this.lastIndex) return this;
     const start = this.offsetOf(from);
@@ -228,7 +233,7 @@ export class EntryBlock {
     return new EntryBlock(bytes);
   }
 
-  /** The part from `from` on that keeps to the limits, and has one entry at least. */
+  /** The longest slice from `from` that fits the limits, with at least one entry. */
   within(from: number, maxEntries: number, maxBytes: number): EntryBlock {
     if (from === this.firstIndex && this.count <= maxEntries && this.byteLength <= maxBytes) return this;
     const last = Math.min(this.lastIndex, from + maxEntries - 1);

@@ -1,10 +1,10 @@
-/** What is fixed for a code: whether repeating the call can help, whether the node is done for, and the HTTP status. */
+/** The defaults of an error code: its flags and its HTTP status. */
 interface CodeTraits {
   readonly retryable?: true;
   readonly fatal?: true;
   readonly indeterminate?: true;
   readonly httpStatus: number;
-  /** The details have `problems`: all that is wrong, each in a sentence. */
+  /** The details include `problems`, a list with one sentence per problem. */
   readonly listsProblems?: true;
 }
 
@@ -68,20 +68,20 @@ const traits = {
 /** Stable across major versions; the messages are not. */
 export type RaftErrorCode = keyof typeof traits;
 
-/** Every code there is. */
+/** All error codes. */
 export const raftErrorCodes: readonly RaftErrorCode[] = Object.freeze(Object.keys(traits) as RaftErrorCode[]);
 
 export interface RaftErrorOptions {
   readonly cause?: unknown;
   /** Plain data that helps the caller decide: ids, indexes, limits. */
   readonly details?: Readonly<Record<string, unknown>>;
-  /** Overrides what is fixed for the code, where one code covers both outcomes. */
+  /** Overrides the code's default, where one code covers both cases. */
   readonly retryable?: boolean;
   readonly indeterminate?: boolean;
   readonly fatal?: boolean;
 }
 
-/** How an error travels: over HTTP, between nodes, into logs. */
+/** The serialized form of an error: for HTTP, peers and logs. */
 export interface RaftErrorJson {
   readonly code: RaftErrorCode;
   readonly message: string;
@@ -91,28 +91,28 @@ export interface RaftErrorJson {
   readonly indeterminate: boolean;
 }
 
-/** Found on every instance, so that errors of another installed copy are recognised. */
+/** Set on every instance, so that errors from another installed copy are recognised. */
 const brand = Symbol.for('@raft/core/RaftError');
 
 const fixed = { writable: false, configurable: false };
 
 /**
- * Nobody changes what an error says. It is not frozen, because loggers put marks of their own on what they write: pino
- * throws where it cannot.
+ * Makes the existing fields read-only. The error is not frozen, because pino marks the errors it logs and throws if it
+ * cannot.
  */
 function fix(error: RaftError): void {
   for (const name of Object.getOwnPropertyNames(error)) if (name !== 'stack') Object.defineProperty(error, name, fixed);
 }
 
-/** The one class of error that the packages throw. Immutable. */
+/** The base class of all errors that the packages throw. Immutable. */
 export class RaftError extends Error {
   readonly code: RaftErrorCode;
   readonly details: Readonly<Record<string, unknown>>;
-  /** Repeating the call may succeed and cannot do the work twice. */
+  /** A retry may succeed and cannot apply the operation twice. */
   readonly retryable: boolean;
-  /** The node cannot go on; repeating is pointless until an operator acts. */
+  /** The node cannot continue; a retry is pointless until an operator acts. */
   readonly fatal: boolean;
-  /** The work may have been done, or may still be. */
+  /** The operation may have taken effect, or may still. */
   readonly indeterminate: boolean;
   readonly httpStatus: number;
 
@@ -132,10 +132,12 @@ export class RaftError extends Error {
     if (new.target === RaftError) fix(this);
   }
 
-  /** The code that a subclass stands for, and a field that its errors have. */
+  /** For a subclass: its code, and a field that its instances have. */
   protected static readonly only: { readonly code: RaftErrorCode; readonly field?: string } | null = null;
 
-  /** Of a subclass: every error with its code and fields, also one of another process or another installed copy. */
+  /**
+   * A subclass matches every error with its code and fields, including those from another process or installed copy.
+   */
   static override [Symbol.hasInstance](value: unknown): boolean {
     if (typeof value !== 'object' || value === null || !(brand in value)) return false;
     const { only } = this;
@@ -143,18 +145,18 @@ export class RaftError extends Error {
     return 'code' in value && value.code === only.code && (only.field === undefined || only.field in value);
   }
 
-  /** An assertion that failed: a bug in this package. */
+  /** A failed assertion: a bug in this package. */
   static internal(what: string): RaftError {
     return new RaftError('RAFT_INTERNAL', `a bug in @raft/core: ${what}. Please report it with the log of this node`);
   }
 
-  /** The error itself when it is one, else one with code `RAFT_INTERNAL`, or `fallback`, and `value` as its cause. */
+  /** Returns `value` if it is a `RaftError`; otherwise wraps it as the cause of an error with the code `fallback`. */
   static from(value: unknown, fallback: RaftErrorCode = 'RAFT_INTERNAL'): RaftError {
     if (value instanceof RaftError) return value;
     return new RaftError(fallback, messageOf(value), { cause: value });
   }
 
-  /** The error that `toJSON` was called on, in another process; an unknown code becomes `RAFT_INTERNAL`. */
+  /** The inverse of `toJSON`. An unknown code becomes `RAFT_INTERNAL`. */
   static fromJSON(json: Omit<RaftErrorJson, 'fatal'> & { readonly fatal?: boolean }): RaftError {
     const { code, message, details, retryable, indeterminate, fatal } = json;
     const options = {
@@ -178,7 +180,7 @@ export class RaftError extends Error {
   }
 }
 
-/** Anything can be thrown, also what has no form as text. */
+/** Any value can be thrown, including one that cannot be converted to a string. */
 function messageOf(value: unknown): string {
   if (value instanceof Error) return value.message;
   try {
@@ -195,7 +197,7 @@ interface NotLeaderDetails {
   readonly leaderAddress: string | null;
 }
 
-/** This node does not lead. The work was definitely not done. */
+/** This node is not the leader. The operation had no effect. */
 export class NotLeaderError extends RaftError {
   protected static override readonly only = { code: 'RAFT_NOT_LEADER', field: 'leaderId' } as const;
   readonly nodeId: string;
@@ -222,13 +224,13 @@ function whoLeads({ nodeId, leaderId }: NotLeaderDetails): string {
 interface NoQuorumDetails {
   /** Voters that a quorum needs; 0 before there is a cluster. */
   readonly required: number;
-  /** Voters that are heard; null where only the leader knows, and this node hears none. */
+  /** Reachable voters; null if this node has no contact with a leader, which alone knows them. */
   readonly available: number | null;
-  /** The ids of those that are not; null likewise. */
+  /** The ids of the unreachable voters; null in the same case. */
   readonly missing: readonly string[] | null;
 }
 
-/** Too few voters are heard for anything to be committed. Nothing was done. */
+/** Too few voters are reachable to commit. The operation had no effect. */
 export class NoQuorumError extends RaftError {
   protected static override readonly only = { code: 'RAFT_NO_QUORUM', field: 'required' } as const;
   readonly required: number;
@@ -245,7 +247,7 @@ export class NoQuorumError extends RaftError {
   }
 }
 
-/** Nobody leads, as far as this node knows. The work was definitely not done. */
+/** This node knows of no leader. The operation had no effect. */
 export class NoLeaderError extends RaftError {
   protected static override readonly only = { code: 'RAFT_NO_LEADER' } as const;
 
@@ -259,7 +261,7 @@ export class NoLeaderError extends RaftError {
   }
 }
 
-/** Leadership was lost while the work was under way. */
+/** Leadership was lost while the operation was in progress. */
 export class LeadershipLostError extends RaftError {
   protected static override readonly only = { code: 'RAFT_LEADERSHIP_LOST' } as const;
 
@@ -270,7 +272,7 @@ export class LeadershipLostError extends RaftError {
   }
 }
 
-/** The deadline passed: `indeterminate` when the work may still be done. */
+/** The deadline passed. `indeterminate` if the operation may still take effect. */
 export class TimeoutError extends RaftError {
   protected static override readonly only = { code: 'RAFT_TIMEOUT' } as const;
 
@@ -286,7 +288,7 @@ interface StaleTermDetails {
   readonly receivedTerm: number;
 }
 
-/** A request was made of the leader of a term that is over. Nothing was done. */
+/** The request was for the leader of an earlier term. It had no effect. */
 export class StaleTermError extends RaftError {
   protected static override readonly only = { code: 'RAFT_STALE_TERM', field: 'currentTerm' } as const;
   readonly currentTerm: number;
@@ -327,7 +329,7 @@ function noQuorumMessage({ required, available, missing }: NoQuorumDetails): str
 
 const rejectionBrand = Symbol.for('@raft/core/CommandRejected');
 
-/** Thrown by a state machine's `apply` to refuse a command: deterministically, on every node alike. */
+/** Thrown by a state machine's `apply` to reject a command. The decision must be deterministic. */
 export class CommandRejected extends Error {
   /** Plain data for the caller, the same on every node. */
   readonly reason: unknown;
@@ -365,9 +367,9 @@ export const isNoLeaderError = (value: unknown): boolean => hasCode(value, 'RAFT
 export const isNoQuorumError = (value: unknown): boolean => hasCode(value, 'RAFT_NO_QUORUM');
 export const isStaleTermError = (value: unknown): boolean => hasCode(value, 'RAFT_STALE_TERM');
 
-/** Whether repeating the call may help and cannot do the work twice: the one classifier that everything uses. */
+/** Whether a retry may succeed and cannot apply the operation twice. All retry logic uses this. */
 export const isRetryable = (value: unknown): boolean => value instanceof RaftError && value.retryable;
-/** Whether the node cannot go on. */
+/** Whether the node cannot continue. */
 export const isFatal = (value: unknown): boolean => value instanceof RaftError && value.fatal;
-/** Whether the work may have been done, or may still be. */
+/** Whether the operation may have taken effect, or may still. */
 export const isIndeterminate = (value: unknown): boolean => value instanceof RaftError && value.indeterminate;

@@ -1,7 +1,7 @@
-/** Writes one line: structured fields first, then the sentence. */
+/** Logs one line: structured fields first, then the message. */
 export type LogMethod = (fields: Readonly<Record<string, unknown>>, message: string) => void;
 
-/** The shape of a pino logger, so that one can be handed in as it is. Silent by default. */
+/** A subset of pino's interface, so a pino logger can be passed as is. Silent by default. */
 export interface Logger {
   readonly trace: LogMethod;
   readonly debug: LogMethod;
@@ -17,7 +17,7 @@ export type LoggerLike = Omit<Logger, 'child'> & Partial<Pick<Logger, 'child'>>;
 
 const silent: LogMethod = () => {};
 
-/** Discards everything: the default of every part. */
+/** Discards everything: the default logger. */
 export const silentLogger: Logger = Object.freeze({
   trace: silent,
   debug: silent,
@@ -41,7 +41,10 @@ const consoleLogger: LoggerLike = {
   error: printed('error'),
 };
 
-/** The logger itself if it has `child`, or else a wrapper that has. Of `console`, only `info`, `warn` and `error` are used. */
+/**
+ * Returns the logger if it has `child`, or else a wrapper that adds it. For `console`, only `info`, `warn` and `error`
+ * are used.
+ */
 export function toLogger(given: LoggerLike): Logger {
   if (given === console) return withBindings(consoleLogger, {});
   return hasChild(given) ? given : withBindings(given, {});

@@ -1,7 +1,7 @@
 import type { Configuration, Member } from './configuration.js';
 import type { EntryBlock } from './entry-block.js';
 
-/** Asks for a vote, or with `preVote` whether one would be granted (thesis 9.6). */
+/** Requests a vote or, with `preVote`, asks whether one would be granted (thesis 9.6). */
 export interface VoteRequest {
   readonly type: 'voteRequest';
   /** The candidate's term; for a pre-vote the term it would campaign in. */
@@ -15,7 +15,7 @@ export interface VoteRequest {
 
 export interface VoteResponse {
   readonly type: 'voteResponse';
-  /** For a granted pre-vote the term asked for, else the voter's own term. */
+  /** The requested term for a granted pre-vote; otherwise the voter's own term. */
   readonly term: number;
   readonly preVote: boolean;
   readonly granted: boolean;
@@ -29,7 +29,7 @@ export interface AppendRequest {
   readonly prevTerm: number;
   /** The leader's commit index. */
   readonly commit: number;
-  /** The newest heartbeat round the leader had begun when it sent this; echoed, and so confirms the round. */
+  /** The leader's latest heartbeat round. The response echoes it, which confirms the round. */
   readonly round: number;
   /** Consecutive entries from `prevIndex + 1`. */
   readonly blocks: readonly EntryBlock[];
@@ -40,9 +40,9 @@ export interface AppendResponse {
   readonly term: number;
   readonly round: number;
   readonly accepted: boolean;
-  /** Accepted: everything up to here is durable and equal to the leader's log. Refused: the `prevIndex` refused. */
+  /** Accepted: the log is durable and matches the leader's up to here. Rejected: the request's `prevIndex`. */
   readonly index: number;
-  /** Refused: the last position where the follower's log can agree with the leader's (§5.3). Else 0. */
+  /** Rejected: the last position at which the follower's log can match the leader's (§5.3). Otherwise 0. */
   readonly hintIndex: number;
   readonly hintTerm: number;
 }
@@ -50,7 +50,7 @@ export interface AppendResponse {
 export interface HeartbeatRequest {
   readonly type: 'heartbeatRequest';
   readonly term: number;
-  /** Never past what the receiver is known to hold, so that it needs no log check. */
+  /** At most the receiver's match index, so that it needs no log check. */
   readonly commit: number;
   readonly round: number;
 }
@@ -59,16 +59,16 @@ export interface HeartbeatResponse {
   readonly type: 'heartbeatResponse';
   readonly term: number;
   readonly round: number;
-  /** For how many milliseconds from the heartbeat on its sender helps nobody else to lead; what a lease rests on. */
+  /** For how many milliseconds after the heartbeat the sender will not vote or campaign. Leases depend on this. */
   readonly stickinessMs: number;
 }
 
-/** What a snapshot is, apart from its bytes. */
+/** Describes a snapshot, without its data. */
 export interface SnapshotMetadata {
   /** The last entry whose effects the snapshot contains, and its term. */
   readonly index: number;
   readonly term: number;
-  /** The committed configuration as of `index`, and the entry that brought it. */
+  /** The committed configuration as of `index`, and the index of its entry. */
   readonly configuration: Configuration;
   readonly configurationIndex: number;
   /** Cluster time of the entry at `index`. */
@@ -95,7 +95,7 @@ export interface SnapshotResponse {
   readonly type: 'snapshotResponse';
   readonly term: number;
   readonly round: number;
-  /** The snapshot that the answer is about. */
+  /** The snapshot that this response refers to. */
   readonly snapshotIndex: number;
   /** The offset that the receiver wants next; the snapshot's size once it has everything. */
   readonly offset: number;
@@ -109,11 +109,11 @@ export interface TimeoutNowRequest {
   readonly term: number;
 }
 
-/** Asks the leader for an index that a linearizable read has to wait for (thesis 6.4). */
+/** Asks the leader for the index that a linearizable read must wait for (thesis 6.4). */
 export interface ReadIndexRequest {
   readonly type: 'readIndexRequest';
   readonly term: number;
-  /** Chosen by the sender, echoed in the answer. */
+  /** Chosen by the sender, echoed in the response. */
   readonly id: number;
 }
 
@@ -121,7 +121,7 @@ export interface ReadIndexResponse {
   readonly type: 'readIndexResponse';
   readonly term: number;
   readonly id: number;
-  /** The index, or 0 when the asked node does not lead and the read was not served. */
+  /** The read index, or 0 if the responder is not the leader. */
   readonly index: number;
 }
 
@@ -139,11 +139,11 @@ export type ConsensusMessage =
   | ReadIndexRequest
   | ReadIndexResponse;
 
-/** Commands on their way from another node to the leader. Accepted or refused as a whole. */
+/** Commands forwarded to the leader. Accepted or rejected as a whole. */
 export interface ProposeRequest {
   readonly type: 'proposeRequest';
   readonly id: number;
-  /** Refused when the leader's term is another one; 0 accepts any. */
+  /** The request is rejected if the leader's term differs; 0 accepts any term. */
   readonly term: number;
   readonly commands: readonly ForwardedCommand[];
 }
@@ -162,7 +162,7 @@ export interface ProposeResponse {
   readonly id: number;
   readonly term: number;
   readonly firstIndex: number;
-  /** Empty when accepted; else the JSON form of a `RaftError`. Refused commands were definitely not appended. */
+  /** Empty if accepted; otherwise the JSON form of a `RaftError`. Rejected commands were definitely not appended. */
   readonly error: string;
 }
 
@@ -182,30 +182,30 @@ export interface CallResponse {
   readonly error: string;
 }
 
-/** The first configuration, on its way to be accepted by all of its members. */
+/** A proposed initial configuration, which all of its members must accept. */
 export interface FormationProposal {
   /** Later proposals have higher ids. */
   readonly id: string;
-  /** Empty where only the id matters: the sender takes part in no proposal with a lower one. */
+  /** Empty if only the id matters: the sender rejects all proposals with a lower id. */
   readonly members: readonly Member[];
 }
 
 /**
- * The formation of a cluster: `query` asks where the receiver stands, `status` answers, `propose` asks it to accept the
- * proposal, `commit` says that all members have accepted it.
+ * The bootstrap protocol: `query` requests the receiver's state, `status` responds, `propose` asks it to accept the
+ * proposal, and `commit` announces that all members have accepted it.
  */
 export interface FormationMessage {
   readonly type: 'formation';
   readonly phase: 'query' | 'status' | 'propose' | 'commit';
-  /** Where the sender stands: has accepted nothing, has accepted `proposal`, or belongs to a cluster. */
+  /** The sender has accepted nothing, has accepted `proposal`, or belongs to a cluster. */
   readonly state: 'fresh' | 'accepted' | 'formed';
-  /** What is proposed, or the highest proposal that the sender knows of and takes part in; null when there is none. */
+  /** The proposal, or the highest one that the sender knows of and is part of; null if there is none. */
   readonly proposal: FormationProposal | null;
-  /** The members that the sender would found a cluster with, or has now, sorted. */
+  /** The sender's initial members, or its current members, sorted. */
   readonly peers: readonly string[];
 }
 
-/** Everything that nodes say to each other. */
+/** All messages between nodes. */
 export type Message =
   | ConsensusMessage
   | ProposeRequest
@@ -217,8 +217,8 @@ export type Message =
 export type MessageType = Message['type'];
 
 /**
- * Messages that must not wait for each other travel in lanes: `control` is small and urgent (votes, heartbeats), `log`
- * carries entries in order, `snapshot` carries bulk. Order is kept within a lane only.
+ * Lanes prevent head-of-line blocking: `control` carries small, urgent messages (votes, heartbeats), `log` carries
+ * entries, and `snapshot` carries bulk data. Order is preserved only within a lane.
  */
 export type Lane = 'control' | 'log' | 'snapshot';
 

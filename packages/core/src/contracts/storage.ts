@@ -4,7 +4,7 @@ export interface KeyValue {
   readonly value: Uint8Array;
 }
 
-/** One step of a batch. `deleteRange` removes every key with `start <= key < end`. */
+/** One operation of a batch. `deleteRange` removes every key with `start <= key < end`. */
 export type BatchOp =
   | { readonly type: 'set'; readonly key: Uint8Array; readonly value: Uint8Array }
   | { readonly type: 'delete'; readonly key: Uint8Array }
@@ -26,28 +26,28 @@ export interface RangeOptions {
 }
 
 export interface DiskSpace {
-  /** What this process may still write. */
+  /** Bytes available to this process. */
   readonly freeBytes: number;
   readonly totalBytes: number;
 }
 
 /**
- * An ordered byte-key, byte-value store with atomic batches: everything that a node must remember is kept over this
- * contract by core, so that an implementation is small.
+ * An ordered key-value store of bytes with atomic batches. Core builds all of a node's persistence on this contract, so
+ * an implementation is small.
  *
- * - Keys have 1 to 1,024 bytes; the ends of a range may be empty. What breaks this, or is no `Uint8Array`, is refused with
- *   `RAFT_STORAGE_UNAVAILABLE` and `retryable: false` before anything is touched; so is a store that is not open.
- * - Operations issued one after another take effect in that order, also when the caller does not await each.
- * - A batch is atomic: after a crash all of it is there or nothing of it.
- * - The arrays handed in belong to the caller again once the promise settles; the arrays handed out belong to the
- *   caller, and later writes never change them.
- * - A write that rejects with anything but `RAFT_STORAGE_UNAVAILABLE` (nothing was written, the store is intact) leaves
- *   the disk's state unknown: the store refuses every later write with `RAFT_STORAGE_FAILED` until it is reopened.
- * - A store that is open refuses to be opened a second time, by this process or another, with
- *   `RAFT_STORAGE_UNAVAILABLE`, by a lock that the kernel releases when its holder dies.
+ * - Keys have 1 to 1,024 bytes; range bounds may be empty. Invalid arguments, and calls on a store that is not open, are
+ *   rejected with `RAFT_STORAGE_UNAVAILABLE` and `retryable: false`, without any change.
+ * - Operations take effect in the order they were issued, even if the caller does not await each.
+ * - A batch is atomic, also across a crash.
+ * - The caller may reuse the arrays it passed in once the promise settles. Returned arrays belong to the caller, and
+ *   later writes never change them.
+ * - A write that fails with `RAFT_STORAGE_UNAVAILABLE` wrote nothing. Any other failure leaves the on-disk state unknown:
+ *   the store then rejects every write with `RAFT_STORAGE_FAILED` until it is reopened.
+ * - Opening a store that is already open, in any process, fails with `RAFT_STORAGE_UNAVAILABLE`. The lock must be one
+ *   that the kernel releases when its holder dies.
  */
 export interface Storage {
-  /** What it is and where, such as `SQLite storage /data/node-1.db`: errors about its records begin with it. */
+  /** Kind and location, such as `SQLite storage /data/node-1.db`. Used as the prefix of errors about its records. */
   readonly name?: string;
   /**
    * Opens or creates the store. Rejects with a `RaftError` that says what to do; nothing stays open then.
@@ -61,21 +61,21 @@ export interface Storage {
    * after a restart, until `acceptLoss` has resolved. Opens an intact store as `open` does.
    */
   openDamaged?(): Promise<void>;
-  /** Call on the open store once the loss is dealt with: `open` succeeds again. Durable when it resolves. */
+  /** Call on the open store once the loss is handled: `open` succeeds again. Durable when it resolves. */
   acceptLoss?(): Promise<void>;
-  /** Waits for what was issued before, then closes. Idempotent. */
+  /** Waits for pending operations, then closes. Idempotent. */
   close(): Promise<void>;
   /** The value at `key`, `undefined` when there is none. An empty value is a value. */
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
   set(key: Uint8Array, value: Uint8Array, options?: WriteOptions): Promise<void>;
   /** Removes `key`; nothing happens when it is not there. */
   delete(key: Uint8Array, options?: WriteOptions): Promise<void>;
-  /** Applies the steps in order, atomically. An empty batch with `sync` makes earlier writes durable. */
+  /** Applies the operations in order, atomically. An empty batch with `sync` makes earlier writes durable. */
   batch(ops: readonly BatchOp[], options?: WriteOptions): Promise<void>;
   /** The pairs with `start <= key < end`, ascending unless `reverse`; an empty or inverted range gives none. */
   getRange(start: Uint8Array, end: Uint8Array, options?: RangeOptions): Promise<KeyValue[]>;
-  /** How much room there is where the store lies, for the node's health; `diskSpaceAt(path)` knows it of a folder. */
+  /** Space on the store's disk, for the node's health. `diskSpaceAt(path)` implements it for a directory. */
   diskSpace?(): Promise<DiskSpace>;
-  /** Gives back to the file system what was removed; other operations wait. Space is reused anyway. */
+  /** Returns freed space to the file system, blocking other operations. Freed space is reused even without this. */
   compact?(): Promise<void>;
 }

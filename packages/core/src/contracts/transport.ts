@@ -17,15 +17,15 @@ export interface Sender {
   readonly incarnation: string;
 }
 
-/** Who this node is: stated in every handshake. */
+/** This node's identity, sent in every handshake. */
 export interface LocalIdentity {
   readonly clusterId: string;
   readonly nodeId: string;
-  /** Which data the node runs with, and since when: a word that means nothing to a transport. New at every start. */
+  /** Identifies the node's storage and its current boot. Opaque to the transport; new at every start. */
   readonly incarnation: string;
 }
 
-/** What a node gives to its transport at start. None of the callbacks throws. */
+/** What a node passes to its transport at start. The callbacks never throw. */
 export interface TransportContext {
   readonly identity: LocalIdentity;
   readonly clock: Clock;
@@ -54,20 +54,20 @@ export interface Traffic {
   readonly bytes: number;
 }
 
-/** How it stands between this node and another one. */
+/** The state of the connections to one peer. */
 export interface PeerTransportStats {
   readonly id: string;
   /** There is a connection to it. */
   readonly reachable: boolean;
   /** Connections that were made after the first one, in all lanes. */
   readonly reconnects: number;
-  /** Bytes that wait to be sent. */
+  /** Bytes queued for sending. */
   readonly queuedBytes: number;
-  /** `open`: connections for entries and snapshots are not tried for a while, because they failed several times in a row. */
+  /** `open`: the log and snapshot lanes are not dialled for a while, after several consecutive failures. */
   readonly circuit: 'closed' | 'open' | 'half-open';
 }
 
-/** What a transport has done since its start: for metrics. A type of message that was never carried is absent. */
+/** Transport metrics since the start. Message types that were never carried are absent. */
 export interface TransportStats {
   readonly sent: { readonly [T in MessageType]?: Traffic };
   readonly received: { readonly [T in MessageType]?: Traffic };
@@ -76,38 +76,36 @@ export interface TransportStats {
 }
 
 /**
- * Carries messages between nodes. At most once, in order within a lane, possibly never: consensus repeats what matters.
+ * Carries messages between nodes: at most once, and in order within a lane. Messages may be lost; consensus retries.
  *
- * - `send` never throws and never blocks; what cannot be sent is dropped and reported by `onUnreachable`. The queue of
- *   each peer and lane is bounded in bytes.
+ * - `send` never throws and never blocks. A message that cannot be sent is dropped and reported by `onUnreachable`. The
+ *   queue of each peer and lane is bounded in bytes.
  * - A message is delivered only when both sides agree on protocol version, cluster id and each other's node id.
- * - A peer without a known address is answered over the address stated in its own handshake.
- * - Hostile or damaged bytes close the connection they came from, with a logged reason, and nothing else.
+ * - Responses to a peer without a known address go to the address in its handshake.
+ * - Hostile or corrupt input closes only the connection it came from, and the reason is logged.
  */
 export interface Transport {
-  /**
-   * The longest message that it carries, in bytes; a node is refused whose commands would not fit. Absent: any length.
-   */
+  /** Maximum message size in bytes. A node whose commands would not fit rejects its options. Absent: no limit. */
   readonly maxMessageBytes?: number;
   /** Listens. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it cannot; nothing stays open then. */
   start(context: TransportContext): Promise<void>;
-  /** Sends what is queued if that takes no waiting, closes every connection, and calls nothing afterwards. Idempotent. */
+  /** Sends queued messages if it can without waiting, and closes every connection. No callback follows. Idempotent. */
   stop(): Promise<void>;
   send(to: string, message: Message): void;
   /**
-   * What was sent so far leaves now, and then `done` is called, at once or later: what follows may hold this thread up,
-   * as a synchronous write to a disk does, and the peers can work meanwhile. Optional: without it, messages leave when
-   * the transport likes.
+   * Sends queued messages now, then calls `done`, synchronously or later. The node calls it before work that may block
+   * the thread, such as a synchronous disk write, so that peers can work meanwhile. Absent: the transport decides when
+   * to send.
    */
   flush?(done: () => void): void;
   /** Makes a peer known, or changes its address. */
   addPeer(peer: PeerAddress): void;
   removePeer(peerId: string): void;
-  /** What peers dial. Known once started, also when port 0 was asked for. */
+  /** The address that peers dial. Available after `start`, also if port 0 was requested. */
   address(): { readonly address: string; readonly port: number };
   /**
-   * The limits that the peer stated in its latest handshake, in either direction. They are kept while the peer is away;
-   * undefined when there was no handshake with it since this transport started. Absent: peers state no limits.
+   * The limits that the peer stated in its latest handshake, in either direction. They are kept while the peer is
+   * disconnected; undefined if there was no handshake since this transport started. Absent: peers state no limits.
    */
   peerLimits?(peerId: string): PeerLimits | undefined;
   /**
@@ -115,9 +113,11 @@ export interface Transport {
    * The node then need not copy commands for the state machine. Absent in a transport that passes objects within a process.
    */
   readonly copiesMessages?: boolean;
-  /** Figures for metrics. Absent in a transport that keeps none. */
+  /** Metrics. Absent if the transport collects none. */
   stats?(): TransportStats;
-  /** The certificate that this node shows its peers now, as PEM text; null without TLS. Its expiry is part of the health. */
+  /**
+   * The certificate that this node presents to peers, as PEM text; null without TLS. A health check reports its expiry.
+   */
   certificate?(): string | null;
   /** The certificate authorities that this node trusts now, as PEM text; null without TLS, or with those of the system. */
   authorities?(): string | null;

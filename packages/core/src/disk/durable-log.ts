@@ -20,12 +20,12 @@ import { type EntryRange, readOne } from './verify-log.js';
 
 const pageRecords = 64;
 
-/** Gives the entries of a damaged record from elsewhere; null when they cannot be had. */
+/** Gets the entries of a corrupt record from another source; null if they are unavailable. */
 export type Salvage = (range: EntryRange) => Promise<readonly EntryBlock[] | null>;
 
 /**
- * Term, vote, log and the pointer to the snapshot, as records of a storage. One `write` is one atomic, synced batch;
- * a written block of entries is one record, under its first index.
+ * Stores term, vote, log and the snapshot pointer as storage records. One `write` is one atomic, synced batch. Each
+ * block of entries is one record, keyed by its first index.
  */
 export class DurableLog {
   private distrusted = Number.POSITIVE_INFINITY;
@@ -36,8 +36,8 @@ export class DurableLog {
   ) {}
 
   /**
-   * From this entry on, what is on the disk is damaged or follows something damaged: it is not read, and goes when a leader
-   * has sent entries or a snapshot in its place. 0: the snapshot is not believed either.
+   * Ignores the stored log from this entry on, because it is corrupt or follows corruption. It is deleted when a leader
+   * sends entries or a snapshot to replace it. 0 ignores the snapshot too.
    */
   distrustFrom(index: number): void {
     this.distrusted = index;
@@ -54,7 +54,7 @@ export class DurableLog {
     for (const block of write.blocks) ops.push(setBlock(block));
     if (changesEnd) ops.push({ type: 'set', key: logTailKey, value: encodePosition(write.end) });
     if (write.compactTo !== null) await this.compact(write.compactTo, write.end.index, ops);
-    // A lost vote could give one term two leaders, whose entries cannot be told apart: it is synced in any case.
+    // A vote is always synced: losing one could give a term two leaders, whose entries cannot be told apart.
     const votes = write.hardState !== null && write.hardState.vote !== null;
     await this.storage.batch(ops, { sync: votes || (this.sync && (write.hardState !== null || changesEnd)) });
   }
@@ -104,7 +104,7 @@ export class DurableLog {
     }
   }
 
-  /** A storage that verifies its records gives none of a page in which one is damaged: those before it come one by one. */
+  /** A storage with its own checksums fails a whole page for one corrupt record, so fall back to single records. */
   private async page(
     start: Uint8Array,
     limit: number,
@@ -145,16 +145,16 @@ export class DurableLog {
     const from = this.distrusted;
     if (from === Number.POSITIVE_INFINITY) return;
     ops.push({ type: 'deleteRange', start: logKey(from), end: logEnd });
-    // The first entry of a restored cluster that never started goes with them.
+    // The first entry of a restored cluster that never started is deleted with them.
     ops.push({ type: 'delete', key: unstartedKey });
-    // A log that begins anew has no snapshot before it.
+    // A log that restarts from the beginning has no snapshot.
     if (from <= 1) ops.push({ type: 'delete', key: snapshotKey }, { type: 'delete', key: logStartKey });
     this.distrusted = Number.POSITIVE_INFINITY;
   }
 
   private async truncate(from: number, ops: BatchOp[], salvage: Salvage | undefined): Promise<void> {
     ops.push({ type: 'deleteRange', start: logKey(from), end: logEnd });
-    // A record that goes as a whole may be damaged.
+    // A record that is removed entirely is not decoded: it may be corrupt.
     const last = await readOne(this.storage, logStart, logKey(from + 1), true);
     if (last === undefined || indexIn(last.key) >= from) return;
     try {
@@ -168,7 +168,7 @@ export class DurableLog {
     }
   }
 
-  /** Removes whole records, by their keys alone: they may be damaged. */
+  /** Removes entire records by key, without decoding them: they may be corrupt. */
   private async compact(to: LogPosition, end: number, ops: BatchOp[]): Promise<void> {
     const first = to.index + 1;
     const kept = first > end ? undefined : await readOne(this.storage, logStart, logKey(first + 1), true);
@@ -185,7 +185,7 @@ function setBlock({ firstIndex, bytes }: EntryBlock): BatchOp {
   return { type: 'set', key: logKey(firstIndex), value: bytes };
 }
 
-/** Puts `blocks` in the place of the records that begin within the range. */
+/** Replaces the records that begin within the range with `blocks`. */
 export function rewriteOps({ first, last }: EntryRange, blocks: readonly EntryBlock[]): BatchOp[] {
   return [{ type: 'deleteRange', start: logKey(first), end: logKey(last + 1) }, ...blocks.map(setBlock)];
 }

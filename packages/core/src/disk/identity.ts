@@ -6,29 +6,29 @@ import { identityKey } from './keys.js';
 import { recordFormat } from './readable.js';
 import { setRecord } from './record.js';
 
-/** One run of a node, from the first start in which the others accepted it to its end. */
+/** One run of a node's process. Starts that were never admitted reuse the same boot. */
 export interface Boot {
-  /** What handshakes state: different for every life of every node. */
+  /** The boot id, sent in handshakes. Unique across all boots of all nodes. */
   readonly name: string;
-  /** Higher than that of the life before, and raised now and then: an older copy of the data has a lower one. */
+  /** The boot epoch. Raised at each boot and periodically, so an older copy of the data has a lower one. */
   readonly boot: number;
 }
 
-/** Whose data this is. */
+/** The node that this storage belongs to. */
 export interface Identity {
   readonly clusterId: string;
   readonly nodeId: string;
-  /** Random; tells these data from any others under the same node id. */
+  /** Random; distinguishes this storage from any other with the same node id. */
   readonly incarnation: string;
-  /** Incarnations of the same data that had forgotten what they promised. */
+  /** Earlier incarnations of this storage, abandoned because they lost their hard state. */
   readonly formerly: readonly string[];
   readonly life: Boot | null;
-  /** The others have accepted the life, and it may have made promises: the next start begins another one. */
+  /** This boot was admitted and may have voted or acknowledged entries, so the next start begins a new boot. */
   readonly admitted: boolean;
   readonly previous: Boot | null;
 }
 
-/** Data of another node or cluster are refused. */
+/** Rejects the data of another node or cluster. */
 export function checkIdentity(stored: Identity, expected: Pick<Identity, 'clusterId' | 'nodeId'>): void {
   if (stored.clusterId !== expected.clusterId) {
     const what = `the data belong to cluster '${stored.clusterId}', not '${expected.clusterId}'`;
@@ -41,8 +41,8 @@ export function checkIdentity(stored: Identity, expected: Pick<Identity, 'cluste
 }
 
 /**
- * The identity for a start: in a new life, unless the last one has never been accepted. An old copy that is refused and
- * started again and again must not reach the number that the others know.
+ * The identity for a start: with a new boot, unless the last one was never admitted. Otherwise an old copy that is
+ * rejected and restarted repeatedly would reach the boot epoch that its peers know.
  */
 export function nextLife(identity: Identity, random: Random): Identity & { readonly life: Boot } {
   const { incarnation, life: last, admitted } = identity;
@@ -56,7 +56,7 @@ export function setIdentity(identity: Identity): BatchOp {
   return setRecord(identityKey, { ...identity, format: recordFormat });
 }
 
-/** Synced whatever `syncWrites` says: what was told to others must not be told again of something else. */
+/** Synced regardless of `syncWrites`: an identity that peers have seen must never be reused for other state. */
 export async function writeIdentity(storage: Storage, identity: Identity, ops: readonly BatchOp[] = []): Promise<void> {
   await storage.batch([...ops, setIdentity(identity)], { sync: true });
 }

@@ -2,22 +2,22 @@ import { Buffer } from 'node:buffer';
 
 /*
  * The records of a node, by key:
- *   c              what the health check writes and removes again
+ *   c              scratch record of the health check
  *   i              identity
- *   f              the founding members that were accepted, or what was promised about them
+ *   f              the accepted bootstrap proposal, or the promise to reject lower ones
  *   h              term and vote
  *   b              the position before the first entry
  *   s              the latest snapshot
  *   d origin index term offset   bytes of a snapshot
  *   l index        a block of log entries, by its first index
- *   m              the end of the log: right behind its last block, so that both are written in one place
- *   n              where the log ended before it was damaged
- *   o index        what a session command came to, where the state machine is durable by itself
- *   t              for how long the node may have promised its leader to help nobody else
- *   p node id      the life in which another node was last accepted
+ *   m              the end of the log: sorts right after its last block, so that both are written together
+ *   n              the acknowledged end of the log, kept after corruption
+ *   o index        the response to a session command, for a persistent state machine
+ *   t              the longest stickiness that the node may have promised a leader
+ *   p node id      the last admitted boot of a peer
  *   u              after a recovery or a restore, until the node has started or joined the new cluster: which of the two
  *   v              the feature level in use, and the level and message size limit of each member
- *   r              after a recovery or a restore, until the next start: the last entry that is what it was before
+ *   r              after a recovery or a restore, until the next start: the last entry inherited from the old cluster
  */
 const ascii = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 
@@ -72,7 +72,7 @@ export function indexIn(key: Uint8Array): number {
   return readU64(Buffer.from(key.buffer, key.byteOffset, key.byteLength), 1);
 }
 
-/** Who made the bytes of a snapshot: this node, or another one that sent them. They never share a key. */
+/** Whether this node took the snapshot or received it. The two never share a key. */
 export type SnapshotOrigin = 'own' | 'received';
 
 export interface SnapshotKey {

@@ -12,7 +12,7 @@ import { corruptRecord, isDamage, readWhole } from './record.js';
 import { readThrough, splitState } from './snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 
-/** What a restart finds, as far as it is whole. */
+/** The intact part of a node's stored state. */
 export interface StoredState {
   /** Null at the first start, and when it cannot be read. */
   readonly identity: Identity | null;
@@ -21,13 +21,16 @@ export interface StoredState {
   readonly snapshot: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that a leader wrote; null when there is none. */
   readonly oldestEntryAt: number | null;
-  /** The members, also where only a snapshot that is damaged says so. */
+  /** The members, even if only the metadata of a corrupt snapshot lists them. */
   readonly members: readonly Member[];
-  /** Records that are damaged or missing, by name: those that are known. */
+  /** The names of the records known to be corrupt or missing. */
   readonly damaged: readonly string[];
-  /** Something is damaged, or was and may not be good again: a state machine that keeps its state can be ahead. */
+  /**
+   * The storage is corrupt, or was and may not be fully repaired. A persistent state machine can then be ahead of the
+   * log.
+   */
   readonly isDamaged: boolean;
-  /** What the node has promised cannot be told any more: it cannot go on under this incarnation. */
+  /** The node has lost its hard state, and cannot continue under this incarnation. */
   readonly forgot: boolean;
 }
 
@@ -36,19 +39,19 @@ export interface StoredStateParts {
   readonly durable: DurableLog;
   readonly snapshots: SnapshotStore;
   readonly logCacheBytes: number;
-  /** The last entry whose effects the state machine keeps by itself. */
+  /** The state machine's `lastApplied`. */
   readonly machineApplied: number;
   /** See `OpenedStorage`: terms, votes and entries may be missing without a trace in the records. */
   readonly lostWrites: boolean;
 }
 
 /**
- * Reads everything back. Nothing damaged is believed and nothing is removed: from the first damaged record on, the log
- * stays on the disk as it is until a leader has sent it again. See docs/internals/identity.md.
+ * Loads the stored state. It trusts nothing corrupt and deletes nothing: from the first corrupt record on, the log
+ * stays on disk until a leader has resent it. See docs/internals/identity.md.
  */
 export class StoredStateReader {
   private readonly damaged: string[] = [];
-  /** As of the snapshot, when that is damaged. */
+  /** The configuration in the metadata of a corrupt snapshot. */
   private lost: Configuration | null = null;
   private oldestEntryAt: number | null = null;
 
@@ -71,9 +74,9 @@ export class StoredStateReader {
       return { ...found, hardState: { term: 0, vote: null }, isDamaged: false, forgot: false };
     }
     const end = { index: log.lastIndex, term: log.lastTerm };
-    // Who has had a log founds nothing any more.
+    // The bootstrap record matters only to a node that has never had a log.
     const forgotFounding = formation == null && tail?.index === 0;
-    // All of them were written at the first start.
+    // All of these records are written at the first start.
     if (identity == null || hardState == null || tail == null || promise === null || forgotFounding || lostWrites) {
       const term = Math.max(hardState?.term ?? 0, end.term);
       return { ...found, hardState: { term, vote: null }, isDamaged: true, forgot: true };
@@ -96,23 +99,23 @@ export class StoredStateReader {
     const start = await this.find<LogPosition>(logStartKey, 'start of the log');
     if (pointer != null && (await this.isUsable(pointer))) {
       const { metadata } = pointer;
-      // Without a start, nothing was ever removed from the log.
+      // No start record means that the log was never compacted.
       const begins = start === undefined ? { index: 0, term: 0 } : (start ?? undefined);
       let log = await this.readBlocks(new RaftLog(metadata, begins));
-      // What the snapshot covers is needed by nobody here, so damage in it is not looked at again.
+      // Entries that the snapshot covers are not needed, so corruption among them is skipped.
       if (log.lastIndex < metadata.index) log = await this.readBlocks(new RaftLog(metadata));
       return { log, snapshot: pointer };
     }
     this.lost = pointer?.metadata.configuration ?? null;
     if ((start?.index ?? 0) === 0) return { log: await this.readBlocks(new RaftLog()), snapshot: null };
-    // The entries that are left continue a state that is not here.
+    // The remaining entries are useless without the snapshot.
     this.parts.durable.distrustFrom(0);
     return { log: new RaftLog(), snapshot: null };
   }
 
   /**
-   * A snapshot that the state machine will be given has to be whole before it is given the first byte. One that keeps its
-   * state by itself is given none, and only the sessions are read.
+   * Verifies the entire snapshot before the state machine gets any of it. A persistent state machine that is past the
+   * snapshot does not restore it, so only the sessions are read.
    */
   private async isUsable(snapshot: StoredSnapshot): Promise<boolean> {
     const { index } = snapshot.metadata;
@@ -130,7 +133,7 @@ export class StoredStateReader {
     }
   }
 
-  /** Fills the log up to the first record that is damaged, missing, or does not continue the one before it. */
+  /** Fills the log up to the first record that is corrupt, missing, or does not continue the previous one. */
   private async readBlocks(log: RaftLog): Promise<RaftLog> {
     const { storage, durable, logCacheBytes } = this.parts;
     durable.distrustFrom(Number.POSITIVE_INFINITY);
@@ -151,7 +154,7 @@ export class StoredStateReader {
   }
 }
 
-/** A newer entry must stop the start, not the node once it has voted and acknowledged. */
+/** An entry of a newer format must fail the start, rather than stop the node after it has voted and acknowledged. */
 function checkSessionVersions(block: EntryBlock): void {
   if (!block.has(EntryType.session)) return;
   for (const { type, data } of block.entries()) if (type === EntryType.session) checkRequestVersion(data);

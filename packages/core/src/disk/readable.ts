@@ -35,7 +35,7 @@ export async function checkReadable(storage: Storage): Promise<void> {
     throw newerFormat(`the node's records have version ${identity!.format}`);
 }
 
-/** Whether the storage returns every basic record without complaint, and none has a valid checksum. */
+/** Whether the storage returns every basic record without an error, and none has a valid checksum. */
 async function isOpaque(storage: Storage): Promise<boolean> {
   for (const key of firstKeys) {
     const value = await valueAt(storage, key);

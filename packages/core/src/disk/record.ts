@@ -5,7 +5,7 @@ import { newerFormat } from '../contracts/newer-format.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import type { LogPosition } from '../log/terms.js';
 
-/** Bytes behind their CRC-32, so that what a disk changed is never believed. */
+/** Prefixes the payload with its CRC-32, so that corruption is detected. */
 export function frame(payload: Uint8Array): Buffer {
   const record = Buffer.allocUnsafe(4 + payload.length);
   record.writeUInt32LE(crc32(payload), 0);
@@ -13,7 +13,7 @@ export function frame(payload: Uint8Array): Buffer {
   return record;
 }
 
-/** The bytes of a framed record, without a copy; null when it is damaged. */
+/** The payload of a framed record, without a copy; null if it is corrupt. */
 export function unframe(record: Uint8Array): Buffer | null {
   const buffer = Buffer.from(record.buffer, record.byteOffset, record.byteLength);
   const payload = buffer.subarray(4);
@@ -28,7 +28,7 @@ export function encodeRecord(value: unknown): Buffer {
 const blankPosition = Buffer.from(`sum:{"index":${' '.repeat(16)},"term":${' '.repeat(16)}}`);
 const indexEnd = blankPosition.indexOf(',');
 
-/** A record for `decodeRecord`, made without a string: every write of the log has one. */
+/** A record for `decodeRecord`, built without a string because every log write needs one. */
 export function encodePosition({ index, term }: LogPosition): Buffer {
   const record = Buffer.allocUnsafe(blankPosition.length);
   record.set(blankPosition);
@@ -43,12 +43,12 @@ function writeDigits(record: Buffer, value: number, end: number): void {
   if (value >= 10) writeDigits(record, Math.floor(value / 10), end - 1);
 }
 
-/** The step of a batch that writes a record. */
+/** The batch operation that writes a record. */
 export function setRecord(key: Uint8Array, value: unknown): BatchOp {
   return { type: 'set', key, value: encodeRecord(value) };
 }
 
-/** Reads a record that `encodeRecord` wrote: its checksum vouches for the shape. Null when it is damaged. */
+/** The inverse of `encodeRecord`; a valid checksum vouches for the shape. Null if the record is corrupt. */
 export function decodeRecord<T>(record: Uint8Array): T | null {
   const payload = unframe(record);
   if (payload === null) return null;
@@ -59,7 +59,7 @@ export function decodeRecord<T>(record: Uint8Array): T | null {
   }
 }
 
-/** A record as it was found: null when it is damaged, undefined when it is not there. */
+/** Reads a record: null if it is corrupt, undefined if it is missing. */
 export async function readWhole<T>(storage: Pick<Storage, 'get'>, key: Uint8Array): Promise<T | null | undefined> {
   try {
     const record = await storage.get(key);
@@ -84,7 +84,7 @@ export function corruptRecord(storage: Storage, record: string, cause?: unknown)
   );
 }
 
-/** A running node can have this entry from nowhere. Only in a new life may it take back that it holds it. */
+/** A running node cannot get this entry from anywhere. It may retract its acknowledgement only in a new boot. */
 export function lostEntry(storage: Storage, index: number): RaftError {
   return damage(storage, `log entry ${index}`, 'Start the node again: the leader then resends the missing entries');
 }

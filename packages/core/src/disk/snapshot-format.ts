@@ -17,18 +17,18 @@ const headerBytes = 5;
 export interface State {
   /** The text of a `SessionTable`. */
   readonly sessions: string;
-  /** What the state machine has written, and nothing else. */
+  /** The state machine's own bytes. */
   readonly machine: AsyncIterable<Uint8Array>;
 }
 
 /**
- * The same bytes, from a stream that has begun: whatever a generator does before its first await, it has done when this
- * returns, and not when its bytes are asked for. A node takes the stream of `StateMachine.snapshot` so; tests do the same.
+ * Starts a stream now and returns an equivalent one: a generator has run up to its first `await` or `yield` when this
+ * returns. A node does this with the stream of `StateMachine.snapshot`, and tests can do the same.
  */
 export function begun(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   const parts = stream[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<Uint8Array>> | null = parts.next();
-  // Whoever reads the stream hears of it.
+  // The reader of the stream gets the error.
   first.catch(() => {});
   const next = (): Promise<IteratorResult<Uint8Array>> => {
     const result = first ?? parts.next();
@@ -44,7 +44,9 @@ export function begun(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Arr
   return { [Symbol.asyncIterator]: () => ({ next, return: end }) };
 }
 
-/** The stream of a snapshot. There may be very many sessions: others get their turn after each piece of their text. */
+/**
+ * Builds the stream of a snapshot. The session table may be large, so this yields to the event loop after each piece.
+ */
 export async function* joinState(
   sessions: Iterable<string>,
   machine: AsyncIterable<Uint8Array>,
@@ -81,7 +83,7 @@ export async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<
   }
 }
 
-/** Takes the stream of a snapshot apart. What is left of it is read, or closed, through `machine`. */
+/** Splits the stream of a snapshot. The caller reads or closes the remainder through `machine`. */
 export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<State> {
   const chunks = stream[Symbol.asyncIterator]();
   let read: Uint8Array = new Uint8Array(0);

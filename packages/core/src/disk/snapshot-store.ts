@@ -4,31 +4,30 @@ import type { BatchOp, Storage } from '../contracts/storage.js';
 import { chunkKey, chunkOffset, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from './keys.js';
 import { corruptRecord, encodeRecord, frame, unframe } from './record.js';
 
-/** A snapshot that is wholly on the disk: the record that points to it. */
+/** The pointer record of a completely stored snapshot. */
 export interface StoredSnapshot {
   readonly key: SnapshotKey;
   readonly metadata: SnapshotMetadata;
 }
 
-/** What a removal takes at once, in bytes of the snapshot. */
+/** Bytes of a snapshot removed per batch. */
 const removedAtOnce = 4 * 1024 * 1024;
 
 /**
- * The bytes of snapshots, in chunks, each with its checksum. A snapshot exists once its record is written.
+ * Stores snapshots in checksummed chunks. A snapshot exists once its pointer record is written.
  *
- * A storage may do its work before it returns. So that heartbeats and writes come in between, everybody else has a turn
- * after each chunk.
+ * A storage may be synchronous, so this yields to the event loop after each chunk to let heartbeats and writes through.
  */
 export class SnapshotStore {
   private stopped = false;
 
-  /** `turn` resolves when everybody else has had one; without it nobody else is at work. */
+  /** `turn` yields to the event loop. Offline tools omit it. */
   constructor(
     private readonly storage: Storage,
     private readonly turn: () => Promise<void> = () => Promise.resolve(),
   ) {}
 
-  /** Keeps a chunk; it becomes durable with the record, or is removed at the next start. */
+  /** Stores a chunk. It becomes durable with the pointer record, or is removed at the next start. */
   async putChunk(key: SnapshotKey, offset: number, data: Uint8Array): Promise<void> {
     await this.storage.set(chunkKey(key, offset), frame(data));
     await this.turn();
@@ -59,12 +58,12 @@ export class SnapshotStore {
     if (crc !== checksum) throw corruptRecord(this.storage, `snapshot ${index}`);
   }
 
-  /** Makes `snapshot` the latest one, durably. The bytes of the one before it stay until `remove`, or the next start. */
+  /** Makes `snapshot` the latest one, durably. The previous one's chunks stay until `remove`, or the next start. */
   async publish(snapshot: StoredSnapshot, sync: boolean): Promise<void> {
     await this.storage.set(snapshotKey, encodeRecord(snapshot), { sync });
   }
 
-  /** Removes the bytes of a snapshot, of which there are about `size`. */
+  /** Removes the chunks of a snapshot of about `size` bytes. */
   async remove(key: SnapshotKey, size: number): Promise<void> {
     let from = 0;
     for (; from + removedAtOnce < size; from += removedAtOnce) {
@@ -75,12 +74,12 @@ export class SnapshotStore {
     await this.storage.batch([removal(key, from, Number.POSITIVE_INFINITY)]);
   }
 
-  /** A removal that is under way ends early: the next start does the rest. */
+  /** Ends a removal in progress early; the next start finishes it. */
   stop(): void {
     this.stopped = true;
   }
 
-  /** Removes the bytes of every snapshot but `kept`: what crashes left behind. */
+  /** Removes the chunks of all snapshots except `kept`, which crashes left behind. */
   async removeOthers(kept: StoredSnapshot | null): Promise<void> {
     if (kept === null) {
       await this.storage.batch([{ type: 'deleteRange', start: snapshotDataStart, end: snapshotDataEnd }]);

@@ -9,7 +9,7 @@ import { unstartedKey } from './keys.js';
 import type { StoredState } from './load.js';
 import { readWhole } from './record.js';
 
-/** How the cluster of one in a storage was made, as long as no node has started it. */
+/** How the single-node cluster in a storage was created, until a node has started it. */
 export type Unstarted = 'restored' | 'recovered';
 
 /** A restored or recovered cluster whose start is held back until the peers have been asked. */
@@ -17,7 +17,7 @@ export interface HeldStart {
   readonly kind: Unstarted;
   /** See `sourceOf`. */
   readonly source: string;
-  /** The last entry that was taken over. */
+  /** The last entry inherited from the old cluster. */
   readonly last: LogPosition;
   /** Of a restored cluster: its first entry, which is left out of the log until this node starts it. */
   readonly firstBlock: EntryBlock | null;

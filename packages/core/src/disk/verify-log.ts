@@ -11,14 +11,14 @@ export interface EntryRange {
 }
 
 export interface Inspection {
-  /** Everything before this entry was looked at. */
+  /** All entries before this one were checked. */
   readonly next: number;
   readonly bytes: number;
-  /** Entries whose record is damaged or missing; null when there are none. */
+  /** Entries whose record is corrupt or missing; null if there are none. */
   readonly damaged: EntryRange | null;
 }
 
-/** Reads a few records of the log, from the one that holds `from`, up to the first that is damaged, or to entry `end`. */
+/** Verifies a few log records, from the one that holds `from` up to the first corrupt one, or to entry `end`. */
 export async function inspectLog(storage: Storage, from: number, end: number): Promise<Inspection> {
   const holder = await readOne(storage, logStart, logKey(from + 1), true);
   const records = await readPage(storage, holder?.key ?? logKey(from));
@@ -56,7 +56,7 @@ async function readPage(storage: Storage, start: Uint8Array): Promise<KeyValue[]
   return records;
 }
 
-/** The first record in a range of the log; without bytes when the storage itself knows it to be damaged. */
+/** The first record in a range of the log, with an empty value if the storage reports it as corrupt. */
 export async function readOne(
   storage: Storage,
   start: Uint8Array,
@@ -72,7 +72,7 @@ export async function readOne(
   }
 }
 
-/** The key of the log record that a storage with checksums of its own refuses to give. */
+/** The key of the log record that a storage with its own checksums reports as corrupt. */
 function damagedKey(error: unknown): Buffer | null {
   const key = isDamage(error) ? Buffer.from(String(error.details.record), 'hex') : null;
   return key?.length === logStart.length + 8 && key[0] === logStart[0] ? key : null;

@@ -1,23 +1,23 @@
 import type { EntryBlock } from '../contracts/entry-block.js';
 
-/** Roughly what a block takes besides its bytes: objects, and what is left of the buffer that it came in. */
+/** Approximate memory overhead of a block: its objects, and the rest of the buffer that it arrived in. */
 const blockOverheadBytes = 512;
 
-/** In the place of a block that was evicted. Nobody looks there. */
+/** Placeholder for an evicted block; never read. */
 const gone = undefined as unknown as EntryBlock;
 
-/** The newest blocks of the log, in order and without a gap, up to its end. Older ones are read from the disk. */
+/** The latest blocks of the log, contiguous and up to its end. Older ones are read from disk. */
 export class BlockCache {
   private blocks: EntryBlock[] = [];
   private head = 0;
   private bytesHeld = 0;
 
-  /** Of the entries alone. */
+  /** Bytes of the blocks, without overhead. */
   get bytes(): number {
     return this.bytesHeld;
   }
 
-  /** What the blocks take in memory: with small ones, most of it is not the entries. */
+  /** Memory used, including the overhead, which dominates for small blocks. */
   get heldBytes(): number {
     return this.bytesHeld + blockOverheadBytes * (this.blocks.length - this.head);
   }
@@ -47,7 +47,7 @@ export class BlockCache {
       const block = this.blocks[this.head]!;
       if (block.lastIndex > index) break;
       this.bytesHeld -= block.byteLength;
-      // The array is cut now and then; what it held until then would still be in memory.
+      // Release the block now: the array is trimmed only occasionally.
       this.blocks[this.head++] = gone;
     }
     if (this.head > 64 && this.head * 2 > this.blocks.length) {

@@ -2,7 +2,7 @@ import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../contracts/errors.js';
 import { newerFormat } from '../contracts/newer-format.js';
 
-/** Nobody: what a node has that was never told of a cluster. */
+/** The configuration of a node that belongs to no cluster. */
 export const emptyConfiguration: Configuration = Object.freeze({
   members: [],
   voters: [],
@@ -10,7 +10,7 @@ export const emptyConfiguration: Configuration = Object.freeze({
   learners: [],
 });
 
-/** A configuration in which every one of `members` votes; the first one of a cluster has the name of its founding. */
+/** A configuration in which all `members` vote. `origin` is the cluster UUID. */
 export function votersOnly(members: readonly Member[], origin?: string): Configuration {
   const sorted = [...members].sort(byId);
   const voters = sorted.map((member) => member.id);
@@ -35,8 +35,8 @@ export function memberOf(configuration: Configuration, id: string): Member | und
 }
 
 /**
- * The data of a configuration entry. The same configuration gives the same bytes. `timeJumpMs` is for the first entry
- * after a restore or recovery: by so much cluster time jumps there, without client sessions growing older.
+ * Encodes a configuration entry, deterministically. `timeJumpMs` is set in the first entry after a restore or recovery:
+ * cluster time jumps by this much there, without ageing client sessions.
  */
 export function encodeConfiguration(configuration: Configuration, timeJumpMs?: number): Uint8Array {
   const { members, voters, oldVoters, learners, removed, origin } = configuration;
@@ -47,7 +47,7 @@ export function timeJumpOf(data: Uint8Array): number {
   return (JSON.parse(Buffer.from(data).toString('utf8')) as { readonly timeJumpMs?: number }).timeJumpMs ?? 0;
 }
 
-/** Reads what `encodeConfiguration` wrote; its checksum was checked, so anything odd is a bug or a newer version. */
+/** The inverse of `encodeConfiguration`. The checksum was verified, so invalid data mean a bug or a newer version. */
 export function decodeConfiguration(data: Uint8Array): Configuration {
   const value = parsed(Buffer.from(data).toString('utf8'));
   if (!isConfiguration(value)) throw newerFormat('a configuration entry has a format');
@@ -77,19 +77,19 @@ function isIds(value: unknown): value is string[] {
 }
 
 interface Placed {
-  /** The entry that brought the configuration; 0 before there was any. */
+  /** The index of the configuration's entry; 0 for the empty configuration. */
   readonly index: number;
   readonly configuration: Configuration;
 }
 
 /**
- * The configurations of a log, oldest first: the last one is in effect as soon as it is appended, the one before it is
- * what a truncation goes back to (thesis 4.1).
+ * The configurations of a log, oldest first. The last is in effect as soon as it is appended; a truncation falls back
+ * to an earlier one (thesis 4.1).
  */
 export class ConfigurationHistory {
   private readonly placed: Placed[];
 
-  /** `base` is the configuration at the start of the log: of its snapshot, or of nobody. */
+  /** `base` is the configuration at the start of the log: the snapshot's, or the empty one. */
   constructor(base: Placed = { index: 0, configuration: emptyConfiguration }) {
     this.placed = [base];
   }
@@ -114,7 +114,7 @@ export class ConfigurationHistory {
     return this.placed.length !== before;
   }
 
-  /** Forgets what a log that starts after `index` cannot go back to. */
+  /** Drops the configurations that a log starting after `index` cannot fall back to. */
   compactTo(index: number): void {
     while (this.placed.length > 1 && this.placed[1]!.index <= index) this.placed.shift();
   }

@@ -13,11 +13,11 @@ export const supportedLevel: number = FeatureLevel.sessionTombstones;
 
 export interface MemberCapabilities {
   readonly featureLevel: number;
-  /** The longest message that it receives; absent for any length. */
+  /** Its message size limit; absent if it has none. */
   readonly maxMessageBytes?: number;
 }
 
-/** What a node says in admission requests and introductions, and in the responses to them. */
+/** The capabilities that a node states in admission requests and introductions, and in the responses to them. */
 export interface StatedCapabilities extends MemberCapabilities {
   readonly levelInUse: number;
 }

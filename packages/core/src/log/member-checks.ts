@@ -3,15 +3,15 @@ import { RaftError } from '../contracts/errors.js';
 import type { MessageLimit } from './message-limit.js';
 
 /*
- * A configuration travels in the header of every snapshot chunk, so one that a member cannot receive would keep every
- * lagging member from catching up. These are the bounds of the wire protocol; a test in `@raft/wire` holds them equal.
+ * The header of every snapshot chunk carries the configuration, so an oversized one would keep lagging members from
+ * catching up. These are the limits of the wire protocol; a test in `@raft/wire` keeps them equal.
  */
 const maxMembers = 1_024;
 const maxAddressLength = 255;
 const maxMetadataEntries = 256;
 const maxKeyLength = 256;
 const maxValueLength = 4_096;
-/** What a configuration must leave of a message for snapshot bytes. */
+/** Room that a configuration must leave in a message for snapshot data. */
 const minChunkBytes = 32 * 1024;
 
 const loneSurrogate = /\p{Surrogate}/u;
@@ -24,7 +24,7 @@ export function isAddress(address: unknown): boolean {
   return isText(address, maxAddressLength) && /^[^\s/]+$/.test(address);
 }
 
-/** Throws `RAFT_INVALID_PEER` with everything that is wrong with it. */
+/** Throws `RAFT_INVALID_PEER`, listing all problems. */
 export function checkMember({
   id,
   address,
@@ -65,9 +65,9 @@ function metadataProblems(metadata: unknown): string[] {
   });
 }
 
-/** At least what the members take in a message. */
+/** An upper bound of the members' size in a message. */
 export function configurationBytes({ members }: Pick<Configuration, 'members'>): number {
-  // Each id also stands in up to two sets of voters.
+  // Each id also appears in up to two sets of voters.
   return members.reduce((sum, member) => sum + Buffer.byteLength(JSON.stringify(member)) + 2 * member.id.length, 0);
 }
 

@@ -12,7 +12,7 @@ export function makeOrigin(random: string, birth: number, source?: string): stri
   return `${random}${source === undefined ? '' : `~${source}`}@${Math.floor(birth)}`;
 }
 
-/** 0, the earliest, when it is not known. */
+/** The birth time in a cluster UUID; 0 if unknown. */
 export function birthOf(origin: string | undefined): number {
   return Number(/@(\d+)$/.exec(origin ?? '')?.[1] ?? 0);
 }

@@ -8,14 +8,14 @@ import { SizeIndex } from './size-index.js';
 import { isAfter, type LogPosition, TermIndex } from './terms.js';
 
 /**
- * The log as consensus sees it: the term of every entry, the newest entries themselves, and the configurations in it.
- * It does no I/O: what it accepts becomes durable through the write queue.
+ * The in-memory view of the log: the term of every entry, the latest entries themselves, and the configurations. It
+ * does no I/O; changes become durable through the write queue.
  */
 export class RaftLog {
   readonly cache = new BlockCache();
-  /** Bytes of the entries that are still here, to the precision that compaction needs. */
+  /** Approximate bytes of the retained entries, for compaction. */
   readonly sizes = new SizeIndex();
-  /** Where this log ended before its storage was damaged, when that is past what is left. */
+  /** The acknowledged end of the log before storage corruption, if that is beyond the surviving entries. */
   promised: LogPosition | null = null;
   private terms: TermIndex;
   private configurations: ConfigurationHistory;
@@ -29,7 +29,7 @@ export class RaftLog {
     this.clusterTimeOfLast = snapshot?.clusterTime ?? 0;
   }
 
-  /** The position before the first entry that is still here. */
+  /** The position before the first retained entry. */
   get start(): LogPosition {
     return this.terms.startPosition;
   }
@@ -76,12 +76,12 @@ export class RaftLog {
     return this.terms.termAt(index) === term;
   }
 
-  /** Whether everything is here that this node has ever acknowledged and that was not replaced since. */
+  /** Whether the log has every entry that this node acknowledged and that was not replaced since. */
   get isWhole(): boolean {
     return this.promised === null || !isAfter(this.promised, { index: this.lastIndex, term: this.lastTerm });
   }
 
-  /** Whether a log that ends at `position` is at least as complete as this one (§5.4.1). */
+  /** Whether a log that ends at `position` is at least as up to date as this one (§5.4.1). */
   isUpToDate(position: LogPosition): boolean {
     return !isAfter({ index: this.lastIndex, term: this.lastTerm }, position);
   }
@@ -90,7 +90,7 @@ export class RaftLog {
     return this.terms.lastAtMost(index, term);
   }
 
-  /** Takes a block that starts right behind the last entry. */
+  /** Appends a block that starts right after the last entry. */
   append(block: EntryBlock): void {
     if (block.firstIndex !== this.lastIndex + 1) {
       throw RaftError.internal(`entries from ${block.firstIndex} after a log that ends at ${this.lastIndex}`);
@@ -100,7 +100,7 @@ export class RaftLog {
     this.sizes.append(block.lastIndex, block.byteLength);
     this.clusterTimeOfLast = block.clusterTime;
     if (!block.has(EntryType.config)) return;
-    // At a restart the log may begin before the snapshot, which has the configurations up to its own.
+    // After a restart the log may begin before the snapshot, which already covers these configurations.
     const known = this.latestSnapshot?.configurationIndex ?? 0;
     for (const entry of block.entries()) {
       if (entry.type !== EntryType.config || entry.index <= known) continue;
@@ -132,7 +132,7 @@ export class RaftLog {
     this.latestSnapshot = snapshot;
   }
 
-  /** Forgets the entries up to `index`, all of them within the snapshot. */
+  /** Drops the entries up to `index`, which the snapshot must cover. */
   compactTo(index: number): void {
     this.terms.compactTo(index);
     this.sizes.compactTo(index);

@@ -1,16 +1,16 @@
 import { newerFormat } from '../contracts/newer-format.js';
 
-/** What a session entry asks for: it is all that decides, on every node alike. */
+/** The content of a session entry: the only input to deduplication, so every node decides alike. */
 export interface SessionRequest {
   /** 1 to 128 printable ASCII characters without spaces. */
   readonly id: string;
-  /** Milliseconds of cluster time after which a silent session expires, from this entry on. */
+  /** Milliseconds of cluster time after which an idle session expires, from this entry on. */
   readonly ttlMs: number;
-  /** The `ClientSession` that asks; 0 for a caller that numbers its commands itself. */
+  /** The session owner: identifies the `ClientSession`; 0 for a caller that assigns sequence numbers itself. */
   readonly holder: number;
-  /** The number of the command, from 1; 0 opens the session for `holder`. */
+  /** The command's sequence number, from 1; 0 opens the session for `holder`. */
   readonly sequence: number;
-  /** The client has seen the answers to all commands up to this number. */
+  /** The client has received all responses up to this sequence number. */
   readonly acknowledged: number;
   readonly command: Uint8Array;
   /** Version 2, of feature level 2: from this entry on, the table keeps the tombstones of evicted sessions. */
@@ -31,7 +31,7 @@ const version = 1;
 const keepsEvictedVersion = 2;
 const headerBytes = 26;
 
-/** Holders and sequences are below this. */
+/** Exclusive upper bound of owners and sequence numbers. */
 export const sequenceLimit = 2 ** 48;
 
 export function encodeRequest({
@@ -76,7 +76,7 @@ export function decodeRequest(data: Uint8Array): SessionRequest {
   };
 }
 
-/** How large the command in the data of a session entry is. */
+/** The size of the command in a session entry. */
 export function commandBytesOf(data: Uint8Array): number {
   return data.length - headerBytes - data[headerBytes - 1]!;
 }

@@ -4,10 +4,10 @@ interface Mark {
   readonly total: number;
 }
 
-/** Bytes between two marks: what an answer may be off by. */
+/** Bytes between two marks: the maximum error of a result. */
 const markBytes = 64 * 1024;
 
-/** How many bytes the log holds after an index, in a few numbers: exact at marks, at most 64 KiB too many between. */
+/** A sparse index of the log's size after an index: exact at marks, and at most 64 KiB too high between them. */
 export class SizeIndex {
   private marks: Mark[] = [];
   private origin = 0;
@@ -25,7 +25,7 @@ export class SizeIndex {
     }
   }
 
-  /** `bytes` is what is known to go: too little where the entries have left the cache. */
+  /** `bytes` is the known size of the removed entries; too low if some have left the cache. */
   truncateFrom(index: number, bytes: number): void {
     let most = this.total - bytes;
     while (this.marks.length > 0 && this.marks.at(-1)!.lastIndex >= index)

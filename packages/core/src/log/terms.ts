@@ -1,12 +1,12 @@
 import { RaftError } from '../contracts/errors.js';
 
-/** A place in the log: an index alone does not say which entry is meant. */
+/** Identifies an entry; an index alone does not. */
 export interface LogPosition {
   readonly index: number;
   readonly term: number;
 }
 
-/** Whether a log that ends at `a` is more complete than one that ends at `b` (§5.4.1). */
+/** Whether a log that ends at `a` is more up to date than one that ends at `b` (§5.4.1). */
 export function isAfter(a: LogPosition, b: LogPosition): boolean {
   return a.term === b.term ? a.index > b.index : a.term > b.term;
 }
@@ -17,8 +17,8 @@ interface Run {
 }
 
 /**
- * The term of every index of the log in a few numbers: terms only grow along the log, so each needs nothing but the
- * index where it begins. Consensus can so check any position without reading an entry.
+ * The term of every log index, run-length encoded: terms never decrease along the log, so each needs only its first
+ * index. Consensus can thus check any position without reading an entry.
  */
 export class TermIndex {
   /** The position before the first entry. */
@@ -70,7 +70,7 @@ export class TermIndex {
     return this.runs[this.runAt(index)]!.term;
   }
 
-  /** The last position at or before `index` whose term is at most `term`: where two logs may still agree (§5.3). */
+  /** The last position at or before `index` whose term is at most `term`: where two logs may still match (§5.3). */
   lastAtMost(index: number, term: number): LogPosition {
     let position = Math.min(index, this.last);
     if (position <= this.start.index) return this.start;

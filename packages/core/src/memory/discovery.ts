@@ -39,7 +39,7 @@ export class MemoryRegistry {
 export function memoryDiscovery({ registry }: { readonly registry: MemoryRegistry }): Discovery {
   let started = false;
   let self: string | null = null;
-  /** What was registered here: somebody else may use the same name. */
+  /** The registrations of this instance; another one may use the same id. */
   const own = new WeakSet<DiscoveredNode>();
   const endings = new Set<() => void>();
 

@@ -15,7 +15,7 @@ const magic = Buffer.from('RAFTBAK1');
 const frameHeaderBytes = 8;
 const largestFrame = 64 * 1024 * 1024;
 
-/** What a backup says of itself. */
+/** The metadata of a backup. */
 export interface BackupHeader {
   readonly clusterId: string;
   /** The node that made it. */
@@ -83,7 +83,7 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
   if (!(await reader.isAtEnd())) throw damaged('more bytes follow its end, as when two are appended to one file');
 }
 
-/** A frame without data is the last one, and its checksum that of all data. */
+/** An empty frame is the last one, and carries the checksum of all data. */
 async function nextFrame(reader: Reader): Promise<{ readonly data: Buffer; readonly checksum: number }> {
   const header = await reader.take(frameHeaderBytes);
   const length = header.readUInt32LE(0);
@@ -113,7 +113,7 @@ function damaged(what: string): RaftError {
   );
 }
 
-/** Cuts a stream into the pieces that are asked for. */
+/** Reads exact numbers of bytes from a stream. */
 class Reader {
   private readonly chunks: AsyncIterator<Uint8Array>;
   private buffered: Buffer = Buffer.alloc(0);

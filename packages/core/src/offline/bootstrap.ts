@@ -6,7 +6,7 @@ import { found } from './force-new-cluster.js';
 import { refuseState, withStorage } from './open.js';
 
 export interface BootstrapOptions {
-  /** The node's own, closed and empty. */
+  /** The node's storage, closed and empty. */
   readonly storage: Storage;
   readonly nodeId: string;
   /** Default `default`. */

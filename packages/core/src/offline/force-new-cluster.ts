@@ -37,7 +37,7 @@ export interface Predecessor {
   readonly kind: Unstarted;
   readonly source: string;
   readonly origin: string | undefined;
-  /** The highest term and cluster time that are known of it. */
+  /** Its highest known term and cluster time. */
   readonly term: number;
   readonly clusterTime: number;
 }
@@ -61,7 +61,7 @@ export async function succeed(
 export interface Founding {
   readonly clusterId: string;
   readonly member: PeerAddress;
-  /** The end of the log that the cluster goes on from. */
+  /** The end of the log that the new cluster continues. */
   readonly last: LogPosition;
   readonly term: number;
   readonly clusterTime: number;
@@ -75,8 +75,8 @@ export interface Founding {
 }
 
 /**
- * Makes the storage that of a cluster with one voter, in one atomic write together with `ops`: its configuration is the
- * next entry of the log. The data get an incarnation of their own, so that no former member takes them for what they were.
+ * Turns the storage into a single-voter cluster, in one atomic write together with `ops`. The configuration is the next
+ * log entry. The storage gets a new incarnation, so that former members cannot mistake it for the old one.
  */
 export async function found(storage: Storage, founding: Founding, ops: readonly BatchOp[]): Promise<Identity> {
   const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = founding;

@@ -12,9 +12,9 @@ import { decodeRequest } from '../log/session-entry.js';
 import type { LogPosition } from '../log/terms.js';
 import { readState, withStorage } from './open.js';
 
-/** What the storage of a node holds, as far as it is whole. */
+/** The intact contents of a node's storage. */
 export interface StoredNode {
-  /** Both null when the storage belongs to nobody yet, or does not say any more to whom. */
+  /** Both null if the storage has no identity yet, or it is unreadable. */
   readonly nodeId: string | null;
   readonly clusterId: string | null;
   readonly term: number;
@@ -23,29 +23,29 @@ export interface StoredNode {
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Where the log ended before it was damaged; null when it is whole. */
+  /** Where the log ended before it was corrupted; null if it is complete. */
   readonly lostUpTo: number | null;
   readonly snapshot: SnapshotMetadata | null;
-  /** The last one in the log, committed or not, and the index of its entry. */
+  /** The latest configuration in the log, committed or not, and the index of its entry. */
   readonly configuration: Configuration;
   readonly configurationIndex: number;
-  /** Records that are damaged or missing, by name. */
+  /** The names of corrupt or missing records. */
   readonly damaged: readonly string[];
 }
 
-/** An entry with what its data say. */
+/** An entry with its data decoded. */
 export interface StoredEntry extends LogEntry {
-  /** What the state machine is given, as the codec wrote it; null in entries that are not for it. */
+  /** The command as the codec encoded it; null for entries that have none. */
   readonly command: Uint8Array | null;
-  /** Whose command it is, and its number: 0 opens the session. */
+  /** The client session and sequence number; 0 opens the session. */
   readonly session: { readonly id: string; readonly sequence: number } | null;
   readonly configuration: Configuration | null;
 }
 
 export interface ReadStoredLogOptions {
-  /** The first index. Default: the first that is there. */
+  /** The first index. Default: the start of the log. */
   readonly from?: number;
-  /** How many entries at most. Default: all. */
+  /** Maximum number of entries. Default: all. */
   readonly limit?: number;
 }
 

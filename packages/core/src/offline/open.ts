@@ -7,7 +7,7 @@ import { type OpenedStorage, openStorage } from '../disk/open-storage.js';
 import { decodeRecord } from '../disk/record.js';
 import { SnapshotStore } from '../disk/snapshot-store.js';
 
-/** Opens a storage that no node runs on, and closes it whatever happens. */
+/** Opens a storage that no node is using, and always closes it. */
 export async function withStorage<T>(storage: Storage, use: (opened: OpenedStorage) => Promise<T>): Promise<T> {
   const opened = await openStorage(storage);
   try {
@@ -17,13 +17,13 @@ export async function withStorage<T>(storage: Storage, use: (opened: OpenedStora
   }
 }
 
-/** Everything that a node would find at its start, as far as it is whole. */
+/** Loads the state that a node would find at its start. */
 export function readState(storage: Storage, { lostWrites }: OpenedStorage): Promise<StoredState> {
   const parts = { storage, durable: new DurableLog(storage, true), snapshots: new SnapshotStore(storage) };
   return new StoredStateReader({ ...parts, lostWrites, logCacheBytes: 0, machineApplied: 0 }).read();
 }
 
-/** Whether an open storage belongs to a member of a cluster, or to one that has voted: damaged records count too. */
+/** Whether an open storage belongs to a cluster member, or to a node that has voted. Corrupt records count too. */
 async function holdsState(storage: Storage, { lostWrites }: OpenedStorage): Promise<boolean> {
   if (lostWrites) return true;
   if ((await storage.get(snapshotKey)) !== undefined) return true;

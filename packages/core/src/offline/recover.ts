@@ -12,15 +12,15 @@ import { found, succeed } from './force-new-cluster.js';
 import { readState, withStorage } from './open.js';
 
 export interface RecoverOptions {
-  /** That of the surviving member that has most of the log, closed: its node must not run. */
+  /** The storage of the surviving member with the most up-to-date log. It must be closed, and its node stopped. */
   readonly storage: Storage;
   readonly nodeId: string;
   /** Default `default`. */
   readonly clusterId?: string;
-  /** Where the node is reached from now on. Default: where its cluster reached it. */
+  /** The node's address from now on. Default: its address in the old cluster. */
   readonly address?: string;
   readonly port?: number;
-  /** Says what would be, and changes nothing. Default false. */
+  /** Returns the report without changing anything. Default false. */
   readonly dryRun?: boolean;
   /** Default: the system's clocks. */
   readonly clock?: Clock;
@@ -28,20 +28,22 @@ export interface RecoverOptions {
   readonly random?: Random;
 }
 
-/** What a recovery keeps, and what it cannot know. */
+/** What a recovery keeps, and what it may lose. */
 export interface RecoveryReport {
   readonly nodeId: string;
   readonly clusterId: string;
-  /** The last entry that is kept, and its term: of several survivors take the one with the highest term, then index. */
+  /**
+   * The last entry that is kept, and its term. Of several survivors, choose the one with the highest term, then index.
+   */
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The members that the cluster had. They are refused from now on. */
+  /** The members of the old cluster. The others are rejected from now on. */
   readonly formerMembers: readonly string[];
-  /** Records that are damaged or missing. */
+  /** Records that are corrupt or missing. */
   readonly damaged: readonly string[];
-  /** Writes that were acknowledged and may be gone: in words, for the person who decides. */
+  /** Acknowledged writes that may be lost, described for the operator. */
   readonly mayBeLost: readonly string[];
-  /** Writes that nobody was told of and that are there from now on. */
+  /** Writes that may never have been acknowledged, and are now committed. */
   readonly mayAppear: readonly string[];
   /** False for a dry run. */
   readonly recovered: boolean;

@@ -16,9 +16,9 @@ import { refuseState, withStorage } from './open.js';
 export interface RestoreOptions {
   /** The node that will run on the storage. Default: the one that made the backup. */
   readonly nodeId?: string;
-  /** Default: that of the backup. */
+  /** Default: the backup's cluster id. */
   readonly clusterId?: string;
-  /** Where the node's transport will be reached. Default: where the backup's cluster reached a member of its name. */
+  /** The address of the node's transport. Default: the address of the member with this id in the backup. */
   readonly address?: string;
   readonly port?: number;
   /** Checks the backup and the storage, and writes nothing. Default false. */
@@ -39,7 +39,7 @@ export interface RestoreResult {
 
 /** What a backup holds. */
 export interface BackupInfo {
-  /** The same for equal backups: nodes that were restored from it say it. */
+  /** The same for equal backups. Nodes restored from the backup report it. */
   readonly id: string;
   readonly clusterId: string;
   /** The node that made it. */
@@ -108,7 +108,7 @@ async function restoreInto(
     clock,
   );
   const removed = configuration.members.map(({ id }) => id).filter((id) => id !== nodeId);
-  // Nothing of it counts before this: a restore that was interrupted left an empty storage behind.
+  // This write commits the restore: an interruption before it leaves a storage that counts as empty.
   await found(storage, { clusterId, member, last: { index, term }, ...next, removed, random }, [
     setRecord(logStartKey, { index, term }),
     setRecord(snapshotKey, { key, metadata: header.snapshot }),

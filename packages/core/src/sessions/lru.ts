@@ -1,6 +1,6 @@
 import type { Session } from './session.js';
 
-/** Sessions in the order in which they were last heard of: adding, removing and moving cost the same however many. */
+/** Sessions in order of last use. Adding, removing and moving take constant time. */
 export class LruList {
   private first: Session | null = null;
   private last: Session | null = null;

@@ -6,8 +6,8 @@ import type { Outcome } from './session.js';
 const pageRecords = 1_000;
 
 /**
- * What session commands came to, on the disk: for a state machine that is durable by itself, which is not asked again
- * after a restart. Everything that is added while a write is in flight goes into the next.
+ * Persists the responses to session commands for a persistent state machine, which does not replay them after a
+ * restart. Responses added while a write is in flight are batched into the next.
  */
 export class OutcomeJournal {
   private waiting: BatchOp[] = [];
@@ -22,7 +22,7 @@ export class OutcomeJournal {
     private readonly onFailure: (error: unknown) => void,
   ) {}
 
-  /** Settles when everything that was added so far is durable. */
+  /** Resolves when everything added so far is durable. */
   get written(): Promise<void> {
     return this.next ?? this.latest;
   }
@@ -34,7 +34,7 @@ export class OutcomeJournal {
     this.next.catch(this.onFailure);
   }
 
-  /** The outcome of the entry at `index`; undefined when it is not there. Cheap when asked in the order of the log. */
+  /** The response for the entry at `index`; undefined if it is missing. Cheap when read in log order. */
   async read(index: number): Promise<Outcome | undefined> {
     if (index < this.pageEnd) return this.page.get(index);
     try {
@@ -42,20 +42,20 @@ export class OutcomeJournal {
       return this.page.get(index);
     } catch (error) {
       if (!isDamage(error)) throw error;
-      // The storage gives none of a page in which one is damaged.
+      // The storage fails a whole page for one corrupt record.
       return (await readWhole<Outcome>(this.storage, outcomeKey(index))) ?? undefined;
     }
   }
 
   private async turnTo(index: number): Promise<void> {
     const records = await this.storage.getRange(outcomeKey(index), outcomeEnd, { limit: pageRecords });
-    // A damaged record is as good as none: the state machine may still know the result.
+    // A corrupt record counts as missing: the state machine may still know the result.
     const outcomes = records.flatMap(({ value }) => decodeRecord<Outcome>(value) ?? []);
     this.page = new Map(outcomes.map((outcome) => [outcome.index, outcome]));
     this.pageEnd = records.length < pageRecords ? Number.POSITIVE_INFINITY : indexIn(records.at(-1)!.key) + 1;
   }
 
-  /** A snapshot has what came of the entries up to `index`. */
+  /** Deletes the responses up to `index`, which a snapshot now contains. */
   forget(index: number): void {
     const range: BatchOp = { type: 'deleteRange', start: outcomeKey(0), end: outcomeKey(index + 1) };
     this.storage.batch([range]).catch(this.onFailure);

@@ -1,11 +1,11 @@
 import { type CommandRejected, RaftError } from '../contracts/errors.js';
 
-/** The state machine refused a command. */
+/** The state machine rejected a command. */
 export class Rejection {
   constructor(readonly error: RaftError) {}
 }
 
-/** The state machine refused the command of the entry at `index`: a result like any other. */
+/** The error for a command that the state machine rejected at `index`. It is cached like any result. */
 export function commandRejected(index: number, error: CommandRejected): RaftError {
   const details = { index, reason: error.reason };
   return new RaftError('RAFT_COMMAND_REJECTED', error.message, { cause: error, details });

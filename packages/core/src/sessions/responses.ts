@@ -6,11 +6,11 @@ import type { Outcome } from './session.js';
 import type { DeduplicationResult } from './session-table.js';
 
 export interface Question extends Pick<SessionRequest, 'id' | 'sequence'> {
-  /** An earlier attempt may have been applied, for all that the caller knows. */
+  /** As far as the caller knows, an earlier attempt may have been applied. */
   readonly mayBeDone: boolean;
 }
 
-/** What a client is told: the same for every repetition, index and term included. Throws what went against it. */
+/** Returns the client's result, or throws its error. Every retry gets the same, including index and term. */
 export function answerOf<R>(verdict: DeduplicationResult, question: Question, codec: Codec<R>): ApplyResult<R> {
   const name = `session '${question.id}'`;
   const { mayBeDone } = question;
@@ -47,7 +47,7 @@ function resultOf<R>(outcome: Outcome, question: Question, codec: Codec<R>): App
     case 'value':
       return { value: codec.decode(Buffer.from(data, 'latin1')), index, term };
     case 'nothing':
-      // `undefined` is what the state machine answered.
+      // The state machine returned `undefined`.
       return { value: undefined as R, index, term };
     case 'rejected':
       if (data !== '') throw RaftError.fromJSON(JSON.parse(data) as RaftErrorJson);

@@ -5,14 +5,14 @@ import { type Outcome, Session } from './session.js';
 import { Tombstones } from './tombstones.js';
 
 /**
- * What a session entry came to.
+ * The result of deduplicating a session entry.
  *
- * - `opened`: the session belongs to the holder; `next` is the first number that was never used.
+ * - `opened`: the session belongs to the requester; `next` is the first unused sequence number.
  * - `done`: the command was applied, by this entry or by an earlier one.
- * - `expired`: there is no such session any more.
+ * - `expired`: the session no longer exists.
  * - `resumed`: another `ClientSession` has taken the session over.
- * - `forgotten`: the client has said that it has seen the answer, or that it needs it no more.
- * - `mismatched`: the number belongs to another command.
+ * - `forgotten`: the client has already acknowledged the response.
+ * - `mismatched`: the sequence number belongs to another command.
  * - `full`: no session can be opened without forgetting one that a client may still retry.
  */
 export type DeduplicationResult =
@@ -20,13 +20,16 @@ export type DeduplicationResult =
   | { readonly type: 'done'; readonly outcome: Outcome }
   | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'full' };
 
-/** A caller that numbers its commands itself opens a session by using it, with a number up to this. */
+/** A caller that assigns sequence numbers itself opens a session implicitly, with a number up to this. */
 export const openingNumbers = 128;
 
-/** Memory for all sessions but their answers. Part of what the log means: it must be the same on every node. */
+/**
+ * Memory limit for sessions, without cached responses. It affects how the log is applied, so it must be the same on
+ * every node.
+ */
 const maxTableBytes = 64 * 1024 * 1024;
 
-/** Memory for what the state machine answered. */
+/** Memory limit for cached responses. */
 const maxAnswerBytes = 64 * 1024 * 1024;
 
 type SessionImage = Pick<
@@ -40,13 +43,13 @@ interface TableImage {
   readonly ended: Tombstones['generations'];
   /** Present once the table keeps evicted sessions. */
   readonly keptUntil?: Tombstones['keptUntil'];
-  /** The one that was heard of longest ago first. */
+  /** Least recently used first. */
   readonly sessions: readonly SessionImage[];
 }
 
 /**
- * Who the clients are and what they were answered (thesis 6.3). It changes by what is in the log alone, cluster time
- * included, so it is the same on every node at the same index.
+ * The client sessions and their cached responses (thesis 6.3). The table depends only on the log, including cluster
+ * time, so it is the same on every node at the same index.
  */
 export class SessionTable {
   /**
@@ -62,7 +65,7 @@ export class SessionTable {
   private sessionBytes = 0;
   private answerBytes = 0;
 
-  /** Empty, or as `serialize` has written it. `onEnded` hears of every session that ends from now on. */
+  /** Creates an empty table, or one from the output of `serialize`. `onEnded` is called for each session that ends. */
   constructor(
     private readonly onEnded: (id: string) => void,
     text?: string,
@@ -82,12 +85,12 @@ export class SessionTable {
     return this.sessionBytes + this.answerBytes;
   }
 
-  /** Evictions are near, and early enough for a node that lags to notice before they begin. */
+  /** Evictions are approaching. True early enough for a lagging node to notice before they begin. */
   get isCrowded(): boolean {
     return this.sessionBytes > maxTableBytes / 4;
   }
 
-  /** Ends the sessions that have been silent for too long at this cluster time. */
+  /** Ends the sessions that have been idle for too long at this cluster time. */
   expire(time: number): void {
     this.time = time;
     this.ended.expire(time);
@@ -103,7 +106,7 @@ export class SessionTable {
     this.ended.postpone(ms);
   }
 
-  /** Decides about a request; null for a new command: it is to be applied, and then recorded. */
+  /** Deduplicates a request. Null means a new command, which the caller applies and then records. */
   decide(request: SessionRequest, time: number): DeduplicationResult | null {
     const { holder, sequence, acknowledged, command } = request;
     this.time = time;
@@ -118,7 +121,7 @@ export class SessionTable {
     }
     const outcome = session.outcomes.get(sequence);
     if (outcome !== undefined) {
-      // Two clients that go on with one session may number alike, and even ask for the same.
+      // Two clients that resume one session may use the same sequence number, even for the same command.
       if (holder !== 0 && holder !== outcome.holder) return { type: 'resumed' };
       return outcome.fingerprint === crc32(command) ? { type: 'done', outcome } : { type: 'mismatched' };
     }
@@ -129,19 +132,19 @@ export class SessionTable {
     return null;
   }
 
-  /** The new command of a request was applied. */
+  /** Caches the response to a newly applied command. */
   record({ id, sequence }: SessionRequest, outcome: Outcome): void {
     const session = this.sessions.get(id)!;
     this.change(session, () => session.keep(sequence, outcome));
     this.makeRoom();
   }
 
-  /** The whole table as text, the same for equal tables. */
+  /** The table as text; deterministic. */
   serialize(): string {
     return [...this.pieces()].join('');
   }
 
-  /** The text of the table as it is now, of which each piece is written only when it is asked for. */
+  /** Captures the table now, and serializes it lazily, piece by piece. */
   pieces(): Iterable<string> {
     const sessions = [...this.recency].map((session): SessionImage => {
       const { id, holder, expiresAt, acknowledged, highest, expiredUpTo, skippedUpTo, outcomes } = session;
@@ -155,7 +158,7 @@ export class SessionTable {
     });
   }
 
-  /** The session that is meant; one that the request may open is made. `expired` when it has ended, or never was. */
+  /** Finds the request's session, or opens it if the request may. `expired` if it has ended or never existed. */
   private find({ id, holder, sequence, ttlMs }: SessionRequest, time: number): Session | 'expired' | 'full' {
     const known = this.sessions.get(id);
     if (known !== undefined && known.expiresAt > time) return known;
@@ -192,7 +195,10 @@ export class SessionTable {
     this.answerBytes += sign * answerBytes;
   }
 
-  /** When memory is short, those that were silent for longest end; where answers take it, half of them are forgotten. */
+  /**
+   * Enforces the memory limits: evicts the least recently used sessions, and drops cached responses down to half their
+   * limit.
+   */
   private makeRoom(): void {
     while (this.sessionBytes > maxTableBytes) this.end(this.recency.oldest!);
     if (this.answerBytes <= maxAnswerBytes) return;
@@ -212,7 +218,7 @@ export class SessionTable {
   }
 }
 
-/** Written in a few milliseconds. */
+/** Few enough to serialize in a few milliseconds. */
 const sessionsPerPiece = 1_000;
 
 function* piecesOf({ ended, keptUntil, sessions }: TableImage): Generator<string> {

@@ -1,49 +1,49 @@
-/** What became of a command, kept until the client has seen it. */
+/** The cached response to a command, kept until the client acknowledges it. */
 export interface Outcome {
-  /** The entry that did it. */
+  /** The entry that applied the command. */
   readonly index: number;
   readonly term: number;
-  /** Who asked for it, see `SessionRequest`. */
+  /** The session owner that sent it; see `SessionRequest`. */
   readonly holder: number;
-  /** CRC-32 of the command: another command under the same number is told apart from a repetition. */
+  /** CRC-32 of the command, to tell a retry from another command with the same sequence number. */
   readonly fingerprint: number;
   /**
-   * - `value`: what the state machine answered, as bytes of the result codec.
-   * - `nothing`: it answered `undefined`.
-   * - `rejected`: it refused the command, with the JSON form of the error; empty when that is not kept any more.
-   * - `unwritable`: its answer cannot be written by the result codec.
-   * - `lost`: it was done, and what the state machine answered is not known any more: that state machine keeps its own state
-   *   and did it just before a crash, or answers took too much memory.
+   * - `value`: the state machine's result, encoded by the result codec.
+   * - `nothing`: the result was `undefined`.
+   * - `rejected`: the command was rejected; `data` is the error as JSON, or empty if that was dropped.
+   * - `unwritable`: the result codec cannot encode the result.
+   * - `lost`: the command was applied, but its result is unknown. A persistent state machine applied it just before a
+   * crash, or the result was dropped to save memory.
    */
   readonly kind: 'value' | 'nothing' | 'rejected' | 'unwritable' | 'lost';
   /** Bytes as Latin-1 text: compact, and no slice of a larger buffer that it would keep alive. */
   readonly data: string;
 }
 
-/** Roughly what a session and an outcome take in memory besides their texts. */
+/** Approximate memory of a session and of a cached response, without their strings. */
 const sessionBytes = 300;
 const outcomeBytes = 150;
 
-/** More than a client has under way at a time. */
+/** More than a client has in flight at a time. */
 const skippedNumbers = 2 ** 20;
 
-/** One client: who numbers its commands, and what became of those whose answers it may not have seen. */
+/** The replicated state of one client session: its owner, and the responses that it has not acknowledged. */
 export class Session {
   /** By sequence number. */
   readonly outcomes = new Map<number, Outcome>();
-  /** The client has seen all answers up to this number: they are not kept. */
+  /** The client has received all responses up to this sequence number, so they are not kept. */
   acknowledged = 0;
-  /** The highest number that was used. */
+  /** The highest sequence number used. */
   highest = 0;
-  /** The highest number that was used before the session had expired and was opened again: those answers are gone. */
+  /** The highest sequence number used before the session expired and was reopened. Those responses are gone. */
   expiredUpTo = 0;
-  /** The last of the numbers that were left out when another client took over: the one before may still use them. */
+  /** The last of the sequence numbers skipped when the owner changed. The previous owner may still use them. */
   skippedUpTo = 0;
-  /** By what is in the log alone, so that it is the same on every node. */
+  /** Approximate memory. Computed from the log alone, so that it is the same on every node. */
   bytes: number;
-  /** What the answers take besides; versions of an application may answer differently. */
+  /** Memory of the cached results, counted separately because application versions may return different ones. */
   answerBytes = 0;
-  /** Neighbours in the order in which sessions were last heard of. */
+  /** Links of the LRU list. */
   older: Session | null = null;
   newer: Session | null = null;
 
@@ -56,10 +56,7 @@ export class Session {
     this.bytes = sessionBytes + id.length;
   }
 
-  /**
-   * Another client goes on. What the one before has sent last may never arrive, or only now: nobody else's command may have
-   * its number.
-   */
+  /** Changes the owner. The previous owner's last commands may still arrive, so their sequence numbers are skipped. */
   takenOverBy(holder: number): void {
     if (holder !== this.holder) this.skip();
     this.holder = holder;
@@ -81,17 +78,17 @@ export class Session {
     this.answerBytes += outcome.data.length;
   }
 
-  /** Forgets the answers that the client has seen. */
+  /** Drops the responses that the client has acknowledged. */
   acknowledge(upTo: number): void {
     const from = this.acknowledged + 1;
     if (upTo < from) return;
     this.acknowledged = upTo;
-    // Numbers may have gaps of any size.
+    // Sequence numbers may have gaps of any size.
     if (upTo - from < this.outcomes.size) for (let sequence = from; sequence <= upTo; sequence++) this.forget(sequence);
     else for (const sequence of this.outcomes.keys()) if (sequence <= upTo) this.forget(sequence);
   }
 
-  /** Forgets what was answered, and not what was done. */
+  /** Drops the cached results, but remembers that the commands were applied. */
   loseAnswers(): void {
     for (const [sequence, outcome] of this.outcomes) {
       const kind = outcome.kind === 'rejected' ? 'rejected' : 'lost';
@@ -101,7 +98,7 @@ export class Session {
   }
 
   private forget(sequence: number): void {
-    // The client has seen nothing of another one's commands.
+    // The client's acknowledgement does not cover the previous owner's commands.
     if (this.hasSkipped(sequence)) return;
     const outcome = this.outcomes.get(sequence);
     if (outcome === undefined) return;

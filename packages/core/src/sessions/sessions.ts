@@ -12,13 +12,13 @@ import { type DeduplicationResult, SessionTable } from './session-table.js';
 
 type MaybePromise<T> = T | Promise<T>;
 
-/** The sessions of a node: has each of their commands applied once, and answers the repetitions. */
+/** A node's client sessions: applies each of their commands once, and responds to retries from the cache. */
 export class Sessions<R> {
   private table: SessionTable;
 
   constructor(
     private readonly codec: Codec<R>,
-    /** Where outcomes are kept when the state machine is durable by itself; null when replaying the log gives them. */
+    /** Persists responses for a persistent state machine; null if replaying the log recreates them. */
     private readonly journal: OutcomeJournal | null,
     private readonly onExpired: (id: string) => void,
   ) {
@@ -43,18 +43,18 @@ export class Sessions<R> {
     return !this.table.keepsEvicted && this.table.isCrowded;
   }
 
-  /** Settles when what was applied so far can be told: after a restart the answers have to be the same. */
+  /** Resolves when the responses so far are durable and may be returned: they must be the same after a restart. */
   get written(): Promise<void> | undefined {
     return this.journal?.written;
   }
 
-  /** To be called before every entry: members cut the log into pieces of their own. */
+  /** Call before every entry, not once per batch: members batch the log differently. */
   expire({ clusterTime, type, data }: LogEntry): void {
     if (type === EntryType.config) this.table.postpone(timeJumpOf(data));
     if (this.table.size > 0 || this.table.keepsEvicted) this.table.expire(clusterTime);
   }
 
-  /** `run` has a new command applied by the state machine. */
+  /** `run` applies a new command to the state machine. */
   apply(entry: LogEntry, run: (command: Uint8Array) => MaybePromise<R | Rejection>): MaybePromise<DeduplicationResult> {
     const request = decodeRequest(entry.data);
     const verdict = this.table.decide(request, entry.clusterTime);
@@ -71,20 +71,20 @@ export class Sessions<R> {
     return isPromiseLike(result) ? result.then(done) : done(result);
   }
 
-  /** The state machine had applied the entry before the restart, and is not asked again: only the answer is looked up. */
+  /** Replays an entry that the state machine applied before the restart: only its response is looked up. */
   async replay(entry: LogEntry, resultAt: StateMachine<never, R>['resultAt']): Promise<void> {
     const request = decodeRequest(entry.data);
     if (this.table.decide(request, entry.clusterTime) !== null) return;
     const kept = await this.journal?.read(entry.index);
-    // After a recovery, another entry may have had this place before.
+    // After a recovery, the stored response may belong to another entry at this index.
     const known = kept?.term === entry.term ? kept : undefined;
     const outcome = known ?? (await this.recalled(positionOf(entry, request), resultAt));
     this.table.record(request, outcome);
-    // The state machine may not be able to tell it a second time.
+    // The state machine may not keep the result until the next restart.
     if (known === undefined) this.journal?.add(outcome);
   }
 
-  /** It was not on the disk yet when the process ended. */
+  /** Asks the state machine for a response that was not yet persisted when the process ended. */
   private async recalled(position: Position, resultAt: StateMachine<never, R>['resultAt']): Promise<Outcome> {
     try {
       const known = await resultAt?.(position.index);
@@ -96,7 +96,7 @@ export class Sessions<R> {
     return { ...position, kind: 'lost', data: '' };
   }
 
-  /** The log up to `index` is gone, and a snapshot has what came of it. */
+  /** The log up to `index` is compacted, and a snapshot has its responses. */
   compacted(index: number): void {
     this.journal?.forget(index);
   }

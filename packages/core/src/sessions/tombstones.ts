@@ -1,4 +1,4 @@
-/** Ids in one generation. Like the other bound, it is part of what the log means. */
+/** Ids per generation. Like `maxGenerations`, it affects how the log is applied and must be the same on every node. */
 const generationSize = 50_000;
 /** About 100 MiB of memory with ids like UUIDs. */
 const maxGenerations = 20;
@@ -25,7 +25,7 @@ export class Tombstones {
     this.list = generations.map((ids, i) => ({ ids: new Map(ids), keepUntil: keptUntil[i] ?? 0 }));
   }
 
-  /** With `keptUntil`, what to make an equal one of. */
+  /** With `keptUntil`, the constructor arguments for a copy. */
   get generations(): readonly (readonly Ended[])[] {
     return this.list.map(({ ids }) => [...ids]);
   }
@@ -34,7 +34,7 @@ export class Tombstones {
     return this.list.map(({ keepUntil }) => keepUntil);
   }
 
-  /** No session may be opened until the oldest generation can go. */
+  /** No session may be opened until the oldest generation expires. */
   get isFull(): boolean {
     return this.list.length > maxGenerations;
   }

@@ -2,13 +2,13 @@ import { isUint8Array } from 'node:util/types';
 import type { BatchOp, RangeOptions } from '../contracts/storage.js';
 import type { StoreErrors } from './errors.js';
 
-/** What the contract allows. */
+/** The limit of the `Storage` contract. */
 const maxKeyBytes = 1024;
 
-/** Key and value of a record together: what every library can hold, and PostgreSQL can also print. */
+/** Limit for key plus value: the most that every library can store, and that PostgreSQL can also print. */
 const maxRecordBytes = 256 * 1024 * 1024;
 
-/** `instanceof` is quick but knows only this realm's class; the other knows all. */
+/** `instanceof` is fast but works only within this realm; `isUint8Array` works across realms. */
 function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || isUint8Array(value);
 }
@@ -40,12 +40,12 @@ function checkRecord(key: Uint8Array, value: Uint8Array, errors: StoreErrors): n
 
 export interface BatchSize {
   readonly steps: number;
-  /** Of keys and values to write. */
+  /** Total size of the keys and values. */
   readonly bytes: number;
   readonly hasRange: boolean;
 }
 
-/** Checks every step before the first is taken, and sums them up. */
+/** Validates all operations before any is applied, and measures the batch. */
 export function checkBatch(ops: readonly BatchOp[], errors: StoreErrors): BatchSize {
   let bytes = 0;
   let hasRange = false;

@@ -7,33 +7,36 @@ import type { StoreErrors } from './errors.js';
 import { Session } from './session.js';
 import { SessionStorage } from './session-storage.js';
 
-/** A `Storage` with what an operator needs besides. */
+/** A `Storage` with maintenance operations. */
 export interface MaintainedStorage extends Storage {
-  /** `false` when the option says that no write waits for the disk. */
+  /** `false` if syncing is turned off. */
   readonly sync: boolean;
   /**
-   * Reads everything and verifies every record's checksum, and below it what the library can verify. Resolves to one
-   * sentence for each problem; none means that the store is sound.
+   * Verifies every record's checksum, and runs the library's own integrity check. Resolves to one sentence per problem;
+   * an empty list means that the store is intact.
    */
   check(): Promise<readonly string[]>;
-  /** Gives back the space of what was removed; other operations wait. Space is reused anyway. Rejects like a write. */
+  /**
+   * Returns freed space to the file system, blocking other operations. Freed space is reused even without this. Rejects
+   * like a write.
+   */
   compact(): Promise<void>;
 }
 
 export interface BaseOptions {
-  /** The file or folder that the store lies in. Absent: it is not known how much room there is. */
+  /** The store's file or directory. Absent: free space is unknown. */
   readonly path?: string | undefined;
   /** Keeps a ballast file at `path` for a full disk, once `diskSpace` is polled. Default: none. */
   readonly ballast?: BallastOptions;
   readonly errors: StoreErrors;
-  /** `false`: no write waits for the disk, whatever its own `sync` says. */
+  /** `false`: no write is synced, regardless of its own `sync` option. */
   readonly sync: boolean;
   readonly logger: LoggerLike;
 }
 
 /**
- * What every store does around its library: it opens once, refuses wrong arguments before it touches anything, takes
- * operations in order, verifies checksums, and stops writing after a failure whose outcome is unknown.
+ * The common layer around a storage library: it opens once, validates arguments first, runs operations in order,
+ * verifies checksums, and stops writing after a failure whose outcome is unknown.
  */
 export abstract class BaseStorage<Engine extends StorageEngine>
   extends SessionStorage<Session<Engine>>

@@ -8,11 +8,11 @@ function hashKey(key: Uint8Array): number {
 }
 
 /**
- * What is kept beside each record, because not every library notices a flipped bit: without this it would come back as
- * data. The hash of the key is where the CRC starts, so that a value found under another key is noticed too.
+ * The checksum stored with each record, because not every library detects a flipped bit. The CRC is seeded with a hash
+ * of the key, so that a value under the wrong key is detected too.
  */
 export function checksum(key: Uint8Array, value: Uint8Array): number {
   const start = hashKey(key);
-  // zlib answers 0 for a null pointer, which some empty arrays have and others have not.
+  // zlib returns 0 for a null pointer, which only some empty arrays have.
   return value.length === 0 ? start : crc32(value, start);
 }

@@ -4,11 +4,11 @@ import type { StoreErrors } from './errors.js';
 import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
 
 /**
- * What stores of this process have open: files and directories by device and inode.
+ * The files and directories that stores of this process have open, by device and inode.
  *
- * Libraries lock with POSIX locks: these keep other processes out, but do not exist between two copies of a library in one
- * process. Worse, when a process closes any descriptor of a file, it loses its locks on it: a second store must be refused
- * before it touches the file. This mirrors a resource of the process, hence one set for all.
+ * Libraries use POSIX locks, which exclude other processes but not a second copy of a library in the same process.
+ * Worse, a process that closes any descriptor of a file loses its locks on it, so a second store must be rejected
+ * before it touches the file. The locks are per process, hence one global set.
  */
 const claimed = new Set<string>();
 
@@ -66,12 +66,12 @@ function rejectOtherShape(path: string, kind: 'file' | 'directory', errors: Stor
 
 /** A store's right to its file or directory, in this process. */
 export interface Claim {
-  /** Where it really is, links followed. */
+  /** The real path, with links resolved. */
   readonly path: string;
   readonly release: () => void;
 }
 
-/** Claims a place that no file stands for, by a name that is its own. Gives the function that ends this. */
+/** Claims a location that is not a file, by a unique name. Returns a function that releases it. */
 export function claimName(name: string, errors: StoreErrors): () => void {
   if (claimed.has(name)) throw errors.inUse();
   claimed.add(name);

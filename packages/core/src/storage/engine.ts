@@ -16,21 +16,21 @@ export interface KeyRange {
 }
 
 /**
- * What is particular to a library. It is called for one operation at a time, in the order of the calls, with arguments that
- * were checked. What it throws is explained by `StoreErrors`.
+ * The adapter for one library. It is called for one operation at a time, in order, with validated arguments.
+ * `StoreErrors` translates what it throws.
  */
 export interface StorageEngine {
   get(key: Uint8Array): MaybePromise<StoredRecord | undefined>;
   getRange(range: KeyRange, options: RangeOptions): MaybePromise<StoredRecord[]>;
   /**
-   * Applies the steps in order, all or none. With `flush` they, and all before them, are durable when it returns; there may
-   * be no step then. Throws a `RaftError` with code `RAFT_STORAGE_UNAVAILABLE` only when nothing was written and more can
-   * be; after anything else no write follows.
+   * Applies the operations in order, atomically. With `flush`, they and all earlier writes are durable when it returns;
+   * `ops` may then be empty. Throws `RAFT_STORAGE_UNAVAILABLE` only if nothing was written and the store is still
+   * writable. After any other error, no write follows.
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void>;
   close(): MaybePromise<void>;
-  /** One sentence for each problem of the structure below the records. */
+  /** The library's own integrity check: one sentence per problem. */
   check?(): MaybePromise<readonly string[]>;
-  /** Gives free space back. Throws like `write`. */
+  /** Returns free space to the file system. Throws like `write`. */
   compact?(): MaybePromise<void>;
 }

@@ -1,11 +1,11 @@
 import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../contracts/errors.js';
 import type { LoggerLike } from '../contracts/logger.js';
 
-/** Empty storage alone is no way out: the cluster rejects a member that returns with it, until it is replaced. */
+/** Wiping the storage is not enough: the cluster rejects a member with empty storage until it is replaced. */
 const corruptionAdvice =
   'If other members are intact, stop the node, move its data aside, run replaceNode() for it on a running member, and start it; otherwise restore a backup';
 
-/** What stores of every kind run into, and what it means for the caller. */
+/** The classes of library error that all stores share. */
 export type Trouble = 'full' | 'in-use' | 'not-writable' | 'damaged';
 
 const systemTroubles: Readonly<Record<string, string>> = {
@@ -24,15 +24,15 @@ const reasonOf = (error: unknown): string => (error instanceof Error ? error.mes
 export const hex = (key: Uint8Array): string => Buffer.from(key.buffer, key.byteOffset, key.length).toString('hex');
 
 export interface StoreErrorsOptions {
-  /** Begins every message: `SQLite storage`. */
+  /** The prefix of every message, such as `SQLite storage`. */
   readonly store: string;
   /** Where the records are: a path, or a URL without secrets. */
   readonly place: string;
-  /** What an error of the library means; `undefined` when nothing better is known than its message. */
+  /** Classifies a library error; `undefined` if it fits no class. */
   readonly diagnose?: (error: unknown) => Trouble | undefined;
 }
 
-/** The errors of one store: the same codes and the same advice, whatever library is below. */
+/** Creates the errors of one store, with the same codes and advice for every library. */
 export class StoreErrors {
   readonly #options: StoreErrorsOptions;
 
@@ -40,13 +40,13 @@ export class StoreErrors {
     this.#options = options;
   }
 
-  /** The store and where it is, as every message begins. */
+  /** The store and its location: the prefix of every message. */
   get subject(): string {
     const { store, place } = this.#options;
     return `${store} ${place}`;
   }
 
-  /** Refused before anything was touched; nothing was written, and asking again cannot help. */
+  /** The call was rejected up front. Nothing was written, and a retry cannot help. */
   refused(message: string): RaftError {
     return this.make('RAFT_STORAGE_UNAVAILABLE', message, { retryable: false });
   }
@@ -69,7 +69,7 @@ export class StoreErrors {
     return this.make('RAFT_STORAGE_CORRUPT', message, { cause, ...(record !== undefined && { details: { record } }) });
   }
 
-  /** The place holds something else: it is left as it was. */
+  /** The location holds other data, which are left unchanged. */
   foreign(what: string): RaftError {
     return this.make('RAFT_INVALID_CONFIG', `${what}. Choose another place`);
   }
@@ -79,14 +79,14 @@ export class StoreErrors {
     return this.make('RAFT_UNSUPPORTED_VERSION', `written by a newer version (format ${version}). Upgrade this node`);
   }
 
-  /** Why a file or directory cannot be had, by what the system said. */
+  /** Translates a file system error. */
   system(error: unknown): RaftError {
     if (error instanceof RaftError) return error;
     const { code = '' } = error as NodeJS.ErrnoException;
     return this.unavailable(systemTroubles[code] ?? reasonOf(error), error);
   }
 
-  /** Why `open` failed. */
+  /** Translates an error of `open`. */
   openFailed(error: unknown): RaftError {
     if (error instanceof RaftError) return error;
     switch (this.diagnose(error)) {
@@ -101,18 +101,18 @@ export class StoreErrors {
     }
   }
 
-  /** Why a read failed, or a write whose outcome is unknown. */
+  /** Translates the error of a read, or of a write whose outcome is unknown. */
   failed(error: unknown): RaftError {
     return error instanceof RaftError ? error : this.#unexpected(error, 'failed');
   }
 
-  /** Every write after one whose outcome is unknown. */
+  /** The error for every write after one whose outcome is unknown. */
   poisoned(cause: RaftError): RaftError {
     const message = 'an earlier write failed, so what is stored is unknown. Close the store and open it again';
     return this.make('RAFT_STORAGE_FAILED', message, { cause });
   }
 
-  /** Says something that needs no error, in the same form. */
+  /** Logs a warning in the same format. */
   warn(logger: LoggerLike, message: string, error?: unknown): void {
     const { store, place } = this.#options;
     logger.warn({ store: place, ...(error !== undefined && { error }) }, `${store}: ${message}`);

@@ -1,21 +1,18 @@
 import type { KeyRange } from './engine.js';
 import type { StoreErrors } from './errors.js';
 
-/** Where a store without another place for it says what it holds: longer than any other key, and after all of them. */
+/** The key of the format marker, for stores with no other place for it. Longer than any other key, and sorts last. */
 export const formatKey = Buffer.alloc(1025, 0xff);
 
-/** What is kept there. */
+/** The value of the format marker. */
 export const currentFormat = Buffer.from('raft 1');
 
-/**
- * A range of the same keys, whose ends are not much longer than a key: libraries have their limits. It ends before the
- * format's key.
- */
+/** An equivalent range with bounds short enough for the libraries' key limits. It excludes `formatKey`. */
 export function shortRange({ start, end }: KeyRange): KeyRange {
   return { start: start.subarray(0, formatKey.length), end: end.subarray(0, formatKey.length) };
 }
 
-/** Refuses a store that is not ours, before anything in it is changed. Answers whether it is new. */
+/** Rejects another application's store before anything is changed. Returns whether the store is new. */
 export function inspectFormat(
   found: Uint8Array | undefined,
   isEmpty: boolean,

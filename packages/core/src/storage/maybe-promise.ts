@@ -1,12 +1,12 @@
-/** Synchronous libraries answer at once, asynchronous ones with a promise. */
+/** The result of a synchronous or an asynchronous library. */
 export type MaybePromise<T> = T | Promise<T>;
 
-/** Goes on with a result: at once when it is there. */
+/** Passes a result to `next`: synchronously, unless it is a promise. */
 export function andThen<T, U>(result: MaybePromise<T>, next: (value: T) => MaybePromise<U>): MaybePromise<U> {
   return result instanceof Promise ? result.then(next) : next(result);
 }
 
-/** Runs `task`. In the place of what it throws, now or later, what `explain` makes of that is thrown. */
+/** Runs `task`, and replaces any error that it throws or rejects with by the result of `translate`. */
 export function explained<T>(task: () => MaybePromise<T>, explain: (error: unknown) => unknown): MaybePromise<T> {
   try {
     const result = task();

@@ -1,11 +1,11 @@
 import { RaftError } from '../contracts/errors.js';
 
-/** Says what an option must be, when the value is not that; `undefined` when it is. Never asked about `undefined`. */
+/** Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`. */
 export type OptionRule = (value: unknown) => string | undefined;
 
 export const isBoolean: OptionRule = (value) => (typeof value === 'boolean' ? undefined : 'must be true or false');
 
-/** A whole number of `unit`, both ends included. */
+/** An integer number of `unit` from `min` to `max`, inclusive. */
 export function between(min: number, max: number, unit = 'bytes'): OptionRule {
   return (value) => {
     if (Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max) return undefined;
@@ -13,7 +13,7 @@ export function between(min: number, max: number, unit = 'bytes'): OptionRule {
   };
 }
 
-/** The path of a file or directory, which libraries with names of another kind might take for something else. */
+/** A file or directory path. Rejects names that libraries treat specially, such as `:memory:`. */
 export const isPath: OptionRule = (value) => {
   if (typeof value !== 'string' || value === '') return 'must be a path';
   if (value !== value.trim()) return 'must not begin or end with white space';
@@ -25,13 +25,13 @@ export const isLogger: OptionRule = (value) =>
   typeof value === 'object' && value !== null && 'warn' in value ? undefined : 'must be a Logger';
 
 export interface OptionRules {
-  /** By the name of the option: every option has one. */
+  /** One rule for every option, by name. */
   readonly rules: Readonly<Record<string, OptionRule>>;
-  /** Names that must be there, each with what it is. */
+  /** The required options, each with a description. */
   readonly required: Readonly<Record<string, string>>;
 }
 
-/** Throws `RAFT_INVALID_CONFIG` with every problem at once. `factory` is what the options were given to. */
+/** Throws `RAFT_INVALID_CONFIG`, listing all problems. `factory` names the function that received the options. */
 export function checkOptions(factory: string, options: object, { rules, required }: OptionRules): void {
   const given = new Map<string, unknown>(Object.entries(options).filter(([, value]) => value !== undefined));
   const problems = Object.entries(required).flatMap(([name, what]) =>
@@ -46,7 +46,7 @@ export function checkOptions(factory: string, options: object, { rules, required
   throw new RaftError('RAFT_INVALID_CONFIG', `${factory}: ${problems.join('; ')}`, { details: { problems } });
 }
 
-/** The options without those that are `undefined`, over their defaults. */
+/** Merges the options over their defaults, ignoring those that are `undefined`. */
 export function withDefaults<Options extends object, Defaults extends object>(
   options: Options,
   defaults: Defaults,

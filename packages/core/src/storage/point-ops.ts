@@ -1,7 +1,7 @@
 import type { BatchOp } from '../contracts/storage.js';
 import type { KeyRange } from './engine.js';
 
-/** A step that touches one key. */
+/** An operation on a single key. */
 export type PointOp = Exclude<BatchOp, { readonly type: 'deleteRange' }>;
 
 /** The ranges that a batch removes, in their order. */

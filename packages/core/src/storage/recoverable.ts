@@ -14,7 +14,7 @@ export abstract class RecoverableStorage<
   }
 
   async acceptLoss(): Promise<void> {
-    // What the caller has recorded about the loss must not be less durable than its acceptance.
+    // The caller's record of the loss must be durable before the loss is accepted.
     await this.batch([], { sync: true });
     await this.whileOpen((session) => session.write((engine) => engine.sideFiles?.acceptLoss()));
   }

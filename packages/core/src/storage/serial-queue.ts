@@ -1,11 +1,11 @@
 import type { MaybePromise } from './maybe-promise.js';
 
 /**
- * One task at a time, in the order of the calls. A task starts inside the call when nothing is under way, so that with a
- * synchronous driver a write is on disk when `run` returns.
+ * Runs tasks one at a time, in order. When idle it starts a task inside the call, so with a synchronous driver a write
+ * is on disk when `run` returns.
  */
 export class SerialQueue {
-  /** Settles, never rejects, with the last task; `undefined` when nothing is under way. */
+  /** Resolves when the last task has settled; `undefined` when idle. */
   #last: Promise<void> | undefined;
 
   run<T>(task: () => MaybePromise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 import type { BatchOp, KeyValue, RangeOptions, Storage, WriteOptions } from '../contracts/storage.js';
 import type { StoreErrors } from './errors.js';
 
-/** What a store does while it is open. What its methods throw rejects the call. */
+/** The operations of an open store. Unrelated to client sessions. An exception in a method rejects the call. */
 export interface StorageSession {
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
   batch(ops: readonly BatchOp[], sync: boolean): Promise<void>;
@@ -9,14 +9,16 @@ export interface StorageSession {
   close(): Promise<void>;
 }
 
-/** Opens and closes sessions in the order of the calls, one at a time, and refuses operations while there is none. */
+/**
+ * Manages a store's open and closed states: runs `open` and `close` in call order, and rejects operations while closed.
+ */
 export abstract class SessionStorage<Session extends StorageSession> implements Storage {
   protected readonly errors: StoreErrors;
-  /** What operations use: set while open. */
+  /** Set while the store is open. */
   #session: Session | undefined;
-  /** Stands for the call of `open` that no `close` has followed. */
+  /** Identifies the latest call of `open`, until `close` is called. */
   #opening: symbol | undefined;
-  /** Opening and closing, one after the other in the order of the calls. Never rejects. */
+  /** Serializes opening and closing. Never rejects. */
   #transitions: Promise<unknown> = Promise.resolve();
 
   protected constructor(errors: StoreErrors) {
@@ -27,7 +29,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     return this.errors.subject;
   }
 
-  /** Makes what operations use, or throws and leaves nothing open. */
+  /** Opens the store, or throws and leaves nothing open. */
   protected abstract openSession(): Promise<Session>;
 
   /** `undefined` unless open. */
@@ -39,7 +41,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     return this.openSessionWith(() => this.openSession());
   }
 
-  /** As `open`, with another way to make the session. */
+  /** Like `open`, with a custom opener. */
   protected openSessionWith(make: () => Promise<Session>): Promise<void> {
     if (this.#opening !== undefined) return Promise.reject(this.errors.inUse());
     const opening = Symbol('open');
@@ -47,7 +49,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     return this.#next(() => this.#open(opening, make));
   }
 
-  /** Refuses new operations from this call on. */
+  /** Rejects new operations from this call on. */
   close(): Promise<void> {
     this.#opening = undefined;
     const current = this.#session;
@@ -96,7 +98,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
   }
 
   async #close(current: Session | undefined): Promise<void> {
-    // Called while `open` was under way: what it opened came later.
+    // If `close` was called during `open`, the session was set after that call.
     const session = current ?? this.#session;
     this.#session = undefined;
     await session?.close();

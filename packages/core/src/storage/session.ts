@@ -19,17 +19,17 @@ const isIntact = ({ key, value, sum }: StoredRecord): boolean => sum === checksu
 const damage = ({ key }: StoredRecord): string =>
   `the record with key ${hex(key)} is corrupt: its checksum does not match`;
 
-/** A store while it is open: its operations one at a time, in the order of the calls, until a write fails. */
+/** An open engine. Runs operations one at a time, in order, and stops writing after a failed write. */
 export class Session<Engine extends StorageEngine> {
   readonly engine: Engine;
   readonly #errors: StoreErrors;
-  /** `false`: nothing waits for the disk. */
+  /** `false`: no write is synced. */
   readonly #mayFlush: boolean;
   readonly #queue = new SerialQueue();
   /** Something was written that may not be durable yet. */
   #hasUnsynced = false;
   #isClosing = false;
-  /** The write whose outcome is unknown. */
+  /** The error of a write whose outcome is unknown. */
   #failure: RaftError | undefined;
 
   constructor(engine: Engine, errors: StoreErrors, mayFlush: boolean) {
@@ -62,7 +62,7 @@ export class Session<Engine extends StorageEngine> {
     });
   }
 
-  /** Runs a task in its turn. */
+  /** Queues a read. */
   read<T>(task: (engine: Engine) => MaybePromise<T>): Promise<T> {
     return this.#queue.run(() =>
       explained(
@@ -72,7 +72,7 @@ export class Session<Engine extends StorageEngine> {
     );
   }
 
-  /** Runs a task that changes something in its turn, unless one before it failed. */
+  /** Queues a write. It is rejected if an earlier write failed. */
   write(task: (engine: Engine) => MaybePromise<void>): Promise<void> {
     return this.#queue.run(() => {
       if (this.#failure !== undefined) throw this.#errors.poisoned(this.#failure);
@@ -83,7 +83,7 @@ export class Session<Engine extends StorageEngine> {
     });
   }
 
-  /** Everything that is wrong, in sentences. */
+  /** One sentence per problem. */
   async check(): Promise<string[]> {
     const problems = [...(await this.#findings(async (engine) => (await engine.check?.()) ?? []))];
     let start: Uint8Array | undefined = new Uint8Array(0);
@@ -98,7 +98,7 @@ export class Session<Engine extends StorageEngine> {
       });
       if (this.#isClosing) throw this.#errors.refused('it was closed during verification: verify it again');
       problems.push(...found);
-      // Other work gets its turn, also with a synchronous library.
+      // Yield to the event loop, since the library may be synchronous.
       await nextTurn();
     }
     return problems;
@@ -109,7 +109,7 @@ export class Session<Engine extends StorageEngine> {
     return this.read((engine) => engine.close());
   }
 
-  /** What a look found, or the sentence that says why it failed. */
+  /** The problems that a check found, or its error message. */
   async #findings(look: (engine: Engine) => Promise<readonly string[]>): Promise<readonly string[]> {
     const [result] = await Promise.allSettled([this.read(look)]);
     return result.status === 'fulfilled' ? result.value : [RaftError.from(result.reason).message];
@@ -120,7 +120,7 @@ export class Session<Engine extends StorageEngine> {
     return { key: record.key, value: record.value };
   }
 
-  /** Lets a failure through that left the store as it was; any other one ends all writing. */
+  /** Any failure except `RAFT_STORAGE_UNAVAILABLE`, which leaves the store unchanged, blocks all later writes. */
   #writeFailed(error: unknown): RaftError {
     const explanation = this.#errors.failed(error);
     if (explanation.code !== 'RAFT_STORAGE_UNAVAILABLE') this.#failure = explanation;

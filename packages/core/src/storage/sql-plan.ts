@@ -6,16 +6,16 @@ export type SqlValue = Uint8Array | number;
 
 /** One statement of a batch, for a table with the columns key, sum and value. */
 export interface SqlStep {
-  /** The records that it writes at once; for a removal 0. */
+  /** The number of records written; 0 for a deletion. */
   readonly rows: number;
   readonly type: 'upsert' | 'delete' | 'deleteRange';
-  /** Of an upsert: key, sum and value of each record. Of a removal: the key, or start and end. */
+  /** For an upsert: key, sum and value of each record. For a deletion: the key, or start and end. */
   readonly params: SqlValue[];
 }
 
 type SetOp = Extract<BatchOp, { type: 'set' }>;
 
-/** Rows of one statement at most. Beyond it a statement gains nothing (SQLite, 128 rows: 216 µs, one by one: 380 µs). */
+/** Maximum rows per statement; more gains nothing (SQLite, 128 rows: 216 µs, one by one: 380 µs). */
 const maxRows = 128;
 
 /** The largest power of two that is not above `count`, so that eight statements cover every number of rows. */
@@ -39,7 +39,7 @@ function planUpsert(ops: readonly SetOp[], from: number, rows: number): SqlStep 
   return { type: 'upsert', rows, params };
 }
 
-/** The statements of a batch: neighbouring `set` steps share one, which takes half the time of a statement each. */
+/** The statements for a batch. Consecutive `set` operations share one, which halves their cost. */
 export function planSql(ops: readonly BatchOp[]): SqlStep[] {
   const steps: SqlStep[] = [];
   for (let at = 0; at < ops.length; ) {

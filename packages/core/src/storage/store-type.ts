@@ -18,7 +18,10 @@ const sqliteMagic = Buffer.from('SQLite format 3\0');
 const lmdbMagic = Buffer.from('dec0efbe', 'hex');
 const lmdbMagicAt = 24;
 
-/** By the first bytes. A path is opened and closed, which drops the POSIX locks of this process on the file. */
+/**
+ * Detects the type from the first bytes. Passing a path opens and closes the file, which drops this process's POSIX
+ * locks on it.
+ */
 export function storeTypeOfFile(file: string | number): StoreType | undefined {
   const descriptor = typeof file === 'number' ? file : openSync(file, 'r');
   try {

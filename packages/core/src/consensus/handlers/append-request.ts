@@ -7,14 +7,14 @@ import { onLeaderMessage } from '../rules/leader-contact.js';
 import { appendToLog, configurationChanged } from '../rules/replication.js';
 import type { RaftState } from '../state/raft-state.js';
 
-/** Appends what fits, and says so once it is durable (§5.3). */
+/** Appends the entries if the logs match at `prevIndex`, and acknowledges them once they are durable (§5.3). */
 export function handleAppendRequest(replica: RaftState, from: string, message: AppendRequest): void {
   onLeaderMessage(replica, from);
   const { log } = replica;
   const { prevIndex, prevTerm, blocks, term, round } = message;
   replica.leaderCommit = message.commit;
   checkCommitted(replica, prevIndex, prevTerm);
-  // What is committed here is in every leader's log: there is nothing to check before the commit index.
+  // Every leader has all committed entries, so the logs match up to the commit index.
   if (prevIndex > replica.commit && !log.matches(prevIndex, prevTerm)) {
     const hint = log.lastAtMost(prevIndex, prevTerm);
     replica.writes.afterHardState(from, {
@@ -36,7 +36,7 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
   replica.writes.afterAll(from, answer, index);
 }
 
-/** Appends the part of the block that the log lacks. Entries that differ are removed first, and only those. */
+/** Appends the part of the block that the log lacks. Only conflicting entries are truncated. */
 function appendNew(replica: RaftState, block: EntryBlock): void {
   const { log } = replica;
   if (block.firstIndex <= replica.commit)

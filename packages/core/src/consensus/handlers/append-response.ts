@@ -2,7 +2,7 @@ import type { AppendResponse } from '../../contracts/messages.js';
 import type { Progress } from '../state/progress.js';
 import type { RaftState } from '../state/raft-state.js';
 
-/** A follower has made entries durable, or its log differs from what was sent. */
+/** A follower has persisted entries, or has rejected an append because its log differs. */
 export function handleAppendResponse(replica: RaftState, from: string, message: AppendResponse): void {
   const { leadership, log, time } = replica;
   const progress = leadership?.progress.get(from);
@@ -14,7 +14,7 @@ export function handleAppendResponse(replica: RaftState, from: string, message: 
     return;
   }
   if (message.index > log.lastIndex) {
-    // Its log is another cluster's, and nothing that it says about ours counts.
+    // Its log belongs to another cluster, so its acknowledgements do not count.
     replica.emit({ type: 'foreignLog', peer: from, index: message.index });
     return;
   }
@@ -30,14 +30,14 @@ function accepted(progress: Progress, index: number, logStart: number, now: numb
   progress.window.acknowledge(index);
   progress.next = Math.max(progress.next, progress.match + 1);
   if (progress.state === 'probe') {
-    // An answer to an older append: what came after it is still on its way, or the answer to the question will say so.
+    // A response to an older append. Later appends are still in flight, or the probe's response will report their loss.
     if (index < progress.next - 1) return;
     progress.probing = false;
     progress.becomeReplicate();
   } else if (progress.state === 'snapshot' && progress.match >= logStart) progress.becomeReplicate();
 }
 
-/** Goes back to where the logs can agree: at most one step for each term in which they differ (§5.3). */
+/** Moves `next` back to where the logs can match: at most one step for each conflicting term (§5.3). */
 function refused(replica: RaftState, progress: Progress, { index, hintIndex, hintTerm }: AppendResponse): void {
   if (progress.state === 'snapshot' || index <= progress.match) return;
   if (progress.state === 'probe' && index !== progress.next - 1) return;

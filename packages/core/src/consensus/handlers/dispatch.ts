@@ -13,9 +13,9 @@ import { handleTimeoutNow } from './timeout-now.js';
 import { handleVoteRequest, isSticky } from './vote-request.js';
 import { handleVoteResponse } from './vote-response.js';
 
-/** Settles the term first (§5.1), then hands the message to its handler. */
+/** Compares terms first (§5.1), then passes the message to its handler. */
 export function dispatch(replica: RaftState, from: string, message: ConsensusMessage): void {
-  // A read index is asked for and answered across terms: what makes it right is the round, not the term.
+  // Read index messages are valid across terms: the heartbeat round makes them safe, not the term.
   if (message.type === 'readIndexResponse') {
     handleReadIndexResponse(replica, message);
     return;
@@ -58,7 +58,7 @@ function handle(replica: RaftState, from: string, message: ConsensusMessage): vo
   }
 }
 
-/** A newer term is taken over, except where it only asks or where the asker is ignored. False: the message is done. */
+/** Adopts a newer term, except from a pre-vote or an ignored candidate. False: the message needs no more handling. */
 function takesTerm(replica: RaftState, from: string, message: ConsensusMessage): boolean {
   if (message.type === 'voteRequest') {
     if (message.preVote) {

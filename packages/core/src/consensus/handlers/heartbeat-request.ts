@@ -4,8 +4,9 @@ import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * The leader is alive. Its commit index is never past what this node has acknowledged, but a restart may have lost that
- * and brought back older entries. So it counts only at an entry of the leader's own term; appends carry the rest.
+ * A heartbeat's commit index never exceeds what this node has acknowledged, but a restart may have lost those entries
+ * and restored older ones. So it is used only if it points at an entry of the leader's term; appends cover the other
+ * cases.
  */
 export function handleHeartbeatRequest(replica: RaftState, from: string, message: HeartbeatRequest): void {
   onLeaderMessage(replica, from);

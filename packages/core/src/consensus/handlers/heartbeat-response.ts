@@ -3,7 +3,7 @@ import { extendLease } from '../rules/lease.js';
 import type { Progress } from '../state/progress.js';
 import type { RaftState } from '../state/raft-state.js';
 
-/** A follower is there: confirms the round, and gets again what seems to have been lost on the way. */
+/** Confirms the round, extends the lease, and probes the follower if appends seem lost. */
 export function handleHeartbeatResponse(replica: RaftState, from: string, message: HeartbeatResponse): void {
   const progress = replica.leadership?.progress.get(from);
   if (progress === undefined) return;

@@ -3,7 +3,7 @@ import { answerSnapshot, hasSnapshotEntries } from '../rules/install-snapshot.js
 import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';
 
-/** A chunk of the leader's snapshot: kept, unless this node has its entries already (§7). */
+/** Passes a chunk of the leader's snapshot on for storing, unless this node already has its entries (§7). */
 export function handleSnapshotRequest(replica: RaftState, from: string, message: SnapshotRequest): void {
   onLeaderMessage(replica, from);
   if (hasSnapshotEntries(replica, message.snapshot)) {

@@ -1,7 +1,7 @@
 import type { SnapshotResponse } from '../../contracts/messages.js';
 import type { RaftState } from '../state/raft-state.js';
 
-/** A follower wants the next chunk, or has the snapshot and can be sent entries again. */
+/** A follower requests the next chunk, or has installed the snapshot and can receive entries again. */
 export function handleSnapshotResponse(replica: RaftState, from: string, message: SnapshotResponse): void {
   const { leadership, time } = replica;
   const progress = leadership?.progress.get(from);

@@ -2,8 +2,8 @@ import type { ConsensusMessage } from '../../contracts/messages.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * A request from an older term is refused with the current term, so that its sender catches up: also a leader whom a
- * follower has left behind by its own, unfinished election. Old answers are dropped.
+ * Rejects a request from an older term with the current term, so that the sender catches up. That includes a leader
+ * whose follower raised its term in an unfinished election. Stale responses are dropped.
  */
 export function refuseStale(replica: RaftState, from: string, message: ConsensusMessage): void {
   const { term, writes } = replica;

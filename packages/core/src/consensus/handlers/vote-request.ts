@@ -3,8 +3,8 @@ import { quorumContact } from '../rules/check-quorum.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * Votes by term, earlier vote and completeness of the log (§5.2, §5.4.1). Whoever asks is answered, member or not: this
- * node may not know the newest configuration (thesis 4.2.2). With a damaged log it votes for nobody.
+ * Decides by term, previous vote and how up to date the log is (§5.2, §5.4.1). Non-members get a response too, because
+ * this node may not have the latest configuration (thesis 4.2.2). A node with an incomplete log grants no vote.
  */
 export function handleVoteRequest(replica: RaftState, from: string, message: VoteRequest): void {
   if (replica.ignoresElectionsOf(from)) return;
@@ -20,7 +20,10 @@ export function handleVoteRequest(replica: RaftState, from: string, message: Vot
   replica.writes.afterHardState(from, { type: 'voteResponse', term, preVote, granted });
 }
 
-/** The term may have been heard of from somebody else, and a leader of an earlier one still rests on this node's promise. */
+/**
+ * Stickiness applies in the current term too: it may have been learned from a third node while an older leader's lease
+ * still holds.
+ */
 function doesVote(replica: RaftState, candidate: string, { transfer }: VoteRequest): boolean {
   return mayVote(replica, candidate) && (replica.vote === candidate || transfer || !isSticky(replica));
 }
@@ -29,13 +32,13 @@ function mayVote(replica: RaftState, candidate: string): boolean {
   return replica.vote === candidate || (replica.vote === null && replica.leader === null);
 }
 
-/** A pre-vote says what would happen, and changes nothing (thesis 9.6). */
+/** A pre-vote predicts the vote and changes no state (thesis 9.6). */
 function wouldVote(replica: RaftState, candidate: string, { term }: VoteRequest): boolean {
   if (isSticky(replica)) return false;
   return term > replica.term || (term === replica.term && mayVote(replica, candidate));
 }
 
-/** Whether a leader is known to be alive: its followers, and itself, then disregard elections (thesis 4.2.3). */
+/** Whether a leader is known to be alive. It and its followers then ignore vote requests (thesis 4.2.3). */
 export function isSticky(replica: RaftState): boolean {
   const { leadership, options, time } = replica;
   if (leadership === null) return time.now < replica.stickyUntil;

@@ -2,7 +2,7 @@ import type { VoteResponse } from '../../contracts/messages.js';
 import { settleElection } from '../rules/election.js';
 import type { RaftState } from '../state/raft-state.js';
 
-/** Counts a vote of the election that is under way; the first answer of each voter stands. */
+/** Counts a vote in the current election. Only each voter's first response counts. */
 export function handleVoteResponse(replica: RaftState, from: string, message: VoteResponse): void {
   const { campaign } = replica;
   if (campaign === null || campaign.preVote !== message.preVote || campaign.votes.has(from)) return;

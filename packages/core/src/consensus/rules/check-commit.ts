@@ -3,15 +3,18 @@ import type { RaftState } from '../state/raft-state.js';
 import { quorumContact } from './check-quorum.js';
 import { stepDown } from './roles.js';
 
-/** A stall is reported after one maximal election timeout, and ends the leadership after this many. */
+/** A stall is reported after one maximum election timeout, and the leader steps down after this many. */
 const patience = 2;
-/** The patience doubles this often at most, so that a link too slow for one append does not unseat leaders for ever. */
+/**
+ * The limit doubles after each stall, up to this many times, so that a link too slow for one append does not depose
+ * leaders forever.
+ */
 const maxDoublings = 6;
 
 /**
- * A leader whose heartbeats are answered but whose entries do not commit steps down: otherwise it would keep the others
- * from electing one that can write. Any progress of a voter that the commit waits for, in entries or in snapshot bytes,
- * counts. Without answers to heartbeats it is a matter for check-quorum.
+ * A leader that gets heartbeat responses but cannot commit steps down; otherwise it would prevent the election of one
+ * that can. Any progress of a lagging voter counts, in entries or in snapshot bytes. Missing heartbeat responses are
+ * left to check-quorum.
  */
 export function checkCommit(replica: RaftState, leadership: Leadership): void {
   const { commit, log, time, options } = replica;
@@ -19,7 +22,7 @@ export function checkCommit(replica: RaftState, leadership: Leadership): void {
   if (commit >= log.lastIndex) replica.commitStalls = 0;
   const mark = progressMark(replica, leadership);
   const isHeard = time.now - quorumContact(replica, leadership) < options.electionTimeoutMinMs;
-  // While its own disk is what the commit waits for, `checkDisk` decides.
+  // If the commit waits for the leader's own disk, `checkDisk` decides.
   const waitsForOthers = replica.writes.durableIndex >= Math.max(commit + 1, leadership.firstIndex);
   if (!waitsForOthers || !isHeard) leadership.stall = null;
   else if (leadership.stall?.mark !== mark) leadership.stall = { mark, since: time.now };
@@ -28,7 +31,7 @@ export function checkCommit(replica: RaftState, leadership: Leadership): void {
   replica.commitStalls++;
   replica.emit({ type: 'commitStalled', sinceMs, index: commit + 1, peers: laggingVoters(replica, leadership) });
   stepDown(replica, 'it cannot commit');
-  // Its log is the longest, so it would win again: the others get the first turn.
+  // This node has the longest log and would win again, so let the others campaign first.
   replica.electionDeadline += patience * options.electionTimeoutMaxMs;
 }
 

@@ -2,15 +2,15 @@ import { RaftError } from '../../contracts/errors.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * Every leader holds every committed entry (§5.4), unless acknowledged writes were lost, as `syncWrites: false` allows.
- * A node that has committed what the leader lacks must stop: its state machine cannot take the entry back.
+ * Every leader has every committed entry (§5.4), unless acknowledged writes were lost, as `syncWrites: false` allows. A
+ * node that has committed an entry that the leader lacks must stop, because its state machine cannot undo it.
  *
- * `term` is that of the leader's entry at `index`.
+ * `term` is the term of the leader's entry at `index`.
  */
 export function checkCommitted({ log, commit }: RaftState, index: number, term: number): void {
   if (index > commit || index === 0) return;
   const own = log.termAt(index);
-  // Of a compacted entry only an upper bound of the term is known.
+  // For a compacted entry, only an upper bound of the term is known.
   if (own === undefined ? term <= log.start.term : own === term) return;
   const what = `entry ${index} was committed here, but the leader has a different entry of term ${term} at that index`;
   const why = 'a majority has lost acknowledged writes, as a power cut with syncWrites off can cause';

@@ -2,8 +2,8 @@ import type { RaftState } from '../state/raft-state.js';
 import { stepDown } from './roles.js';
 
 /**
- * A leader whose disk does not answer gives leadership up: its heartbeats would keep everybody from electing one that can
- * write. It does not stand again before the write has completed, because nothing it could claim is durable.
+ * A leader with a stalled disk steps down, because its heartbeats would prevent the election of one that can write. It
+ * does not campaign until the write completes, since a candidate's state must be durable.
  */
 export function checkDisk(replica: RaftState): void {
   const { time, writes, options } = replica;

@@ -3,8 +3,8 @@ import type { RaftState } from '../state/raft-state.js';
 import { stepDown } from './roles.js';
 
 /**
- * A leader that was held up, by a blocked event loop or a process that stood still, finds a heartbeat long overdue. What it
- * knew may be old: it gives leadership up before it does anything else.
+ * A long-overdue heartbeat means that the event loop was blocked or the process paused. The leader's state may be
+ * stale, so it steps down before it does anything else.
  */
 export function checkLoop(replica: RaftState, leadership: Leadership): void {
   const lateMs = replica.time.now - leadership.heartbeatDeadline;

@@ -3,7 +3,7 @@ import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
 import { stepDown } from './roles.js';
 
-/** A leader that has not heard from a quorum must not believe in itself any longer (check-quorum, thesis 6.2). */
+/** A leader that has lost contact with a quorum steps down (check-quorum, thesis 6.2). */
 export function checkQuorum(replica: RaftState, leadership: Leadership): void {
   const { now } = replica.time;
   if (!replica.options.checkQuorum || now < leadership.quorumDeadline) return;
@@ -11,7 +11,7 @@ export function checkQuorum(replica: RaftState, leadership: Leadership): void {
   if (now >= leadership.quorumDeadline) stepDown(replica, 'lost contact with a quorum');
 }
 
-/** The time at which a quorum was last known to follow. */
+/** The time of the last contact with a quorum. */
 export function quorumContact(replica: RaftState, leadership: Leadership): number {
   return quorumValue(replica.configuration, (id) =>
     id === replica.id ? replica.time.now : (leadership.progress.get(id)?.lastContact ?? 0),

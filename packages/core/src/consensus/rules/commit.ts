@@ -1,6 +1,6 @@
 import type { RaftState } from '../state/raft-state.js';
 
-/** Everything up to `index` is committed. Never goes back. */
+/** Advances the commit index to `index`. It never decreases. */
 export function commitTo(replica: RaftState, index: number): void {
   if (index <= replica.commit) return;
   replica.commit = index;

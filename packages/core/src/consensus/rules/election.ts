@@ -13,16 +13,16 @@ export function campaignTimedOut(replica: RaftState): void {
     return;
   }
   if (replica.time.now < replica.stickyUntil) {
-    // What it promises the leader by its answers binds this node's own candidacy too.
+    // The stickiness promised to the leader also forbids this node's own candidacy.
     replica.electionDeadline = replica.stickyUntil;
     return;
   }
   replica.emit({ type: 'electionTimeout' });
-  // Whoever was leader has been silent for a whole timeout.
+  // No contact with the leader for a full timeout.
   replica.setLeader(null);
   if (!mayStand(replica)) return;
   if (!replica.writes.allDurable) {
-    // What this node would claim in an election has to be on its disk first; look again soon.
+    // A candidate's state must be durable first; check again soon.
     replica.electionDeadline = replica.time.now + replica.options.heartbeatIntervalMs;
     return;
   }
@@ -31,8 +31,8 @@ export function campaignTimedOut(replica: RaftState): void {
 }
 
 /**
- * Whether this node may lead: it has everything that it promised to keep, and votes in its latest configuration; or that
- * configuration, which leaves it out, is not committed yet, and it may have to finish the change that removes it (thesis
+ * Whether this node may campaign. Its log must be complete, and it must be a voter in its latest configuration.
+ * Exception: if the configuration that removes it is uncommitted, it may be needed to finish that change (thesis
  * 4.2.2).
  */
 export function mayStand(replica: RaftState): boolean {
@@ -46,8 +46,8 @@ export function mayStand(replica: RaftState): boolean {
 }
 
 /**
- * As long as a snapshot is being restored nothing is applied, and whoever else can lead had better do so. But this node may
- * have acknowledged entries that the others lack, and then they cannot.
+ * A node that is restoring a snapshot cannot apply entries, so another node should be leader. But it may have
+ * acknowledged entries that the others lack, and then only it can win.
  */
 function isLastResort({ time, leaderHeardAt, options }: RaftState): boolean {
   return time.now - leaderHeardAt >= 10 * options.electionTimeoutMaxMs;
@@ -66,8 +66,8 @@ function askForPreVotes(replica: RaftState, startedAt: number): void {
 }
 
 /**
- * Stands for election in the next term. Both the requests and this node's own vote wait until term, vote and log are
- * durable: a candidate that forgot its log in a crash must not be elected by votes that were given to the longer one.
+ * Campaigns in the next term. The requests and this node's own vote wait until term, vote and log are durable: a
+ * candidate that loses entries in a crash must not be elected by votes granted to its longer log.
  */
 export function stand(replica: RaftState, transfer: boolean, startedAt: number): void {
   replica.setLeader(null);
@@ -82,7 +82,7 @@ export function stand(replica: RaftState, transfer: boolean, startedAt: number):
   }
 }
 
-/** A write is durable: once all of them are, a candidate's vote for itself counts. */
+/** Called after each write. A candidate's own vote counts once all its writes are durable. */
 export function countOwnVote(replica: RaftState): void {
   const { campaign } = replica;
   if (campaign === null || campaign.preVote || !replica.writes.allDurable || campaign.votes.has(replica.id)) return;
@@ -90,7 +90,7 @@ export function countOwnVote(replica: RaftState): void {
   settleElection(replica);
 }
 
-/** Looks whether the votes so far decide the election. */
+/** Acts on the election result, if the votes so far decide it. */
 export function settleElection(replica: RaftState): void {
   const campaign = replica.campaign!;
   const result = electionResult(replica.configuration, campaign.votes);

@@ -6,7 +6,7 @@ export function tickLeader(replica: RaftState, leadership: Leadership): void {
   if (replica.time.now >= leadership.heartbeatDeadline) broadcastHeartbeat(replica, leadership);
 }
 
-/** One round: whoever answers it has acknowledged this leader after the round began. */
+/** Starts a round. A response to it proves that the follower accepted this leader after the round began. */
 export function broadcastHeartbeat(replica: RaftState, leadership: Leadership): void {
   const { term, commit, time, options } = replica;
   leadership.beginRound(time.now);

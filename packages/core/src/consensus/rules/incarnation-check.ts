@@ -4,9 +4,10 @@ import type { PeerIdentity } from '../state/peer-identity.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * Whether to ignore what a node says under a member's name, because its data are not that member's: it may have forgotten
- * what it promised. It is never counted. But this node's configuration may be an old one, and the member may have been
- * added again since: then it can lead, and where nobody leads it has to be answered.
+ * Whether to ignore a message because of an incarnation mismatch: the sender uses a member's id with different storage,
+ * so it may have lost its hard state. Its votes and acknowledgements never count. But this node's configuration may be
+ * stale and the member re-added since, so its messages as leader are accepted, as are its vote requests while there is
+ * no leader.
  */
 export function hasOtherIncarnation(replica: RaftState, from: PeerIdentity, message: ConsensusMessage): boolean {
   const expected = memberOf(replica.configuration, from.id)?.incarnation;
@@ -17,15 +18,15 @@ export function hasOtherIncarnation(replica: RaftState, from: PeerIdentity, mess
 }
 
 /**
- * Whether the configuration here is from before this node got its data: it was let in anew, and has not caught up. Until
- * then it cannot say who is a member, and not even that it is one.
+ * Whether the local configuration predates this node's incarnation: it was readmitted as a learner and has not caught
+ * up. Until it has, it does not know the membership, including its own.
  */
 export function precedesOwnData({ configuration, id, options }: RaftState): boolean {
   const known = memberOf(configuration, id)?.incarnation;
   return known !== undefined && known !== '' && known !== options.incarnation;
 }
 
-/** Who sends this was elected by a majority, and they knew whom. */
+/** The sender of such a message was elected by a majority, which checked its incarnation. */
 function comesFromLeader({ type }: ConsensusMessage): boolean {
   return (
     type === 'appendRequest' ||

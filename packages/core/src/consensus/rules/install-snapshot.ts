@@ -8,8 +8,8 @@ export function snapshotChunkStored(replica: RaftState, from: string, snapshotIn
 }
 
 /**
- * A whole snapshot is here. It replaces the log unless the log holds what it stands for: then the entries after it
- * stay, and only the commit index moves (§7).
+ * A complete snapshot has arrived. It replaces the log, unless the log already has its entries: then the log is kept
+ * and only the commit index advances (§7).
  */
 export function snapshotInstalled(replica: RaftState, from: string, snapshot: SnapshotMetadata): boolean {
   const { index, size } = snapshot;
@@ -34,7 +34,10 @@ export function hasSnapshotEntries(replica: RaftState, { index, term }: Snapshot
   return true;
 }
 
-/** Only the leader of this term is told; an installed snapshot, once it and the log before it are durable. */
+/**
+ * Responds only to the current leader. An installation is acknowledged once the snapshot and earlier writes are
+ * durable.
+ */
 export function answerSnapshot(
   replica: RaftState,
   to: string,

@@ -2,7 +2,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { RaftState } from '../state/raft-state.js';
 import { becomeFollower } from './roles.js';
 
-/** The leader of the current term was heard: follow it, and do not campaign or vote for a while. */
+/** A message from the current leader: follow it, and do not campaign or vote for a while. */
 export function onLeaderMessage(replica: RaftState, leader: string): void {
   if (replica.leadership !== null) {
     throw RaftError.internal(`${leader} and ${replica.id} are both leader in term ${replica.term}`);

@@ -4,9 +4,9 @@ import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * A follower's answer to a round promises that it helps nobody else for the time it states, counted from when the
- * heartbeat reached it: so at least from when the round began, on a clock that may run faster than this one by the
- * drift (thesis 6.4.1).
+ * A heartbeat response promises that the follower will not vote or campaign for `stickinessMs` after it received the
+ * heartbeat. The lease counts from the start of the round, which is earlier, and allows for the follower's clock
+ * running faster by the maximum drift (thesis 6.4.1).
  */
 export function extendLease(replica: RaftState, progress: Progress, { round, stickinessMs }: HeartbeatResponse): void {
   const start = replica.leadership!.roundStarts.of(round);
@@ -18,8 +18,8 @@ export function extendLease(replica: RaftState, progress: Progress, { round, sti
 }
 
 /**
- * Until when no other node can have become leader; in the past when that is not known. Not before the leader has
- * committed an entry of its own term, and not after it has asked another node to take over.
+ * Until when no other node can become leader; in the past if there is no lease. There is none before the leader has
+ * committed an entry of its own term, or after it has sent TimeoutNow.
  */
 export function leaseUntil(replica: RaftState): number {
   const { leadership, commit } = replica;
@@ -32,11 +32,11 @@ export function leaseUntil(replica: RaftState): number {
 }
 
 /**
- * Until when this node may run leader tasks: the lease, where stickiness can sustain one.
+ * Until when this node may run leader tasks: the end of the lease, if stickiness can sustain one.
  *
- * Without stickiness a successor can be elected at any time. A leader then runs tasks for `leaderLeaseTimeoutMs` after a
- * quorum has answered, and every new leader first waits that long, so the tasks of two leaders still never overlap.
- * Reads cannot use this, because the successor commits writes meanwhile.
+ * Without stickiness a successor can be elected at any time. A leader then runs tasks for `leaderLeaseTimeoutMs` after
+ * a quorum has responded, and every new leader first waits that long, so tasks are still mutually exclusive. Reads
+ * cannot use this, because the successor commits writes meanwhile.
  */
 export function tasksUntil(replica: RaftState, now: number): number {
   const { leadership, commit, options, configuration } = replica;

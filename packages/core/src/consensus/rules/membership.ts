@@ -7,7 +7,7 @@ import type { RaftState } from '../state/raft-state.js';
 import { appendOwn } from './replication.js';
 import { stepDown } from './roles.js';
 
-/** Who shall take part. Every id of `voters` and `learners` is one of `members`. */
+/** The desired membership. Every id in `voters` and `learners` is in `members`. */
 export interface MembershipTarget {
   readonly members: readonly Member[];
   readonly voters: readonly string[];
@@ -21,8 +21,8 @@ export type MembershipOutcome =
   | { readonly accepted: false; readonly reason: MembershipRefusal };
 
 /**
- * Appends the first entry of a change (thesis 4.3): joint, when the voters change; at once the new configuration, when
- * only learners and addresses do, because every quorum stays what it was.
+ * Appends the first entry of a change (thesis 4.3): a joint configuration if the voters change, or directly the new one
+ * if only learners and addresses change, which leaves every quorum the same.
  */
 export function changeMembership(replica: RaftState, target: MembershipTarget): MembershipOutcome {
   const { leadership } = replica;
@@ -40,10 +40,10 @@ export function refusalOf(
   leadership: Leadership,
   target: MembershipTarget,
 ): MembershipRefusal | null {
-  // Before an entry of its own term is committed, a leader does not know which change is the last one.
+  // Until an entry of its own term is committed, a leader does not know which change is the latest.
   if (replica.commit < leadership.firstIndex) return 'notReady';
   if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';
-  // A leader that the last change has left out is about to go: the next change is for its successor.
+  // A leader removed by the last change is about to step down; its successor makes the next change.
   if (!replica.isVoter(replica.id)) return 'notLeader';
   if (leadership.isHandingOver) return 'transferring';
   if (target.voters.length === 0) return 'noVoters';
@@ -71,7 +71,7 @@ function joint(current: Configuration, target: MembershipTarget): Configuration 
   };
 }
 
-/** It stays the same cluster. */
+/** Carries the cluster UUID over. */
 function originOf({ origin }: Configuration): Pick<Configuration, 'origin'> {
   return origin === undefined ? {} : { origin };
 }
@@ -86,28 +86,26 @@ function final(current: Configuration, { members, voters, learners }: Membership
   return { members: kept, ...sets, removed, ...originOf(current) };
 }
 
-/** Who has been removed once only `kept` are left of `current`. */
+/** The `removed` list after `current` is reduced to `kept`. */
 function removedWith(current: Configuration, kept: readonly string[]): string[] {
   const gone = [...(current.removed ?? []), ...current.members.map(({ id }) => id)];
   return [...new Set(gone)].filter((id) => !kept.includes(id)).slice(-64);
 }
 
-/**
- * Completes a change whose joint configuration is committed, whoever began it: the leader that did, or a successor that
- * found it in its log.
- */
+/** Completes a change whose joint configuration is committed, whether this leader or a predecessor started it. */
 export function advanceMembership(replica: RaftState, leadership: Leadership): void {
   leadership.dropDeparted(replica.time.now);
   const { configuration, log, commit } = replica;
   if (configuration.oldVoters === null || log.configurationIndex > commit || commit < leadership.firstIndex) return;
-  // Whoever was told to take over has the log as it is. With another entry that others have, it could not be elected.
+  // The transfer target has the current log. Another entry, replicated to the others first, could make it lose the
+  // election.
   if (leadership.transfer?.sent === true) return;
   appendConfiguration(replica, leadership, final(configuration, configuration));
 }
 
 /**
- * A leader that a committed change has left out has led to its end, and goes (thesis 4.2.2). It first has another voter take
- * over: proposals wait until one has the whole log, and no longer than the others would need to elect one by themselves.
+ * A leader removed by a committed change steps down (thesis 4.2.2). It first transfers leadership: proposals wait until
+ * a voter has the complete log, for at most one minimum election timeout.
  */
 export function stepDownIfRemoved(replica: RaftState): void {
   const { leadership, log, options, time } = replica;

@@ -3,7 +3,7 @@ import type { RaftState } from '../state/raft-state.js';
 import type { Reader } from '../state/read-queue.js';
 import { broadcastHeartbeat } from './heartbeats.js';
 
-/** A read wants an index: queued on the leader, sent to it from anywhere else. */
+/** Requests a read index: the leader queues the request, and other nodes forward it to the leader. */
 export function requestRead(replica: RaftState, reader: Reader): void {
   const { leadership, leader, term } = replica;
   if (leadership !== null) leadership.reads.add(reader);
@@ -21,8 +21,8 @@ export function answerRead(replica: RaftState, reader: Reader, index: number | n
 }
 
 /**
- * Answers the reads whose round is confirmed and starts a round for those that wait. Before an entry of its own term is
- * committed a leader does not know what is committed, and reads wait (thesis 6.4).
+ * Responds to the reads whose round is confirmed, and starts a round for the waiting ones. Reads wait until an entry of
+ * the leader's term is committed, because only then is its commit index current (thesis 6.4).
  */
 export function advanceReads(replica: RaftState, leadership: Leadership): void {
   if (!leadership.reads.pending) return;
@@ -40,7 +40,7 @@ function confirmReads(replica: RaftState, leadership: Leadership): void {
   }
 }
 
-/** Leadership ends: nobody who waits can be answered here. */
+/** Fails all pending reads when leadership ends. */
 export function abandonReads(replica: RaftState): void {
   for (const reader of replica.leadership?.reads.abandon() ?? []) answerRead(replica, reader, null);
 }

@@ -10,7 +10,7 @@ export type ProposeOutcome =
   | { readonly accepted: true; readonly firstIndex: number; readonly term: number }
   | { readonly accepted: false; readonly reason: 'notLeader' | 'overloaded' | 'transferring' };
 
-/** Appends what callers proposed. All of it or nothing; the first proposal is let in whatever its size. */
+/** Appends all of the proposals or none. With nothing uncommitted, a batch of any size is accepted. */
 export function propose(replica: RaftState, proposals: readonly Proposal[]): ProposeOutcome {
   const { leadership, options } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
@@ -54,7 +54,7 @@ function appendBlock(replica: RaftState, leadership: Leadership, proposals: read
   leadership.proposed(block.lastIndex, block.byteLength);
 }
 
-/** Takes a block into the log in memory and on its way to the disk. */
+/** Appends a block to the in-memory log and queues it for writing. */
 export function appendToLog(replica: RaftState, block: EntryBlock): void {
   const { configurationIndex } = replica.log;
   replica.log.append(block);
@@ -62,7 +62,7 @@ export function appendToLog(replica: RaftState, block: EntryBlock): void {
   if (replica.log.configurationIndex !== configurationIndex) configurationChanged(replica);
 }
 
-/** Another configuration is in effect: from now on it decides who is counted and who is sent to (thesis 4.1). */
+/** A new configuration takes effect: it now determines quorums and replication targets (thesis 4.1). */
 export function configurationChanged(replica: RaftState): void {
   const { log, leadership, time } = replica;
   replica.emit({ type: 'configuration', index: log.configurationIndex });
@@ -70,8 +70,8 @@ export function configurationChanged(replica: RaftState): void {
 }
 
 /**
- * Commits what a quorum has made durable: only through an entry of the leader's own term (§5.4.2), and counting itself
- * only for what is on its own disk.
+ * Commits what a quorum has persisted, but only up to an entry of the leader's own term (§5.4.2). The leader counts
+ * only its own durable entries.
  */
 export function advanceCommit(replica: RaftState, leadership: Leadership): void {
   leadership.commitHasMoved = false;
@@ -87,7 +87,10 @@ export function advanceCommit(replica: RaftState, leadership: Leadership): void 
   leadership.commitHasMoved = true;
 }
 
-/** Sends to each follower what it lacks, as far as its window allows. Equal appends are one object, encoded once. */
+/**
+ * Sends each follower the entries it lacks, as far as its window allows. Identical appends share one object, encoded
+ * once.
+ */
 export function replicate(replica: RaftState, leadership: Leadership): void {
   const { shared } = leadership;
   for (const [peer, progress] of leadership.progress) {
@@ -122,8 +125,8 @@ function sendNext(
 }
 
 /**
- * Nothing to append: a follower that is being probed, or that does not know the newest commit index, is told. A commit
- * index that has only just moved waits for one more turn: mostly the next entries carry it.
+ * With no entries to send, sends an empty append to a follower that is being probed or lacks the latest commit index. A
+ * commit index that has just advanced waits one event-loop iteration, because the next entries usually carry it.
  */
 function sendCommit(
   replica: RaftState,
@@ -134,7 +137,7 @@ function sendCommit(
 ): boolean {
   if (progress.state === 'replicate') {
     if (progress.commitSent >= replica.commit) return false;
-    // Unless this leader is about to leave with the change that is now committed.
+    // No delay if the committed change removes this leader.
     if (leadership.commitHasMoved && replica.isVoter(replica.id)) {
       replica.outbox.again = true;
       return false;
@@ -146,7 +149,7 @@ function sendCommit(
   return false;
 }
 
-/** What the next append carries; undefined while it has to be read from the disk. */
+/** The blocks for the next append; undefined while they are read from disk. */
 function blocksFor(replica: RaftState, peer: string, progress: Progress): readonly EntryBlock[] | undefined {
   const { next, fetched } = progress;
   if (fetched[0]?.firstIndex === next) return fetched;
@@ -170,7 +173,7 @@ function appendRequest(
   return { type: 'appendRequest', term, prevIndex, prevTerm, commit, round: leadership.round, blocks };
 }
 
-/** False when the window has no room, or the append has to be answered before the next one. */
+/** Returns false if the window is full, or the append is a probe that needs a response first. */
 function sendAppend(replica: RaftState, peer: string, progress: Progress, message: AppendRequest): boolean {
   let bytes = 0;
   for (const block of message.blocks) bytes += block.byteLength;
@@ -190,11 +193,11 @@ function sendAppend(replica: RaftState, peer: string, progress: Progress, messag
   return !progress.probing;
 }
 
-/** The follower needs what is compacted: a snapshot goes first. */
+/** The follower needs compacted entries, so it gets a snapshot first. */
 function needSnapshot(replica: RaftState, peer: string, progress: Progress): false {
   const { log, time, options } = replica;
   const { snapshot } = log;
-  // One that is away is sent nothing that large before it answers a heartbeat.
+  // An unresponsive follower gets no snapshot until it responds to a heartbeat.
   if (snapshot === null || time.now - progress.lastContact > options.electionTimeoutMaxMs) return false;
   progress.becomeSnapshot(snapshot.index);
   replica.outbox.snapshotsWanted.push(peer);

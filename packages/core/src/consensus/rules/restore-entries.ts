@@ -4,8 +4,8 @@ import type { RaftState } from '../state/raft-state.js';
 import { appendToLog } from './replication.js';
 
 /**
- * Takes back entries that were lost with a damaged record. They are those of a log that holds the last entry this node had,
- * so they are the very ones it had promised to keep (§5.3). `end` is where its log ended when they were asked for.
+ * Restores entries that were lost with a corrupt record. They come from a log that contains this node's last entry, so
+ * they are identical to those it acknowledged (§5.3). `end` is where its log ended when they were requested.
  */
 export function restoreEntries(replica: RaftState, end: LogPosition, blocks: readonly EntryBlock[]): void {
   const { log, installing } = replica;

@@ -4,7 +4,7 @@ import type { RaftState } from '../state/raft-state.js';
 import { abandonReads } from './read-index.js';
 import { appendOwn } from './replication.js';
 
-/** Won an election: begins to lead with an entry of its own term (thesis 6.4). */
+/** Becomes leader and appends a no-op entry of the new term (thesis 6.4). */
 export function becomeLeader(replica: RaftState): void {
   const { log, time, options } = replica;
   replica.setRole('leader', 'won the election');
@@ -16,7 +16,7 @@ export function becomeLeader(replica: RaftState): void {
   appendOwn(replica, leadership, [{ type: EntryType.noop, data: new Uint8Array(0) }]);
 }
 
-/** Stops leading without a new term. */
+/** Steps down within the current term. */
 export function stepDown(replica: RaftState, reason: string): void {
   abandonReads(replica);
   replica.leadership = null;
@@ -26,8 +26,8 @@ export function stepDown(replica: RaftState, reason: string): void {
 }
 
 /**
- * Follows: in `term`, when that is newer, and `leader`, when it is known. What was promised in the old term stays
- * promised; the election deadline moves only when a leader was heard (§5.2).
+ * Becomes a follower, adopting `term` if it is newer and `leader` if it is known. Stickiness promised in the old term
+ * still holds. A newer term alone does not reset a follower's election deadline (§5.2).
  */
 export function becomeFollower(replica: RaftState, term: number, leader: string | null, reason: string): void {
   if (replica.leadership !== null) stepDown(replica, reason);

@@ -15,8 +15,8 @@ const names = [
 export type Timing = Pick<ReplicaOptions, (typeof names)[number]>;
 
 /**
- * Takes over another timing. Promises stay: a follower that told its leader for how long it helps nobody else keeps to
- * that, because `stickyUntil` never goes back.
+ * Changes the timing options. Stickiness already promised to a leader still holds, because `stickyUntil` never
+ * decreases.
  */
 export function retime(replica: RaftState, timing: Timing): void {
   const { options, leadership, time } = replica;

@@ -3,14 +3,14 @@ import type { RaftState } from '../state/raft-state.js';
 import { mayStand, stand } from './election.js';
 import { stepDown } from './roles.js';
 
-/** `noneHeard`: there are other voters, and all of them are silent. */
+/** `noneHeard`: there are other voters, but none has had recent contact. */
 export type TransferRefusal = 'notLeader' | 'notVoter' | 'inProgress' | 'noOther' | 'noneHeard';
 
 export type TransferOutcome =
   | { readonly accepted: true; readonly target: string }
   | { readonly accepted: false; readonly reason: TransferRefusal };
 
-/** The same target again joins the transfer that is under way. */
+/** A second request for the same target joins the transfer in progress. */
 export function beginTransfer(replica: RaftState, wanted: string | null): TransferOutcome {
   const { leadership, time, options } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
@@ -30,8 +30,8 @@ export function beginTransfer(replica: RaftState, wanted: string | null): Transf
 }
 
 /**
- * Whoever is heard from and has most of the log: the transfer that takes least time. Of equals the next one by name, so that
- * everybody has a turn when one after the other hands over.
+ * The responsive voter with the highest match index, which makes the fastest transfer. Ties go to the next id after
+ * this node's, so that successive transfers rotate through all voters.
  */
 function furthestVoter(replica: RaftState, leadership: Leadership): string | null {
   let best: string | null = null;
@@ -48,7 +48,7 @@ function furthestVoter(replica: RaftState, leadership: Leadership): string | nul
   return best;
 }
 
-/** Tells the target once it has the whole log; gives up when it left the voters or took too long. */
+/** Sends TimeoutNow once the target has the complete log. Aborts if it is no longer a voter or the deadline passes. */
 export function advanceTransfer(replica: RaftState, leadership: Leadership): void {
   const { transfer } = leadership;
   if (transfer === null) return;
@@ -66,15 +66,15 @@ export function advanceTransfer(replica: RaftState, leadership: Leadership): voi
 }
 
 /**
- * The request to the target may only be late, and as long as it could elect somebody this leader has no lease. In a new term
- * it elects nobody; the others vote as they do for whoever a leader names.
+ * The TimeoutNow may merely be delayed, and while it could elect the target this leader has no lease. A new term
+ * invalidates it. The election is marked as a transfer, so that stickiness does not block it.
  */
 function leadAnew(replica: RaftState): void {
   stepDown(replica, 'leadership transfer failed: campaigning in a new term');
   stand(replica, true, replica.time.now);
 }
 
-/** Campaigns when the leader has asked for it and everything this node would claim is durable. */
+/** Campaigns after a TimeoutNow, once this node's state is durable. */
 export function campaignIfAsked(replica: RaftState): void {
   if (!replica.askedToCampaign || !replica.writes.allDurable) return;
   replica.askedToCampaign = false;

@@ -8,10 +8,10 @@ import type {
 } from '../../contracts/messages.js';
 import type { LogPosition } from '../../log/terms.js';
 
-/** The two values of §5 that are one record on the disk, so that one can never be newer than the other. */
+/** Term and vote (§5). They are stored as one record, so they are always updated together. */
 export interface HardState {
   readonly term: number;
-  /** Who was voted for in `term`; null for nobody. */
+  /** The candidate voted for in `term`, or null. */
   readonly vote: string | null;
 }
 
@@ -19,10 +19,10 @@ export interface HardState {
  * One atomic, synced write. Its parts take effect in this order: hard state, snapshot, truncation, blocks, compaction.
  */
 export interface LogWrite {
-  /** To be handed back to `persisted`. Writes are numbered from 1 and made one at a time. */
+  /** Passed back to `persisted`. Writes are numbered from 1 and made one at a time. */
   readonly id: number;
   readonly hardState: HardState | null;
-  /** Everything in the log is replaced by this snapshot, whose bytes are on the disk already. */
+  /** A snapshot that replaces the entire log. Its data are already stored. */
   readonly install: SnapshotMetadata | null;
   /** Entries from here on are removed before `blocks` are added; null when none are. */
   readonly truncateFrom: number | null;
@@ -46,7 +46,7 @@ export interface LogReadRequest {
   readonly maxBytes: number;
 }
 
-/** The answer to `readIndex`: serve the read once `index` is applied; null when this node could not find out. */
+/** The result of `readIndex`: serve the read once `index` is applied; null if no read index could be obtained. */
 export interface ReadResult {
   readonly id: number;
   readonly index: number | null;
@@ -72,7 +72,7 @@ export type ReplicaEvent =
       readonly votesTotal: number;
       readonly electionDurationMs: number;
     }
-  /** No leader was heard for an election timeout. */
+  /** No contact with a leader for an election timeout. */
   | { readonly type: 'electionTimeout' }
   | { readonly type: 'diskStalled'; readonly sinceMs: number }
   | { readonly type: 'loopStalled'; readonly lateMs: number }
@@ -87,14 +87,14 @@ export type ReplicaEvent =
   | { readonly type: 'truncated'; readonly from: number; readonly to: number }
   | { readonly type: 'configuration'; readonly index: number }
   | { readonly type: 'configurationCommitted'; readonly index: number }
-  /** A committed change has left this node out, and no leader talks to it any more. */
+  /** A peer acknowledged an index beyond the leader's log, so its log belongs to another cluster. */
   | { readonly type: 'foreignLog'; readonly peer: string; readonly index: number }
   | { readonly type: 'transferFailed'; readonly target: string; readonly reason: 'timeout' | 'notVoter' }
   | { readonly type: 'identityConflict'; readonly peer: string; readonly expected: string; readonly actual: string };
 
 /**
- * What has to happen after the inputs so far, to be carried out in this order: send, write, apply; the rest in any.
- * Nothing in `messages` depends on a write that is not yet durable.
+ * The effects of the inputs so far. Execute send, write and apply in that order, and the rest in any order. Nothing in
+ * `messages` depends on a write that is not yet durable.
  */
 export interface Effects {
   readonly messages: readonly OutgoingMessage[];
@@ -103,11 +103,11 @@ export interface Effects {
   readonly applyTo: number;
   readonly reads: readonly ReadResult[];
   readonly logReads: readonly LogReadRequest[];
-  /** Followers that need the latest snapshot, each told once per need. */
+  /** Followers that need the latest snapshot, each reported once per need. */
   readonly snapshotsWanted: readonly string[];
   readonly chunks: readonly IncomingChunk[];
   readonly snapshotAnswers: readonly SnapshotAnswer[];
   readonly events: readonly ReplicaEvent[];
-  /** Something was put off that should not wait for the next input: drain again in the next turn. */
+  /** Deferred work should not wait for the next input: drain again in the next event-loop iteration. */
   readonly again: boolean;
 }

@@ -6,7 +6,7 @@ import { InflightWindow, Progress } from './progress.js';
 import { ReadQueue } from './read-queue.js';
 import { RoundStarts } from './round-starts.js';
 
-/** A member that was removed, and is still sent the entry that says so. */
+/** A removed member that is still sent the entry that removes it. */
 interface Departure {
   readonly configurationIndex: number;
   readonly deadline: number;
@@ -17,43 +17,43 @@ interface Uncommitted {
   readonly bytes: number;
 }
 
-/** What only a leader has, for as long as it leads. */
+/** The volatile state of a leader, for one term. */
 export class Leadership {
   readonly progress = new Map<string, Progress>();
   readonly reads = new ReadQueue();
-  /** The appends of this turn, by their first entry: what several followers need is one object, encoded once. */
+  /** The appends of the current drain, by first index, so that followers share one object that is encoded once. */
   readonly shared = new Map<number, AppendRequest>();
-  /** The newest heartbeat round; each has a number of its own within the term. */
+  /** The latest heartbeat round. Strictly increasing within the term. */
   round = 0;
   readonly roundStarts = new RoundStarts();
   heartbeatDeadline: number;
-  /** Unless a quorum is heard from before this, the leader steps down. Only ever too early: checked again when due. */
+  /** The leader steps down without contact with a quorum before this. A lower bound: it is recomputed when due. */
   quorumDeadline: number;
   transfer: Transfer | null = null;
-  /** Another node was told to stand for election in this term: nothing rests on the lease any more. */
+  /** TimeoutNow was sent in this term, so the lease is void. */
   timeoutNowSent = false;
-  /** A change has left the leader out: it goes at this time at the latest. Infinity while it stays. */
+  /** The latest time at which a removed leader steps down; otherwise Infinity. */
   leavesAt = Number.POSITIVE_INFINITY;
-  /** Something arrived that may move the commit index. */
+  /** An input may have advanced the commit index. */
   commitMayAdvance = false;
-  /** The commit index moved in this turn: followers hear of it with the next entries, or in the next turn. */
+  /** The commit index advanced in this drain. Followers learn it with the next entries, or in the next drain. */
   commitHasMoved = false;
-  /** Set while entries wait to be committed: since when the progress towards that has been `mark`. */
+  /** Set while entries wait for followers: the progress mark, and since when it has not changed. */
   stall: { readonly mark: number; readonly since: number } | null = null;
-  /** When `stall` is next brought up to date: about once a heartbeat. */
+  /** When `stall` is next updated: about once per heartbeat. */
   commitCheckAt = 0;
   private readonly departures = new Map<string, Departure>();
   private uncommitted: Uncommitted[] = [];
   private uncommittedTotal = 0;
 
   /**
-   * `firstIndex` is the entry of its own with which the leader began; what it inherited is committed by that entry only
-   * (§5.4.2), and reads wait for it.
+   * `firstIndex` is the leader's no-op entry. Entries of earlier terms commit only with it (§5.4.2), and reads wait for
+   * it.
    */
   constructor(
     readonly firstIndex: number,
     readonly since: number,
-    /** Cluster time when leadership began: later entries add what the monotonic clock has moved. */
+    /** Cluster time when leadership began. Later entries add the elapsed monotonic time. */
     readonly clusterTimeAtStart: number,
     private readonly options: ReplicaOptions,
   ) {
@@ -70,7 +70,7 @@ export class Leadership {
     return this.clusterTimeAtStart + Math.max(0, now - this.since);
   }
 
-  /** Somebody else is to lead: meanwhile nothing is proposed. */
+  /** Leadership is being transferred; proposals are not accepted meanwhile. */
   get isHandingOver(): boolean {
     return this.transfer !== null || this.leavesAt < Number.POSITIVE_INFINITY;
   }
@@ -94,14 +94,14 @@ export class Leadership {
   }
 
   /**
-   * Keeps one progress for each of `followers`; new ones start at `next`. Who left is sent entries until the one at
-   * `configurationIndex`, which removed it, has arrived there as committed: so it learns of it.
+   * Keeps one progress for each of `followers`; new ones start at `next`. A removed member is sent entries until it
+   * knows that its removal, at `configurationIndex`, is committed.
    */
   track(followers: readonly Member[], next: number, now: number, configurationIndex: number): void {
     for (const id of this.progress.keys()) {
       const follower = followers.find((member) => member.id === id);
       if (follower !== undefined) {
-        // Removed and added again, or let in anew with other data: what it had then is not what it has now.
+        // Re-added, or readmitted with another incarnation: its old progress is invalid.
         const isBack = this.departures.delete(id);
         if (isBack || this.hasOtherData(follower)) this.progress.delete(id);
       } else if (!this.departures.has(id)) {
@@ -116,11 +116,11 @@ export class Leadership {
     return incarnation !== '' && counted !== undefined && counted !== incarnation;
   }
 
-  /** A follower in another life may have lost what it acknowledged: where the logs agree is found out anew. */
+  /** A follower in a new boot may have lost acknowledged entries, so its progress is reset and its log probed again. */
   heard({ id, life, incarnation }: PeerIdentity, next: number, now: number): void {
     const progress = this.progress.get(id);
     if (progress === undefined || progress.life === life) return;
-    // Whoever has come in the place of one that left is not told that it was removed.
+    // A new incarnation of a removed member is not notified of the removal.
     if (progress.life !== '' && this.dataOf(id) !== incarnation && this.departures.delete(id)) {
       this.progress.delete(id);
       return;
@@ -130,7 +130,7 @@ export class Leadership {
     this.progress.set(id, fresh);
   }
 
-  /** The data whose acknowledgements are counted as this follower's; undefined when it has not been heard. */
+  /** The incarnation whose acknowledgements count for this follower; undefined before the first contact. */
   dataOf(id: string): string | undefined {
     const life = this.progress.get(id)?.life ?? '';
     return life === '' ? undefined : speakerOf(id, life).incarnation;
@@ -141,7 +141,7 @@ export class Leadership {
     return new Progress(next, now, new InflightWindow(maxInflightAppends, maxInflightBytes));
   }
 
-  /** Forgets those who left once they know, or cannot be told. */
+  /** Stops tracking removed members once they know of their removal, or their deadline has passed. */
   dropDeparted(now: number): void {
     for (const [id, { configurationIndex, deadline }] of this.departures) {
       const { match, commitSent } = this.progress.get(id)!;
@@ -153,11 +153,13 @@ export class Leadership {
   }
 }
 
-/** Leadership on its way to another node: meanwhile nothing is proposed. */
+/** A leadership transfer in progress. Proposals are not accepted meanwhile. */
 export interface Transfer {
   readonly target: string;
-  /** The leader goes on leading, in a new term, when nobody has taken over by then. */
+  /**
+   * If the target is not leader by then, the transfer is aborted; after TimeoutNow, this node campaigns in a new term.
+   */
   readonly deadline: number;
-  /** The target has been told to stand for election. */
+  /** TimeoutNow was sent to the target. */
   readonly sent: boolean;
 }

@@ -4,15 +4,15 @@ type Mutable<T> = { readonly [K in keyof T]: T[K] extends readonly (infer E)[] ?
 /** The effects that come as lists. */
 type Lists = Mutable<Omit<Effects, 'write' | 'applyTo' | 'again'>>;
 
-/** Not frozen: loops over lists of several kinds are slower, and these run at every turn. */
+/** Not frozen: mixing frozen and ordinary arrays slows the loops that run in every drain. */
 const nothing: readonly never[] = [];
 
-/** Takes everything out of a list. Most turns fill one list or none: an empty one costs nothing. */
+/** Empties a list. Most lists are empty in most drains, and those need no allocation. */
 function takeAll<T>(list: T[]): readonly T[] {
   return list.length === 0 ? nothing : list.splice(0);
 }
 
-/** Everything that inputs have produced and that is not yet taken. */
+/** Effects that have not been drained yet. */
 export class Outbox implements Lists {
   readonly messages: Lists['messages'] = [];
   readonly reads: Lists['reads'] = [];
@@ -21,7 +21,7 @@ export class Outbox implements Lists {
   readonly chunks: Lists['chunks'] = [];
   readonly snapshotAnswers: Lists['snapshotAnswers'] = [];
   readonly events: Lists['events'] = [];
-  /** Something was put off by one turn. */
+  /** Work was deferred to the next drain. */
   again = false;
 
   take(write: LogWrite | null, applyTo: number): Effects {

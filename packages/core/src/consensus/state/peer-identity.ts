@@ -1,13 +1,13 @@
 import type { Sender } from '../../contracts/transport.js';
 
-/** Who says something: a node, with which data, in which of their lives. */
+/** The sender of a message: its node id, incarnation and boot (one run of its process). */
 export interface PeerIdentity {
   readonly id: string;
-  /** The random name of the node's data. */
+  /** The random id of the node's storage. */
   readonly incarnation: string;
-  /** The boot number with which this life began. */
+  /** The boot epoch at the start of this boot. */
   readonly boot: number;
-  /** The name of the life: all of this in one word, and something random. */
+  /** The boot id: incarnation, boot epoch and a random part in one string. */
   readonly life: string;
 }
 
@@ -20,7 +20,7 @@ export function speakerOf(id: string, life: string): PeerIdentity {
   return { id, incarnation, boot: Number(boot ?? 0), life };
 }
 
-/** A transport knows the name of a life only as a word that handshakes carry. */
+/** A transport carries the boot id as an opaque string, in the `incarnation` field of its handshake. */
 export function peerIdentityOf({ id, incarnation: life }: Sender): PeerIdentity {
   return speakerOf(id, life);
 }

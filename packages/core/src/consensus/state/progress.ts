@@ -1,6 +1,6 @@
 import type { EntryBlock } from '../../contracts/entry-block.js';
 
-/** What a leader has on its way to one follower, oldest first. */
+/** One unacknowledged append. */
 interface Flight {
   readonly lastIndex: number;
   readonly bytes: number;
@@ -25,7 +25,7 @@ export class InflightWindow {
     return this.bytesInFlight;
   }
 
-  /** Whether a message of `bytes` may still go: one larger than the limit goes alone. */
+  /** Whether a message of `bytes` may be sent. One that exceeds the limit is sent alone. */
   admits(bytes: number): boolean {
     if (this.count === 0) return true;
     return this.count < this.maxMessages && this.bytesInFlight + bytes <= this.maxBytes;
@@ -58,44 +58,44 @@ export class InflightWindow {
 /**
  * How a leader replicates to one follower.
  *
- * - `probe`: where the logs agree is not known; one append at a time.
- * - `replicate`: they agree up to `next - 1` as sent; appends are pipelined within the window.
- * - `snapshot`: the follower needs entries that are gone; a snapshot is on its way, and no appends.
+ * - `probe`: the point where the logs match is unknown; one append at a time.
+ * - `replicate`: entries up to `next - 1` were sent; appends are pipelined within the window.
+ * - `snapshot`: the follower needs compacted entries; a snapshot is being sent, and no appends.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
 export class Progress {
   state: ProgressState = 'probe';
-  /** Everything up to here is durable on the follower and equal to the leader's log. Never goes back. */
+  /** The follower's log is durable and matches the leader's up to here. Never decreases. */
   match = 0;
-  /** The first entry that the next append will carry. */
+  /** The first entry of the next append. Invariant: `match < next`. */
   next: number;
-  /** The life in which the follower was first heard; empty before that. */
+  /** The follower's boot id; empty before the first contact. */
   life = '';
-  /** In `probe`: an append is on its way, and no second one is sent. */
+  /** In `probe`: an append is in flight, and no second one is sent. */
   probing = false;
-  /** In `probe`: the next append only asks whether what was sent before has arrived, and carries nothing. */
+  /** In `probe`: the next append is empty, and only checks whether the earlier ones have arrived. */
   asks = false;
   /** When the last append was sent, and when one was last acknowledged or the window was empty. */
   sentAt = 0;
   progressAt: number;
   /** When anything of this term was last received from the follower. */
   lastContact: number;
-  /** The newest heartbeat round that the follower has answered. */
+  /** The latest heartbeat round that the follower has responded to. */
   round = 0;
-  /** Until when the follower has promised to help nobody else to lead. */
+  /** Until when the follower has promised not to vote or campaign. */
   leaseUntil = Number.NEGATIVE_INFINITY;
-  /** When the newest round that the follower has answered began. */
+  /** When that round began. */
   answeredRoundAt = Number.NEGATIVE_INFINITY;
-  /** The commit index that the follower was last told in an append. */
+  /** The commit index last sent to the follower in an append. */
   commitSent = 0;
   /** Entries from here on are being read from the disk for this follower; 0 when none are. */
   readingFrom = 0;
-  /** What was read, from `next` on, and has to wait for room in the window. */
+  /** Blocks read from disk, starting at `next`, that wait for room in the window. */
   fetched: readonly EntryBlock[] = [];
   /** In `snapshot`: the snapshot's index. */
   snapshotIndex = 0;
-  /** The offset of a snapshot that the follower last asked for. */
+  /** The snapshot offset that the follower last requested. */
   snapshotOffset = 0;
   readonly window: InflightWindow;
 
@@ -106,7 +106,7 @@ export class Progress {
     this.progressAt = now;
   }
 
-  /** Up to `next - 1` the logs may agree. */
+  /** Probes whether the logs match at `next - 1`. */
   becomeProbe(next: number = this.match + 1): void {
     this.state = 'probe';
     this.next = next;
@@ -116,8 +116,8 @@ export class Progress {
   }
 
   /**
-   * Something was lost, or takes long. What was sent may still arrive, and sending it again would keep a slow link busy with
-   * it: so the follower is asked, and its refusal says from where on.
+   * Appends were lost or are delayed. They may still arrive, and resending them would congest a slow link. So the
+   * leader sends an empty probe; a rejection says where to resume.
    */
   ask(): void {
     if (this.state === 'replicate') this.becomeProbe(this.next);
@@ -138,7 +138,7 @@ export class Progress {
     this.startOver();
   }
 
-  /** What was sent or read before does not count any longer. */
+  /** Discards the appends in flight and pending reads. */
   private startOver(): void {
     this.window.clear();
     this.readingFrom = 0;

@@ -1,6 +1,6 @@
 import type { Configuration } from '../../contracts/configuration.js';
 
-/** The smallest number of voters of which two sets always overlap. */
+/** The smallest size at which any two sets of voters overlap. */
 export function majority(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
@@ -10,7 +10,7 @@ export function majorityValue(voters: readonly string[], valueFor: (id: string) 
   if (voters.length === 0) return 0;
   const quorum = majority(voters.length);
   let best = Number.NEGATIVE_INFINITY;
-  // Asked at every turn of a leader, of a handful of voters: comparing each with all costs less than a sorted copy.
+  // Runs in every drain, for few voters: comparing all pairs is cheaper than sorting a copy.
   for (const id of voters) {
     const value = valueFor(id);
     if (value > best && countReached(voters, valueFor, value) >= quorum) best = value;
@@ -46,7 +46,7 @@ function majorityResult(voters: readonly string[], votes: ReadonlyMap<string, bo
   return voters.length - refused < needed ? 'lost' : 'pending';
 }
 
-/** What the votes given so far decide. Votes of those who are not voters do not count. */
+/** The election result so far. Votes of non-voters do not count. */
 export function electionResult(configuration: Configuration, votes: ReadonlyMap<string, boolean>): ElectionResult {
   const result = majorityResult(configuration.voters, votes);
   if (configuration.oldVoters === null || result === 'lost') return result;

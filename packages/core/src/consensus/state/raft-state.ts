@@ -9,19 +9,20 @@ import { Outbox } from './outbox.js';
 import { WriteQueue } from './write-queue.js';
 
 /**
- * The state of one node's consensus, and the small steps that its rules share. The functions of `rules/` and `handlers/` change
- * it; everything else goes through the inputs of `Replica`.
+ * One node's consensus state, and the operations that its rules share. Only `rules/` and `handlers/` change it; all
+ * other code uses the inputs of `Replica`.
  */
 export class RaftState {
   term: number;
   vote: string | null;
   role: 'follower' | 'candidate' | 'leader' = 'follower';
-  /** The leader of `term`, as far as it is known. */
+  /** The leader of `term`, if known. */
   leader: string | null = null;
+  /** The commit index; never decreases. Invariant: `applied ≤ commit ≤ log.lastIndex`. */
   commit: number;
   /** The commit index in the last append from a leader; beyond `commit` while this node lacks entries. */
   leaderCommit = 0;
-  /** The votes being gathered: for a pre-vote while still a follower, or as a candidate. */
+  /** The current election: a pre-vote while still a follower, or a vote as a candidate. */
   campaign: Campaign | null = null;
   leadership: Leadership | null = null;
   /** The snapshot that is replacing the log and the state machine. */
@@ -29,18 +30,22 @@ export class RaftState {
   /** The last committed configuration. */
   committedConfiguration: Configuration;
   committedConfigurationIndex: number;
-  /** Up to here the log is no longer wanted. */
+  /** The log is compactable up to here. Invariant: `compactableTo ≤ log.snapshot.index`. */
   compactableTo = 0;
   electionDeadline: number;
-  /** When a leader was last heard; before that, when the node started. */
+  /** The time of the last message from a leader; initially the start time. */
   leaderHeardAt: number;
-  /** Vote requests are ignored until then, because a leader was heard (thesis 4.2.3). It never goes back. */
+  /** Vote requests are ignored until then, after contact with a leader (thesis 4.2.3). Never decreases. */
   stickyUntil = Number.NEGATIVE_INFINITY;
-  /** Enough of the others have accepted this life of the node. Before that it does not stand, and is not spoken to. */
+  /**
+   * Enough members have admitted this boot. Until then the node does not campaign and processes no consensus messages.
+   */
   admitted = true;
-  /** A damaged record of the log is being written again: until then this node does not stand, and is not spoken to. */
+  /**
+   * A corrupt log record is being rewritten. Meanwhile the node does not campaign and processes no consensus messages.
+   */
   repairing = false;
-  /** The leader of this term has asked this node to stand for election, once its disk has caught up. */
+  /** The leader of this term sent TimeoutNow; the node campaigns once its writes are durable. */
   askedToCampaign = false;
   /** How often in a row this node has stepped down because it could not commit. */
   commitStalls = 0;
@@ -54,7 +59,7 @@ export class RaftState {
     readonly log: RaftLog,
     hardState: HardState,
     time: Time,
-    /** What is known to be committed: the state machine had applied it before the restart. */
+    /** An index known to be committed, because the state machine applied it before the restart. */
     committed = 0,
   ) {
     this.term = hardState.term;
@@ -67,8 +72,7 @@ export class RaftState {
     this.time = time;
     this.leaderHeardAt = time.now;
     this.electionDeadline = time.now + this.drawElectionTimeout();
-    // Before the restart it may have promised a leader not to help anybody else: that still holds. What is known of the
-    // promise may be damaged.
+    // Stickiness promised before the restart still holds. The stored value may be corrupt, so take the larger one.
     const promisedMs = Math.max(options.promisedStickinessMs, options.leaderStickinessMs);
     if (hardState.term > 1) this.stickyUntil = time.now + promisedMs;
   }
@@ -86,7 +90,7 @@ export class RaftState {
     return this.log.configuration.members.length > 0;
   }
 
-  /** The role with learners told apart: a member without a vote. */
+  /** The role, with learners distinguished from followers. */
   get publicRole(): Role {
     if (this.role === 'follower' && isLearner(this.configuration, this.id)) return 'learner';
     return this.role;
@@ -134,14 +138,14 @@ export class RaftState {
   }
 
   /**
-   * The elections of a removed node disturb nobody while there is a leader (thesis 4.2.3). Without one it is answered: it
-   * may have been added again by entries that only it still has, and then nobody else could be elected.
+   * A removed node's elections are ignored while there is a leader (thesis 4.2.3). Without one it gets responses:
+   * entries that only it has may have re-added it, and then no other node could be elected.
    */
   ignoresElectionsOf(id: string): boolean {
     return this.leader !== null && this.wasRemoved(id);
   }
 
-  /** Everybody in the configuration but this node. */
+  /** The ids of the other members. */
   others(): string[] {
     return this.otherMembers().map(({ id }) => id);
   }
@@ -157,10 +161,10 @@ export class RaftState {
   }
 }
 
-/** An election under way. */
+/** An election in progress. */
 export interface Campaign {
   readonly preVote: boolean;
-  /** The leader asked for it, so that the others' stickiness does not apply. */
+  /** Part of a leadership transfer, so stickiness does not apply. */
   readonly transfer: boolean;
   readonly startedAt: number;
   readonly votes: Map<string, boolean>;

@@ -1,9 +1,9 @@
 import type { Configuration } from '../../contracts/configuration.js';
 import { quorumValue } from './quorum.js';
 
-/** Who asked: a caller on this node, or another node on behalf of one. */
+/** The origin of a read index request: this node or a peer. */
 export interface Reader {
-  /** The asking node; null for this one. */
+  /** The requesting peer; null for this node. */
   readonly from: string | null;
   readonly id: number;
 }
@@ -15,9 +15,8 @@ interface ReadBatch {
 }
 
 /**
- * Read index (thesis 6.4): a read is linearizable at the commit index of the moment when it was asked, once a
- * heartbeat round that *began later* proved that this leader was still the leader. All reads that wait for a round
- * share it.
+ * Read index (thesis 6.4): a read is linearizable at the commit index of the time of its request, once a heartbeat
+ * round that *began later* has confirmed the leadership. All waiting reads share one round.
  */
 export class ReadQueue {
   private waiting: Reader[] = [];
@@ -27,7 +26,7 @@ export class ReadQueue {
     this.waiting.push(reader);
   }
 
-  /** Whether a new round should begin: someone waits, and no round is on its way that they could not join anyway. */
+  /** Whether to start a round: reads are waiting, and no round for reads is in flight. */
   get wantsRound(): boolean {
     return this.waiting.length > 0 && this.batches.length === 0;
   }
@@ -36,14 +35,17 @@ export class ReadQueue {
     return this.waiting.length > 0 || this.batches.length > 0;
   }
 
-  /** Everyone who waits now is answered with `index` when `round`, which begins now, is confirmed. */
+  /** Assigns the waiting reads to `round`, which starts now. They get `index` when it is confirmed. */
   begin(round: number, index: number): void {
     if (this.waiting.length === 0) return;
     this.batches.push({ round, index, readers: this.waiting });
     this.waiting = [];
   }
 
-  /** The batches that a quorum has confirmed, oldest first. `roundOf` gives the newest round a voter has answered. */
+  /**
+   * Removes and returns the batches that a quorum has confirmed, oldest first. `roundOf` gives a voter's latest
+   * confirmed round.
+   */
   confirmed(configuration: Configuration, roundOf: (id: string) => number): readonly ReadBatch[] {
     if (this.batches.length === 0) return [];
     const round = quorumValue(configuration, roundOf);
@@ -52,7 +54,7 @@ export class ReadQueue {
     return done;
   }
 
-  /** Everyone who was not answered. */
+  /** Removes and returns all pending reads. */
   abandon(): readonly Reader[] {
     const readers = [...this.batches.flatMap((batch) => batch.readers), ...this.waiting];
     this.batches = [];

@@ -1,12 +1,12 @@
-/** Far more than are on their way at a time: a round for reads begins when the one before it is answered. */
+/** Far more rounds than are ever in flight: a round for reads starts only when the previous one is confirmed. */
 const remembered = 1_024;
 
-/** When the latest heartbeat rounds began. An answer to one that is forgotten extends no lease. */
+/** Start times of the latest heartbeat rounds. A response to an older round extends no lease. */
 export class RoundStarts {
   private readonly starts = new Float64Array(remembered);
   private newest = 0;
 
-  /** Rounds are numbered one by one. */
+  /** Rounds are numbered consecutively. */
   begin(round: number, now: number): void {
     this.newest = round;
     this.starts[round % remembered] = now;

@@ -4,16 +4,16 @@ import type { LogPosition } from '../../log/terms.js';
 import type { HardState, LogWrite, OutgoingMessage } from './effects.js';
 
 interface Held extends OutgoingMessage {
-  /** Leaves once the change of this number is durable. */
+  /** Sent once the change with this number is durable. */
   readonly after: number;
-  /** The entry that the message acknowledges: when it is overwritten first, the message never leaves. */
+  /** The entry that the message acknowledges. If it is overwritten first, the message is dropped. */
   readonly acknowledges: number;
 }
 
 /**
- * The one place that orders disk and network: every change to what must be remembered gets a number when it is
- * accepted, is submitted in one write with all others that wait, and is durable when that write is. A message that
- * promises a change is held here until the change is durable. See docs/internals/durability.md.
+ * Orders disk writes and messages. Each change to persistent state gets a number when it is accepted, is submitted in
+ * one write with all other waiting changes, and is durable when that write is. A message that depends on a change is
+ * held here until then. See docs/internals/durability.md.
  */
 export class WriteQueue {
   private hardState: HardState | null = null;
@@ -22,8 +22,9 @@ export class WriteQueue {
   private blocks: EntryBlock[] = [];
   private compactTo: LogPosition | null = null;
 
+  /** The number of the latest change. Invariant: `durable ≤ submitted ≤ accepted`. */
   private accepted = 0;
-  /** The last change of what this node may claim: term, vote or log. A compaction is none. */
+  /** The latest change to term, vote or log. Compactions do not count. */
   private claimed = 0;
   private submitted = 0;
   private durable = 0;
@@ -74,7 +75,7 @@ export class WriteQueue {
   }
 
   truncate(index: number): void {
-    // With a snapshot the whole log goes, and only what is queued behind it comes.
+    // A pending snapshot install replaces the entire log, so only the queued blocks need truncating.
     if (this.install === null) this.truncateFrom = Math.min(index, this.truncateFrom ?? index);
     while (this.blocks.length > 0 && this.blocks.at(-1)!.lastIndex >= index) {
       const block = this.blocks.pop()!;
@@ -115,7 +116,7 @@ export class WriteQueue {
     this.held.push({ to, message, after: this.hardStateChange, acknowledges: 0 });
   }
 
-  /** The election is over: nobody is asked for a vote any more. */
+  /** The election is over: drops the vote requests that are still held. */
   withdrawCandidacy(): void {
     this.held = this.held.filter(({ message }) => message.type !== 'voteRequest');
   }
@@ -138,8 +139,8 @@ export class WriteQueue {
   }
 
   /**
-   * The write `id` is durable. Its end of the log counts only while the log still holds that very entry: the
-   * completion of a write whose entries were overwritten meanwhile says nothing about what stands there now.
+   * The write `id` is durable. Its last position counts only if the log still has that entry, which may have been
+   * overwritten while the write was in flight.
    */
   complete(id: number, matches: (position: LogPosition) => boolean): void {
     if (!this.inFlight || id !== this.writeId) return;
@@ -149,7 +150,10 @@ export class WriteQueue {
     if (matches(last)) this.durableLog = Math.max(this.durableLog, last.index);
   }
 
-  /** Takes the messages whose promise is kept now. Of several acknowledgements in a row to one peer, the last says it all. */
+  /**
+   * Releases the messages whose changes are durable. Of consecutive acknowledgements to one peer, only the last is
+   * sent.
+   */
   release(into: OutgoingMessage[]): void {
     if (this.held.length === 0) return;
     const waiting: Held[] = [];
