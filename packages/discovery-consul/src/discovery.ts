@@ -4,7 +4,7 @@ import { pause, type RegistryBackend, type RegistryView, registration, registryD
 import Consul from 'consul';
 
 export interface ConsulDiscoveryOptions {
-  /** Of the local agent. Default `http://127.0.0.1:8500`. */
+  /** URL of the local agent. Default `http://127.0.0.1:8500`. */
   readonly url?: string;
   /** The service under which the nodes are registered; one for each cluster. Default `raft`. */
   readonly serviceName?: string;
@@ -15,30 +15,30 @@ export interface ConsulDiscoveryOptions {
   /** Tags of the registration. Default: none. */
   readonly tags?: readonly string[];
   /**
-   * How long a registration that its node no longer renews counts as alive. Default 60,000. After ten times as long, and no
-   * sooner than a minute, Consul forgets it.
+   * TTL of the registration's health check. Default 60,000. Consul deregisters a failed node after ten times as long,
+   * and no sooner than a minute.
    */
   readonly ttlMs?: number;
-  /** How long a call may take. Default 10,000. */
+  /** Request timeout. Default 10,000. */
   readonly timeoutMs?: number;
-  /** How long a watch waits for a change before it looks all the same. Default 30,000. */
+  /** How long a watch waits for a change before it polls anyway. Default 30,000. */
   readonly refreshIntervalMs?: number;
-  /** `false`: look every `refreshIntervalMs` instead of being told. Default true. */
+  /** `false`: poll every `refreshIntervalMs` instead of watching. Default true. */
   readonly watch?: boolean;
   /** Default: silent. */
   readonly logger?: LoggerLike;
 }
 
-/** Finds nodes through Consul's catalogue: each registers a service with a check that it keeps passing. */
+/** Discovers nodes through Consul's catalogue. Each node registers a service with a TTL check and keeps it passing. */
 export function consulDiscovery(options: ConsulDiscoveryOptions = {}): Discovery {
   const { url = 'http://127.0.0.1:8500' } = options;
   return registryDiscovery(new ConsulBackend(url, options), { ...options, name: `Consul at ${new URL(url).host}` });
 }
 
-/** The port and the address stand in the service itself; everything else in its metadata. */
+/** The address and port are fields of the service; everything else is in its metadata. */
 const idKey = 'node-id';
 
-/** An entry of the answer, as far as it is one. */
+/** An entry of the response. Not validated yet, so every field is optional. */
 type HealthEntry = {
   readonly Node?: { readonly Address?: string } | null;
   readonly Service?: {
@@ -53,7 +53,7 @@ interface HealthResponse {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** The library ends a request when its context says `cancel`. */
+/** The client library cancels a request when its context emits `cancel`. */
 function cancelledBy(signal: AbortSignal): { readonly ctx: EventEmitter } {
   const ctx = new EventEmitter();
   const cancel = (): void => void ctx.emit('cancel');
@@ -95,15 +95,15 @@ class ConsulBackend implements RegistryBackend {
     await this.#consul.agent.service.deregister({ id: registered.id, ...cancelledBy(signal) });
   }
 
-  /** Blocks until the index moves on, as Consul's own watches do. */
+  /** A blocking query: waits until the index changes. */
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     const { refreshIntervalMs = 30_000, watch = true } = this.#options;
     if (after !== undefined && !watch) await pause(refreshIntervalMs, signal);
     const wait = after === undefined || !watch ? {} : { index: after, wait: `${refreshIntervalMs}ms` };
     const query = { service: this.#service, passing: true, ...wait };
     const [response, entries] = await this.#answer(query, signal);
-    if (!Array.isArray(entries)) throw new Error('its answer is no list of services');
-    // A node that was started again under another agent is there twice for a while: the newest entry counts.
+    if (!Array.isArray(entries)) throw new Error('its response is not a list of services');
+    // A node restarted under another agent is listed twice for a while. The newest entry wins.
     const age = (entry: HealthEntry): number => entry?.Service?.ModifyIndex ?? 0;
     const nodes = entries
       .toSorted((a, b) => age(a) - age(b))
@@ -121,7 +121,7 @@ class ConsulBackend implements RegistryBackend {
 
   async #answer(query: object, signal: AbortSignal): Promise<[HealthResponse, HealthEntry[] | undefined]> {
     const { ctx } = cancelledBy(signal);
-    // With this the library gives the response as well, whose headers have the index.
+    // Also return the response, whose headers carry the index.
     const whole = Object.assign(ctx, { includeResponse: true });
     return (await this.#consul.health.service({ ...query, ctx: whole } as never)) as [HealthResponse, HealthEntry[]];
   }
@@ -136,13 +136,13 @@ class ConsulBackend implements RegistryBackend {
     await this.#consul.agent.service.register({ ...service, ...cancelledBy(signal) } as never);
   }
 
-  /** An agent that has lost the registration, with its data or its memory, gets it again. */
+  /** Renews the TTL check, and registers again if the agent has lost the registration. */
   async #renew(self: DiscoveredNode, id: string): Promise<void> {
     const timeout = (): AbortSignal => AbortSignal.timeout(this.#options.timeoutMs ?? 10_000);
     try {
       await this.#consul.agent.check.pass({ id: `service:${id}`, ...cancelledBy(timeout()) } as never);
     } catch {
-      // It was removed while the agent was asked.
+      // Deregistered while the request was pending.
       if (this.#registered?.id !== id) return;
       await this.#register(self, id, timeout()).catch((error: unknown) => {
         this.#options.logger?.warn({ err: error }, 'the registration in Consul could not be renewed; trying again');

@@ -28,7 +28,7 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
 });
 
 it.skipIf(missing !== undefined)(
-  'a token that is unknown or missing is an error that says so',
+  'an unknown or missing token gives a clear error',
   async () => {
     const token = randomUUID();
     const rules = `acl { enabled = true default_policy = "deny" tokens { master = "${token}" } }`;
@@ -49,7 +49,7 @@ it.skipIf(missing !== undefined)(
 const json = { 'Content-Type': 'application/json', 'X-Consul-Index': '7' };
 const service = { Address: '127.0.0.1', Port: 7_000, Meta: { 'node-id': 'a' } };
 
-/** What something that is no Consul, or a broken one, may say. */
+/** Invalid responses from a broken Consul or another server. */
 const nonsense: Readonly<Record<string, (response: ServerResponse) => void>> = {
   'text that is no JSON': (response) => response.writeHead(200, json).end('[{'),
   'a page for people': (response) => response.writeHead(200, { 'Content-Type': 'text/html' }).end('<html>'),
@@ -61,7 +61,7 @@ const nonsense: Readonly<Record<string, (response: ServerResponse) => void>> = {
   'an error': (response) => response.writeHead(500).end('no leader'),
 };
 
-it.each(Object.keys(nonsense))('%s is an error, and Consul is asked again', async (name) => {
+it.each(Object.keys(nonsense))('%s is an error, and the request is retried', async (name) => {
   let answer = nonsense[name]!;
   const server = createServer((_, response) => answer(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -69,7 +69,7 @@ it.each(Object.keys(nonsense))('%s is an error, and Consul is asked again', asyn
   await nonsenseIsAnError({
     discover: (logger) => consulDiscovery({ url, timeoutMs: 500, logger }),
     speak: (makesSense) => {
-      // Entries that are none are left out.
+      // Invalid entries are skipped.
       const sense = (response: ServerResponse) => {
         response.writeHead(200, json).end(JSON.stringify([null, 1, {}, { Service: service }]));
       };
@@ -80,7 +80,7 @@ it.each(Object.keys(nonsense))('%s is an error, and Consul is asked again', asyn
   server.close();
 });
 
-it('says who does not answer', async () => {
+it('names the server that does not respond', async () => {
   const away = consulDiscovery({ url: 'http://127.0.0.1:1' });
   await expect(away.start()).rejects.toThrow(/Consul at 127.0.0.1:1 request failed/);
   await away.stop();

@@ -5,31 +5,31 @@ import type { Answer, SrvAnswer, StringAnswer, TxtAnswer } from 'dns-packet';
 import { parseServer, Resolver } from './resolver.js';
 
 export interface DnsDiscoveryOptions {
-  /** What is looked up: `_raft._tcp.example.com` for SRV records, a host name for addresses. */
+  /** The name to look up: `_raft._tcp.example.com` for SRV records, or a host name for addresses. */
   readonly name: string;
   /**
    * - `SRV`: each record names a node and its port. Default.
    * - `A`, `AAAA`: each address is a node, all on `port`.
    */
   readonly recordType?: 'SRV' | 'A' | 'AAAA';
-  /** For addresses: where the nodes listen. Default 7000. */
+  /** The nodes' port, for `A` and `AAAA` records. Default 7000. */
   readonly port?: number;
   /** `host` or `host:port`. Default: the system's. */
   readonly servers?: readonly string[];
-  /** How long a look-up may take. Default 10,000. */
+  /** Look-up timeout. Default 10,000. */
   readonly timeoutMs?: number;
-  /** The longest time between two look-ups; records that live shorter are looked up sooner. Default 30,000. */
+  /** The longest time between two look-ups; a shorter TTL shortens it. Default 30,000. */
   readonly refreshIntervalMs?: number;
   /** Default: silent. */
   readonly logger?: LoggerLike;
 }
 
-/** Records that live for no time at all are still not asked for more often than this. */
+/** Minimum interval between look-ups, even for a TTL of 0. */
 const shortestRefreshMs = 500;
 
 /**
- * Finds nodes through DNS. Whoever runs the zone says who is there: `register` changes nothing. A node's id is the first
- * part of the SRV target's name, or what a TXT record of that name says in `id=…`; for bare addresses, the address.
+ * Discovers nodes through DNS. The zone defines the nodes, so `register` does nothing. A node's id is the first label
+ * of the SRV target, or the `id=…` value of that name's TXT record. For `A` and `AAAA` records, the id is the address.
  */
 export function dnsDiscovery(options: DnsDiscoveryOptions): Discovery {
   return registryDiscovery(new DnsBackend(options), { ...options, name: `DNS for ${options.name}` });
@@ -44,7 +44,7 @@ const isAddress = (answer: Answer): answer is StringAnswer & { type: 'A' | 'AAAA
 class DnsBackend implements RegistryBackend {
   readonly #resolver: Resolver;
   readonly #options: DnsDiscoveryOptions;
-  /** What was found last, by target: a question that is lost says nothing about a node. */
+  /** The last result per target. Used when a query fails, which does not mean that the node is gone. */
   #known = new Map<string, DiscoveredNode | null>();
 
   constructor(options: DnsDiscoveryOptions) {
@@ -56,7 +56,7 @@ class DnsBackend implements RegistryBackend {
   async remove(): Promise<void> {}
   async close(): Promise<void> {}
 
-  /** The position is how long the records live. */
+  /** The returned position is the records' TTL. */
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     if (after !== undefined) await pause(Number(after), signal);
     const { name, recordType = 'SRV', timeoutMs = 10_000, refreshIntervalMs = 30_000 } = this.#options;
@@ -73,7 +73,7 @@ class DnsBackend implements RegistryBackend {
     return answers.filter(isAddress).map(({ data }) => registration(data.replaceAll(':', '-'), data, port));
   }
 
-  /** A target that cannot be looked up stays as it was, and hides none of the others. */
+  /** A target whose look-up fails keeps its last result and does not affect the others. */
   async #services(answers: Answer[], signal: AbortSignal): Promise<(DiscoveredNode | null)[]> {
     const byTarget = new Map(answers.filter(isSrv).map((answer) => [answer.data.target.toLowerCase(), answer.data]));
     const lookups = [...byTarget.values()].map(async ({ target, port }) => {
@@ -87,10 +87,7 @@ class DnsBackend implements RegistryBackend {
     const failures = results.filter((result) => result.status === 'rejected');
     if (failures.length > 0 && failures.length === results.length) throw failures[0]!.reason;
     for (const { reason } of failures) {
-      this.#options.logger?.warn(
-        { err: reason },
-        'a target of the SRV records could not be looked up; it stays as it was',
-      );
+      this.#options.logger?.warn({ err: reason }, 'could not look up an SRV target; keeping its last known address');
     }
     const found = [...byTarget.keys()].map((target, i): [string, DiscoveredNode | null] => {
       const result = results[i]!;
@@ -100,17 +97,17 @@ class DnsBackend implements RegistryBackend {
     return [...this.#known.values()];
   }
 
-  /** What came along with the answer saves a question. */
+  /** Uses the additional records of the response, if any, to save a query. */
   async #addressOf(target: string, answers: Answer[], signal: AbortSignal): Promise<string | undefined> {
     const isOfTarget = ({ name }: Answer): boolean => name.toLowerCase() === target.toLowerCase();
     const known = answers.filter(isAddress).find(isOfTarget)?.data;
     if (known !== undefined) return known;
-    // Behind an alias, the address has another name.
+    // With a CNAME, the address record has a different name.
     const [v4] = (await this.#ask(target, 'A', answers, signal)).filter(isAddress);
     return (v4 ?? (await this.#ask(target, 'AAAA', answers, signal)).find(isAddress))?.data;
   }
 
-  /** Adds what is found to `answers`: all of it decides how soon to look again. */
+  /** Appends the records to `answers`, whose lowest TTL sets the next refresh. */
   async #ask(
     name: string,
     type: 'A' | 'AAAA' | 'TXT',

@@ -28,27 +28,27 @@ export function parseServer(text: string): DnsServer {
 }
 
 interface Records {
-  /** What was asked for. */
+  /** The records of the requested type. */
   readonly found: readonly Answer[];
-  /** Addresses of what was found. With nothing found, for how long that holds: the time to live of a SOA record. */
+  /** Additional records: the addresses of `found`, or, if nothing was found, the SOA record with the negative TTL. */
   readonly others: readonly Answer[];
 }
 
-/** How long one server may take before the next one is asked. */
+/** Timeout per server, before the next one is tried. */
 const attemptMs = 2_000;
-/** How long a question may stay without an answer before it is asked once more: datagrams get lost. */
+/** Retransmission interval of a UDP query. */
 const repeatMs = 500;
 
 /**
- * Asks DNS servers in turn, over UDP, and over TCP when the answer does not fit. Only an answer to this very question is
- * believed: whatever else arrives is not looked at.
+ * Queries DNS servers in turn over UDP, and over TCP if the response is truncated. Ignores every packet that does not
+ * match the query.
  */
 export class Resolver {
   constructor(private readonly servers: readonly DnsServer[]) {}
 
-  /** Nothing is found when the name does not exist. `lastMs`: how long the last server may take, as nobody comes after it. */
+  /** Finds nothing if the name does not exist. `lastMs` is the timeout of the last server. */
   async resolve(name: string, type: RecordType, signal: AbortSignal, lastMs = attemptMs): Promise<Records> {
-    let failure: unknown = new Error('no DNS server is known: name one with servers');
+    let failure: unknown = new Error('no DNS server is configured: set the servers option');
     for (const server of this.servers) {
       signal.throwIfAborted();
       const limitMs = server === this.servers.at(-1) ? Math.max(lastMs, attemptMs) : attemptMs;
@@ -72,16 +72,16 @@ export class Resolver {
     };
     const overUdp = await askUdp(server, encode(question), isAnswer, signal);
     const answer = overUdp.flag_tc ? await askTcp(server, streamEncode(question), isAnswer, signal) : overUdp;
-    // The types lack the code, which the library sets.
+    // The library sets `rcode`, but its types omit it.
     const { rcode } = answer as DecodedPacket & { readonly rcode: string };
     if (rcode === 'NOERROR' || rcode === 'NXDOMAIN') return answer;
-    throw new Error(`the DNS server ${server.address}:${server.port} answers ${rcode} for ${type} ${name}`);
+    throw new Error(`the DNS server ${server.address}:${server.port} returned ${rcode} for ${type} ${name}`);
   }
 }
 
 type Check = (packet: DecodedPacket) => boolean;
 
-/** Settles with what `begin` finds, or rejects when the signal aborts; `end` then lets go of the socket. */
+/** Resolves with the result of `begin`, or rejects when the signal aborts. Then `end` releases the socket. */
 function exchange(
   signal: AbortSignal,
   begin: (resolve: (packet: DecodedPacket) => void, reject: (error: unknown) => void) => () => void,
@@ -106,7 +106,7 @@ function read(bytes: Buffer, parse: (bytes: Buffer) => DecodedPacket | null, isA
     const packet = parse(bytes);
     return packet !== null && isAnswer(packet) ? packet : null;
   } catch {
-    // Anybody can send anything: what is no packet is no answer.
+    // Input is untrusted: ignore a malformed packet.
     return null;
   }
 }
@@ -125,7 +125,7 @@ function askUdp(
       if (packet !== null) resolve(packet);
     });
     let repeating: NodeJS.Timeout | undefined;
-    // A callback of `connect` would also be called when that has failed, and then there is no event.
+    // Use the event, because a `connect` callback is also called on failure.
     socket.once('connect', () => {
       socket.send(question);
       repeating = setInterval(() => socket.send(question), repeatMs);
@@ -148,10 +148,12 @@ function askTcp(
     const socket = connect({ host: address, port }, () => socket.write(question));
     let bytes = Buffer.alloc(0);
     socket.on('error', reject);
-    socket.on('end', () => reject(new Error(`the DNS server ${address}:${port} hung up before it had answered`)));
+    socket.on('end', () =>
+      reject(new Error(`the DNS server ${address}:${port} closed the connection without a response`)),
+    );
     socket.on('data', (chunk: Buffer) => {
       bytes = Buffer.concat([bytes, chunk]);
-      // It gives null for a part of a packet, which the types do not say.
+      // Returns null for a partial packet, although the types do not say so.
       const packet = read(bytes, streamDecode as typeof decode, isAnswer);
       if (packet !== null) resolve(packet);
     });

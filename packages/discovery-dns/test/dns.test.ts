@@ -43,7 +43,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     ]);
   });
 
-  it('addresses are nodes too, with themselves as names', async () => {
+  it('address records give nodes whose id is the address', async () => {
     await serveRecords(dns, ['all A 10.0.0.1', 'all A 10.0.0.2', 'all AAAA fd00::1']);
     const host = { name: 'all.raft.test', port: 7_100 };
     expect((await find({ ...host, recordType: 'A' })).map(({ id, port }) => [id, port])).toEqual([
@@ -53,7 +53,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     expect((await find({ ...host, recordType: 'AAAA' })).map(({ id }) => id)).toEqual(['fd00--1']);
   });
 
-  it('an answer that does not fit into a packet is fetched over TCP, and a name that is not there is nobody', async () => {
+  it('a truncated response is fetched over TCP, and an unknown name gives no nodes', async () => {
     const many = Array.from({ length: 60 }, (_, i) => [
       `_raft._tcp SRV 0 0 ${7_000 + i} member-number-${i}`,
       `member-number-${i} A 127.0.0.1`,
@@ -63,7 +63,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     expect(await find({ name: '_other._tcp.raft.test' })).toEqual([]);
   });
 
-  it('a watch tells of a new node within the time to live, also after there was none', async () => {
+  it('a watch reports a new node within the TTL, also after an empty result', async () => {
     await serveRecords(dns, []);
     const discovery = dnsDiscovery({ name, servers: [dns.url] });
     await discovery.start();
@@ -76,7 +76,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     await discovery.stop();
   });
 
-  it('a cluster does not notice that it is killed', async () => {
+  it('a cluster keeps working when the DNS server is killed', async () => {
     const records = clusterPorts.map((port, i) => [
       `_raft._tcp SRV 0 0 ${port} node-${i + 1}`,
       `node-${i + 1} A 127.0.0.1`,
@@ -89,7 +89,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     });
   }, 180_000);
 
-  it('changes are seen when the records have lived their time', async () => {
+  it('changes are seen when the TTL has expired', async () => {
     await serveRecords(dns, ['_raft._tcp 1 SRV 0 0 7001 node-1', 'node-1 1 A 127.0.0.1']);
     const discovery = dnsDiscovery({ name, servers: [dns.url] });
     await discovery.start();
@@ -105,7 +105,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
   });
 });
 
-/** A DNS server of the test's own. */
+/** A fake DNS server. */
 async function answering(answer: (question: Buffer) => readonly Uint8Array[]): Promise<Socket> {
   const socket = createSocket('udp4');
   socket.on('message', (question, { port, address }) => {
@@ -115,7 +115,7 @@ async function answering(answer: (question: Buffer) => readonly Uint8Array[]): P
   return socket;
 }
 
-it('addresses that come along with those of the name are nobody', async () => {
+it('additional address records of other names are ignored', async () => {
   const server = await answering((bytes) => {
     const { id, questions } = decode(bytes);
     const answers = [{ type: 'A', name: 'all.raft.test', data: '10.0.0.1' }] as const;
@@ -160,7 +160,7 @@ it('a target that cannot be looked up hides none of the others', async () => {
   server.close();
 });
 
-it('a question that is lost is asked again, and a target without an answer stays as it was', async () => {
+it('a lost query is repeated, and a target without a response keeps its last result', async () => {
   let silent = '';
   const asked = new Map<string, number>();
   const server = await answering((bytes) => {
@@ -184,7 +184,7 @@ it('a question that is lost is asked again, and a target without an answer stays
   server.close();
 });
 
-it('hostile packets are not looked at, and silence is an error that says so', async () => {
+it('hostile packets are ignored, and a timeout gives a clear error', async () => {
   const hostile = await answering((question) => {
     const other = Buffer.from(question);
     other.writeUInt16BE(question.readUInt16BE(0) ^ 1, 0);
@@ -196,8 +196,8 @@ it('hostile packets are not looked at, and silence is an error that says so', as
   hostile.close();
 });
 
-it('a server that cannot be reached at all is an error, and the next one is asked', async () => {
-  // A network that is there for documentation only.
+it('an unreachable server is an error, and the next one is tried', async () => {
+  // An address range reserved for documentation.
   const discovery = dnsDiscovery({ name, servers: ['[2001:db8::1]:53', '127.0.0.1:9'], timeoutMs: 3_000 });
   await expect(discovery.start()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE' });
 });

@@ -5,28 +5,28 @@ import { Etcd3, type IOptions, isRecoverableError, type Lease } from 'etcd3';
 export interface EtcdDiscoveryOptions {
   /** Default `http://127.0.0.1:2379`. With `https:` the connection is encrypted. */
   readonly endpoints?: readonly string[];
-  /** Under which the nodes are registered; one for each cluster. Default `/raft/default/`. */
+  /** The key prefix of the registrations; one per cluster. Default `/raft/default/`. */
   readonly prefix?: string;
   readonly username?: string;
   readonly password?: string;
-  /** The authorities whose certificates are accepted, as PEM text. Default: the system's. */
+  /** The trusted CA certificates, as PEM text. Default: the system's. */
   readonly ca?: string;
   /** This client's certificate and key, as PEM text. Default: none. */
   readonly cert?: string;
   readonly key?: string;
   /** How long a registration outlives its node, in whole seconds. Default 60,000. */
   readonly ttlMs?: number;
-  /** How long a call may take. Default 10,000. */
+  /** Request timeout. Default 10,000. */
   readonly timeoutMs?: number;
-  /** How long a watch waits for a change before it looks all the same. Default 30,000. */
+  /** How long a watch waits for a change before it polls anyway. Default 30,000. */
   readonly refreshIntervalMs?: number;
-  /** `false`: look every `refreshIntervalMs` instead of being told. Default true. */
+  /** `false`: poll every `refreshIntervalMs` instead of watching. Default true. */
   readonly watch?: boolean;
   /** Default: silent. */
   readonly logger?: LoggerLike;
 }
 
-/** Finds nodes through etcd: each keeps a key alive under a lease. */
+/** Discovers nodes through etcd. Each node keeps a key alive under a lease. */
 export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
   const { endpoints = ['http://127.0.0.1:2379'] } = options;
   const name = `etcd at ${endpoints.join(', ')}`;
@@ -36,12 +36,12 @@ export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
 type Policy = NonNullable<NonNullable<IOptions['faultHandling']>['global']>;
 
 /**
- * Every call is made once, and at once: the patience is elsewhere. After a few failures the library would leave etcd alone
- * for five seconds, in which a registration can expire that was to be renewed. It uses no more of a policy than this.
+ * A policy without retries or a circuit breaker; the caller retries. The library's default pauses for five seconds
+ * after a few failures, during which a lease can expire. The library uses only `execute`.
  */
 const once = { execute: async (call: () => unknown) => call() } as unknown as Policy;
 
-/** Each attempt goes to the next endpoint: one that is away is no reason to fail while another one answers. */
+/** One attempt per endpoint, so that a request succeeds while any endpoint responds. */
 function oncePer(endpoints: readonly string[]): Policy {
   const execute = async (call: () => unknown): Promise<unknown> => {
     for (let left = endpoints.length; ; left--) {
@@ -65,7 +65,7 @@ function clientOptions(endpoints: readonly string[], options: EtcdDiscoveryOptio
     hosts: [...endpoints],
     faultHandling: { global: oncePer(endpoints), host: () => once },
     defaultCallOptions: ({ isStream }) => (isStream ? {} : { deadline: Date.now() + timeoutMs / endpoints.length }),
-    // A connection that has died without a word is noticed.
+    // Detects a connection that died silently.
     grpcOptions: { 'grpc.keepalive_time_ms': 10_000, 'grpc.keepalive_timeout_ms': 5_000 },
     ...(username !== undefined && password !== undefined && { auth: { username, password } }),
     ...(secure && {
@@ -80,7 +80,7 @@ class EtcdBackend implements RegistryBackend {
   readonly #options: EtcdDiscoveryOptions;
   readonly #closing = new AbortController();
   #wanted: DiscoveredNode | undefined;
-  /** What keeps the registration alive. */
+  /** The lease of the registration. */
   #registered: Lease | undefined;
 
   constructor(endpoints: readonly string[], options: EtcdDiscoveryOptions) {
@@ -105,10 +105,10 @@ class EtcdBackend implements RegistryBackend {
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     if (after !== undefined) await this.#change(after, signal);
     const { kvs, header } = await this.#client.getAll().prefix(this.#prefix).exec();
-    // The types do not say that an answer can lack it.
-    if ((header as typeof header | null) === null) throw new Error('its answer has no revision');
+    // A response can lack the header, although the types do not say so.
+    if ((header as typeof header | null) === null) throw new Error('its response has no revision');
     const nodes = kvs.map(({ value }) => nodeIn(value)).filter((node) => node !== null);
-    // Somebody has removed the key, and left its lease.
+    // The key was deleted externally while its lease is still alive.
     if (!nodes.some(({ id }) => id === this.#wanted?.id)) await this.#restore();
     return { nodes, position: header.revision };
   }
@@ -125,7 +125,7 @@ class EtcdBackend implements RegistryBackend {
       signal.throwIfAborted();
       await this.#write(lease, self);
       signal.throwIfAborted();
-      if (this.#wanted === undefined) throw new Error('it is not wanted any more');
+      if (this.#wanted === undefined) throw new Error('the registration was cancelled');
     } catch (error) {
       await lease.revoke().catch(() => {});
       await this.#restore();
@@ -135,7 +135,7 @@ class EtcdBackend implements RegistryBackend {
     lease.once('lost', () => void this.#announceAgain(lease));
   }
 
-  /** An attempt that was given up can have put the key under its own lease, and has then taken it along. */
+  /** An abandoned attempt may have put the key under its own lease, whose revocation then deleted the key. */
   async #restore(): Promise<void> {
     if (this.#registered === undefined || this.#wanted === undefined) return;
     await this.#write(this.#registered, this.#wanted).catch(() => {});
@@ -145,7 +145,7 @@ class EtcdBackend implements RegistryBackend {
     await lease.put(this.#prefix + self.id).value(JSON.stringify(self));
   }
 
-  /** The lease has expired, with the key: the server was away for longer than it lasts. */
+  /** Registers again after the lease and its key expired during an outage. */
   async #announceAgain(lost: Lease): Promise<void> {
     const { ttlMs = 60_000 } = this.#options;
     for (let pauseMs = 200; ; pauseMs = Math.min(2 * pauseMs, ttlMs / 3, 10_000)) {
@@ -164,7 +164,7 @@ class EtcdBackend implements RegistryBackend {
     }
   }
 
-  /** Until something has changed after `revision`, or a refresh is due. A watch that fails is as good as a change. */
+  /** Waits for a change after `revision`, or for the next refresh. A failed watch counts as a change. */
   async #change(revision: string, signal: AbortSignal): Promise<void> {
     const { refreshIntervalMs = 30_000, watch = true } = this.#options;
     if (!watch) return pause(refreshIntervalMs, signal);
@@ -174,7 +174,7 @@ class EtcdBackend implements RegistryBackend {
     const watcher = this.#client.watch().prefix(this.#prefix).startRevision(next).watcher();
     for (const event of ['put', 'delete', 'error', 'end', 'disconnected'] as const) watcher.on(event as 'put', done);
     await pause(refreshIntervalMs, AbortSignal.any([signal, changed.signal]));
-    // One that etcd has ended is never answered.
+    // Not awaited: cancelling a watch that etcd has already ended never resolves.
     void watcher.cancel().catch(() => {});
   }
 }

@@ -39,14 +39,14 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
     await Promise.all([a.stop(), b.stop()]);
   }, 120_000);
 
-  it('an endpoint that is away is no reason to fail while another one answers', async () => {
+  it('works while one endpoint is down and another responds', async () => {
     const discovery = etcdDiscovery({ endpoints: ['http://127.0.0.1:1', etcd.url], prefix: `/raft/${randomUUID()}/` });
     await discovery.start();
     for (let i = 0; i < 20; i++) expect(await discovery.getNodes()).toEqual([]);
     await discovery.stop();
   });
 
-  it('a registration that somebody has removed is made again', async () => {
+  it('a registration that was deleted externally is restored', async () => {
     const prefix = `/raft/${randomUUID()}/`;
     const [a, b] = [1, 2].map(() => etcdDiscovery({ endpoints: [etcd.url], prefix, ttlMs }));
     await Promise.all([a!.start(), b!.start()]);
@@ -61,7 +61,7 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
   });
 });
 
-/** What something that is no etcd, or a broken one, may say. */
+/** Invalid responses from a broken etcd or another server. */
 const nonsense: Readonly<Record<string, Answer>> = {
   'a message of other bytes': message(Buffer.alloc(40, 0xff)),
   'an empty message': message(Buffer.alloc(0)),
@@ -73,7 +73,7 @@ const nonsense: Readonly<Record<string, Answer>> = {
   'a connection that ends': (stream) => stream.session?.destroy(),
 };
 
-it.each(Object.keys(nonsense))('%s is an error, and etcd is asked again', async (name) => {
+it.each(Object.keys(nonsense))('%s is an error, and the request is retried', async (name) => {
   const fake = await fakeEtcd(sense);
   await nonsenseIsAnError({
     discover: (logger) => etcdDiscovery({ endpoints: [fake.url], timeoutMs: 500, logger }),
@@ -84,7 +84,7 @@ it.each(Object.keys(nonsense))('%s is an error, and etcd is asked again', async 
   await fake.stop();
 });
 
-it('says who does not answer', async () => {
+it('names the server that does not respond', async () => {
   const away = etcdDiscovery({ endpoints: ['http://127.0.0.1:1'], timeoutMs: 2_000 });
   await expect(away.start()).rejects.toThrow(/etcd at http:..127.0.0.1:1 request failed/);
   await away.stop();

@@ -13,29 +13,29 @@ import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 
 export interface K8sDiscoveryOptions {
-  /** The headless service whose pods are the nodes. Let it publish addresses that are not ready. Default `raft`. */
+  /** The headless service whose pods are the nodes. Set `publishNotReadyAddresses` on it. Default `raft`. */
   readonly serviceName?: string;
-  /** Default: the one of this pod or of the context, else `default`. */
+  /** Default: the namespace of this pod or of the kubeconfig context, else `default`. */
   readonly namespace?: string;
-  /** The name of the service's port on which the nodes talk. Default `raft`; the only port needs no name. */
+  /** The name of the service's Raft port. Default `raft`. A service's only port needs no name. */
   readonly portName?: string;
-  /** Only endpoint slices with these labels, too: `track=stable`. Default: all of the service. */
+  /** Additional labels that endpoint slices must have, such as `track=stable`. Default: none. */
   readonly labelSelector?: string;
   /** A kubeconfig file. Default: the service account of this pod, else what `kubectl` would use. */
   readonly kubeconfig?: string;
-  /** How long a call may take. Default 10,000. */
+  /** Request timeout. Default 10,000. */
   readonly timeoutMs?: number;
-  /** How long a watch waits for a change before it looks all the same. Default 30,000. */
+  /** How long a watch waits for a change before it polls anyway. Default 30,000. */
   readonly refreshIntervalMs?: number;
-  /** `false`: look every `refreshIntervalMs` instead of being told. Default true. */
+  /** `false`: poll every `refreshIntervalMs` instead of watching. Default true. */
   readonly watch?: boolean;
   /** Default: silent. */
   readonly logger?: LoggerLike;
 }
 
 /**
- * Finds nodes through the endpoints of a headless service. Kubernetes registers them: `register` changes nothing. A pod's
- * name is its node's id, as in a StatefulSet.
+ * Discovers nodes through the endpoints of a headless service. Kubernetes registers them, so `register` does nothing. A
+ * pod's name is its node id, as in a StatefulSet.
  */
 export function k8sDiscovery(options: K8sDiscoveryOptions = {}): Discovery {
   const name = `Kubernetes, for the endpoints of '${options.serviceName ?? 'raft'}',`;
@@ -90,7 +90,9 @@ class K8sBackend implements RegistryBackend {
     }
   }
 
-  /** Until something has changed after `version`, or a refresh is due. A watch that ends, also with 410, is as good as a change. */
+  /**
+   * Waits for a change after `version`, or for the next refresh. A watch that ends, even with 410, counts as a change.
+   */
   async #change(version: string, signal: AbortSignal): Promise<void> {
     const { refreshIntervalMs = 30_000, watch = true } = this.#options;
     if (!watch) return pause(refreshIntervalMs, signal);
@@ -119,14 +121,14 @@ class K8sBackend implements RegistryBackend {
     request.catch(onEnd);
     await pause(refreshIntervalMs, AbortSignal.any([signal, changed.signal]));
     request.then((controller) => controller.abort()).catch(() => {});
-    // Before the server begins to answer, which may be never, there is nothing else to end the request by.
+    // Until the server starts to respond, destroying the agent is the only way to cancel the request.
     for (const agent of agents) agent.destroy?.();
-    if (refusal !== undefined) throw new Error(`the watch was refused: ${refusal.message}`, { cause: refusal });
+    if (refusal !== undefined) throw new Error(`the watch was rejected: ${refusal.message}`, { cause: refusal });
   }
 
   #nodesIn(slice: V1EndpointSlice): DiscoveredNode[] {
     const { portName = 'raft' } = this.#options;
-    // Null where there are none, which the types do not say.
+    // Empty lists arrive as null, although the types do not say so.
     const [endpoints, ports] = [slice.endpoints ?? [], slice.ports ?? []];
     const port = (ports.find(({ name }) => name === portName) ?? (ports.length === 1 ? ports[0] : undefined))?.port;
     const nodes = endpoints.map(({ targetRef, hostname, addresses }) => {
@@ -136,7 +138,7 @@ class K8sBackend implements RegistryBackend {
   }
 }
 
-/** What the server says, in one line; the library's message has its headers, too. */
+/** The server's message in one line. The library's own message also includes the headers. */
 function reasonOf({ code, body }: ApiException<unknown>): string {
   const status = `${code} ${STATUS_CODES[code] ?? ''}`.trimEnd();
   try {

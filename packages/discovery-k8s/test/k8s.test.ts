@@ -16,7 +16,7 @@ afterAll(() => api.stop());
 const missing = await whyNoService('kubectl');
 
 it.skipIf(missing !== undefined)(
-  'the API server of these tests is one to kubectl',
+  'kubectl works with the fake API server',
   async () => {
     api.serve('kubectl-looks', [{ name: 'raft-0', ip: '10.0.0.1' }]);
     const common = ['--kubeconfig', api.kubeconfig, '--cache-dir', `${api.folder}/cache`, 'get', 'endpointslices'];
@@ -27,7 +27,7 @@ it.skipIf(missing !== undefined)(
   120_000,
 );
 
-it('the pods of the service are the nodes, ready or not, and changes are told at once', async () => {
+it('the pods of the service are the nodes, ready or not, and changes are reported at once', async () => {
   api.serve('raft', [{ name: 'raft-0', ip: '10.0.0.1' }]);
   const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig });
   await discovery.start();
@@ -52,7 +52,7 @@ it('the pods of the service are the nodes, ready or not, and changes are told at
   expect((await changes.next()).done).toBe(true);
 });
 
-it('lets go of a server that does not answer', async () => {
+it('disconnects from a server that does not respond', async () => {
   const sockets: Socket[] = [];
   const silent = createServer((socket) => sockets.push(socket.on('error', () => {}).resume()));
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
@@ -67,7 +67,7 @@ it('lets go of a server that does not answer', async () => {
   silent.close();
 });
 
-it('a watch tells of a new pod within two seconds', async () => {
+it('a watch reports a new pod within two seconds', async () => {
   const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig, serviceName: 'quick' });
   await discovery.start();
   const appear = async () => {
@@ -86,13 +86,13 @@ it('a service without pods has no nodes', async () => {
   await discovery.stop();
 });
 
-it('a wrong namespace is an error that says so', async () => {
+it('a wrong namespace gives a clear error', async () => {
   const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig, namespace: 'elsewhere' });
   await expect(discovery.start()).rejects.toThrow(/should: 403 Forbidden: .* in the namespace "elsewhere"$/);
   await discovery.stop();
 });
 
-it('a wrong token is an error that says so', async () => {
+it('a wrong token gives a clear error', async () => {
   const kubeconfig = `${api.folder}/wrong`;
   writeFileSync(kubeconfig, readFileSync(api.kubeconfig, 'utf8').replace('a-token', 'another'));
   const discovery = k8sDiscovery({ kubeconfig });

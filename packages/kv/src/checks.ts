@@ -6,14 +6,14 @@ export const maxKeyBytes = 4_096;
 export const maxRangeLimit = 10_000;
 
 /**
- * Why a command is refused, or `undefined`. Everything is looked at, for a command comes from wherever a client is; and
- * the answer follows from the command alone, so that every node gives the same.
+ * Returns why a command is invalid, or `undefined`. Commands are untrusted, so every field is checked. The result
+ * depends only on the command, so all nodes agree.
  */
 export function commandProblem(command: unknown): string | undefined {
   if (!isObject(command)) return 'a command must be an object';
   switch (command.type) {
     case 'set':
-      if (command.expect !== undefined) return 'a set expects nothing: use cas';
+      if (command.expect !== undefined) return 'a set command takes no expect field: use cas';
       return keyProblem(command.key) ?? valueProblem(command.value);
     case 'cas':
       return keyProblem(command.key) ?? valueProblem(command.value) ?? expectationProblem(command.expect);
@@ -24,7 +24,7 @@ export function commandProblem(command: unknown): string | undefined {
   }
 }
 
-/** Why a query is refused, or `undefined`. */
+/** Returns why a query is invalid, or `undefined`. */
 export function queryProblem(query: unknown): string | undefined {
   if (!isObject(query)) return 'a query must be an object';
   switch (query.type) {
@@ -46,7 +46,7 @@ export function queryProblem(query: unknown): string | undefined {
 function keyProblem(key: unknown): string | undefined {
   if (typeof key !== 'string') return 'a key must be a string';
   if (key === '') return 'a key must not be empty';
-  // A lone surrogate has no UTF-8: two such keys would be one in a snapshot.
+  // A lone surrogate has no UTF-8 encoding: two such keys would collide in a snapshot.
   if (/\p{Surrogate}/u.test(key)) return 'a key must be well-formed Unicode';
   if (Buffer.byteLength(key) > maxKeyBytes) return `a key must have at most ${maxKeyBytes} bytes of UTF-8`;
   return undefined;

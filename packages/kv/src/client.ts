@@ -16,21 +16,21 @@ import type {
 /** What the client needs of a `RaftNode` whose state machine is a `KvStateMachine`. */
 export type KvNode = Pick<RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>, 'apply' | 'applyMany' | 'read'>;
 
-/** What a write did, and the log index at which it did it: `minIndex` of a later read on another node. */
+/** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
 export type KvWritten<V = JsonValue> = KvResult<V> & { readonly index: number };
-/** A write without a condition is always done. */
+/** The result of an unconditional write, which always succeeds. */
 export type KvDone = Extract<KvWritten, { ok: true }>;
 
 export interface KvDeleteOptions<V = JsonValue> extends ApplyOptions {
-  /** Delete only if this holds. Default: in any case. */
+  /** Delete only if this condition holds. Default: delete unconditionally. */
   readonly expect?: KvExpectation<V>;
 }
 
 /**
- * The key-value map of a cluster, through any of its nodes. Errors are those of `apply` and `read`; what can be seen to
- * be no valid command is refused with `RAFT_INVALID_COMMAND` before it is proposed.
+ * A client for the cluster's key-value map, usable through any node. Throws the errors of `apply` and `read`. An
+ * invalid command is rejected with `RAFT_INVALID_COMMAND` before it is proposed.
  *
- * `V` is the caller's promise about the values: what is read is not checked against it.
+ * `V` is the type of the values. It is not checked at run time.
  */
 export class KvClient<V extends JsonValue | JsonFields<V> = JsonValue> {
   readonly #node: KvNode;
@@ -39,17 +39,20 @@ export class KvClient<V extends JsonValue | JsonFields<V> = JsonValue> {
     this.#node = node;
   }
 
-  /** What `key` holds; null when it is absent. Linearizable unless the options say otherwise. */
+  /** Reads `key`; returns null if it is absent. Linearizable by default. */
   get(key: string, options?: ReadOptions): Promise<KvEntry<V> | null> {
     return this.#ask({ type: 'get', key }, options);
   }
 
-  /** Puts a value at a key, whatever is there. */
+  /** Sets a key unconditionally. */
   async set(key: string, value: V, options?: ApplyOptions): Promise<KvDone> {
     return done(await this.#change({ type: 'set', key, value }, options));
   }
 
-  /** Puts many values in one write, one outcome each. Not atomic: others' writes may come between, and some may fail. */
+  /**
+   * Sets many keys in one write and returns one result each. Not atomic: other writes may interleave, and some may
+   * fail.
+   */
   async setMany(
     entries: readonly { readonly key: string; readonly value: V }[],
     options?: ApplyOptions,
@@ -61,7 +64,7 @@ export class KvClient<V extends JsonValue | JsonFields<V> = JsonValue> {
     );
   }
 
-  /** Puts a value at a key if it is as expected: `{ version: 0 }` for absent, `{ version }` or `{ value }`. */
+  /** Compare-and-set. The expectation is `{ version }`, `{ value }`, or `{ version: 0 }` for an absent key. */
   cas(key: string, expect: KvExpectation<V>, value: V, options?: ApplyOptions): Promise<KvWritten<V>> {
     return this.#change({ type: 'cas', key, expect, value }, options);
   }
@@ -76,12 +79,12 @@ export class KvClient<V extends JsonValue | JsonFields<V> = JsonValue> {
     return this.#ask({ ...range, type: 'range' }, options);
   }
 
-  /** How many keys have a prefix. */
+  /** Counts the keys with a prefix. */
   count(prefix = '', options?: ReadOptions): Promise<number> {
     return this.#ask({ type: 'count', prefix }, options);
   }
 
-  /** All entries with a prefix, page by page: each page is consistent in itself, not with the others. */
+  /** Iterates over all entries with a prefix. Each page is consistent, but different pages may see different states. */
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: ReadOptions): AsyncGenerator<KvEntry<V>, void> {
     for (let after: string | null | undefined = range.after; after !== null; ) {
       const page: KvPage<V> = await this.range(after === undefined ? range : { ...range, after }, options);
@@ -96,12 +99,12 @@ export class KvClient<V extends JsonValue | JsonFields<V> = JsonValue> {
 
   async #ask<Q extends KvQuery>(query: Q, options: ReadOptions | undefined): Promise<KvAnswerTo<Q, V>> {
     const { value } = await this.#node.read(query, options);
-    // The state machine answers each type of query with its type of answer, which the node's types cannot say.
+    // The node's types cannot express that the result type depends on the query type.
     return value as KvAnswerTo<Q, V>;
   }
 }
 
-/** `V` is the caller's promise, see the class. */
+/** `V` is asserted by the caller and not checked. */
 function written<V>({ value, index }: ApplyResult<KvResult>): KvWritten<V> {
   return { ...(value as KvResult<V>), index };
 }
@@ -109,7 +112,7 @@ function written<V>({ value, index }: ApplyResult<KvResult>): KvWritten<V> {
 /** A command without an expectation cannot fail it. */
 function done(result: KvWritten): KvDone {
   if (result.ok) return result;
-  throw RaftError.internal('a set without a condition answered that its condition failed');
+  throw RaftError.internal('an unconditional set reported a failed condition');
 }
 
 function checked(command: KvCommand): KvCommand {

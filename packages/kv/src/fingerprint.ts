@@ -4,8 +4,8 @@ import type { KvRecord } from './snapshot/format.js';
 const twoTo32 = 2 ** 32;
 
 /**
- * A number that follows from the keys, values and versions alone: the sum of one for each record, so that a change costs as
- * much as what it changes.
+ * An incremental hash of all keys, values and versions: the sum of one checksum per record, so an update costs only as
+ * much as the record it changes.
  */
 export class Fingerprint {
   #sum = 0;
@@ -23,7 +23,7 @@ export class Fingerprint {
   }
 }
 
-/** The version comes first and ends with what no number has: nothing can move from one field to the next. */
+/** The version comes first and ends with a non-digit, so the field boundaries are unambiguous. */
 function checksumOf(key: string, { json, version }: KvRecord): number {
   return crc32(json, crc32(`${version}:${key.length}:${key}`));
 }

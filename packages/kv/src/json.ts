@@ -1,4 +1,4 @@
-/** What JSON can say. */
+/** Any JSON value. */
 export type JsonValue =
   | null
   | boolean
@@ -15,17 +15,17 @@ export type JsonFields<T> = { readonly [K in keyof T]: JsonField<T[K]> } & objec
 
 type JsonField<T> = T extends JsonValue ? T : T extends (...args: never) => unknown ? never : JsonFields<T>;
 
-/** Deeper values are refused: writing JSON recurses, and where the stack ends differs from node to node. */
+/** Deeper values are rejected: serialization recurses, and the stack limit differs between nodes. */
 export const maxJsonDepth = 100;
 
-/** Why `value` cannot be stored, or `undefined` when it can: what comes back from JSON would be something else. */
+/** Returns why `value` would not survive a JSON round trip, or `undefined` if it would. */
 export function jsonProblem(value: unknown, depth = 0): string | undefined {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return undefined;
   if (typeof value === 'number') {
     return Number.isFinite(value) ? undefined : `${value} is not a JSON number: it is too large, or not a number`;
   }
   if (typeof value !== 'object') return `a value of type ${typeof value} is not JSON`;
-  if (depth === maxJsonDepth) return `values nested more than ${maxJsonDepth} levels deep are refused`;
+  if (depth === maxJsonDepth) return `a value must not be nested more than ${maxJsonDepth} levels deep`;
   if (Array.isArray(value)) return firstProblem(value, depth + 1);
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return 'only plain objects are JSON';
@@ -41,7 +41,7 @@ function firstProblem(values: readonly unknown[], depth: number): string | undef
   return undefined;
 }
 
-/** Whether two values mean the same: the order of an object's names does not matter. */
+/** Deep equality that ignores the order of object keys. */
 export function jsonEqual(a: JsonValue, b: JsonValue): boolean {
   if (a === b) return true;
   if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return false;

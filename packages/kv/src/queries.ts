@@ -39,7 +39,7 @@ function pageOf(view: TreeView<KvRecord>, { prefix = '', after, limit = defaultL
   return { entries, next: null };
 }
 
-/** Two borders instead of a walk: where the prefix begins and where the keys that have it end. */
+/** Subtracts the ranks of the prefix's two bounds instead of iterating. */
 function countPrefix(view: TreeView<KvRecord>, prefix: string): number {
   if (prefix === '') return view.size;
   const end = view.rank((key) => key < prefix || key.startsWith(prefix));

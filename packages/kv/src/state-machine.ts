@@ -11,30 +11,30 @@ import type { KvRecord } from './snapshot/format.js';
 import { Tree } from './tree/tree.js';
 import type { KvAnswer, KvAnswerTo, KvCommand, KvExpectation, KvQuery, KvResult } from './types.js';
 
-/** Blocks of 64 KiB that are hashed before other work gets its turn: about a millisecond. */
+/** Number of 64 KiB blocks to hash before yielding to the event loop: about a millisecond. */
 const blocksPerTurn = 8;
 
-/** The customary shape of a command, `{ type, payload: { key, … } }`, means the same as its fields beside the type. */
+/** Flattens the common command shape `{ type, payload: { key, … } }` to `{ type, key, … }`. */
 function withoutPayload(command: KvCommand & { readonly payload?: unknown }): KvCommand {
   const { type, payload } = command ?? {};
   return typeof payload === 'object' && payload !== null ? ({ ...payload, type } as KvCommand) : command;
 }
 
 /**
- * A replicated map from strings to JSON values, in order. Every key has a version: the index of the command that wrote
- * it last.
+ * A replicated, ordered map from strings to JSON values. Every key has a version: the index of the command that last
+ * wrote it.
  *
- * Values are kept as JSON text and parsed for every answer, so that nothing that a caller holds is part of the state.
+ * Values are stored as JSON text and parsed on every read, so callers never hold a reference into the state.
  */
 export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
   #content: KvContent = { tree: new Tree<KvRecord>(), fingerprint: new Fingerprint() };
 
-  /** How many keys there are. */
+  /** The number of keys. */
   get size(): number {
     return this.#content.tree.size;
   }
 
-  /** Throws `CommandRejected` for what is not a command. */
+  /** Throws `CommandRejected` for an invalid command. */
   apply({ index, command: given }: AppliedEntry<KvCommand>): KvResult {
     const command = withoutPayload(given);
     const problem = commandProblem(command);
@@ -53,33 +53,35 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return { ok: true, version: command.type === 'delete' ? 0 : index, existed: record !== undefined };
   }
 
-  /** Throws `RAFT_INVALID_COMMAND` for what is not a query. */
+  /** Throws `RAFT_INVALID_COMMAND` for an invalid query. */
   query<Q extends KvQuery>(query: Q): KvAnswerTo<Q> {
     const problem = queryProblem(query);
     if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the query is not valid: ${problem}`);
-    // `answer` answers each type of query with its type of answer, which its signature cannot say.
+    // The signature of `answer` cannot express that the result type depends on the query type.
     return answer(this.#content.tree.peek(), query) as KvAnswerTo<Q>;
   }
 
-  /** The same bytes for the same keys, values and versions, however they came to be. */
+  /** Deterministic: equal keys, values and versions give equal bytes, regardless of history. */
   snapshot(): AsyncIterable<Uint8Array> {
     return stream(encodeSnapshot(this.#content.tree.view()));
   }
 
-  /** Takes effect as a whole once the last byte was checked; rejects damaged bytes and keeps the state it has. */
+  /**
+   * Replaces the state atomically after the last byte is verified. Rejects a corrupt snapshot and keeps the old state.
+   */
   async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
     this.#content = await decodeSnapshot(snapshot);
   }
 
-  /** By it the members of a cluster notice that one of them differs: kept up to date by every write. */
+  /** An incremental hash, updated by every write. Members compare it to detect divergence. */
   digest(): string {
     const { tree, fingerprint } = this.#content;
     return `${tree.size}/${fingerprint.value}`;
   }
 
   /**
-   * SHA-256 of the snapshot that would be taken now, in hexadecimal: two machines with the same hash are in the same
-   * state. Captured at the call and computed beside later applies.
+   * The SHA-256 of a snapshot of the current state, in hexadecimal. Equal hashes mean equal states. The state is
+   * captured at the call and hashed concurrently with later applies.
    */
   async stateHash(): Promise<string> {
     const blocks = encodeSnapshot(this.#content.tree.view());

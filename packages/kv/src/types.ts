@@ -1,33 +1,32 @@
 import type { JsonValue } from './json.js';
 
 /**
- * What must be the case for a conditional command to change anything: the key has this version, where 0 says that it
- * is absent, or this value, compared as JSON.
+ * The condition of a conditional command: the key has this version (0 means absent), or this value, compared as JSON.
  */
 export type KvExpectation<V = JsonValue> = { readonly version: number } | { readonly value: V };
 
-/** What changes the map. */
+/** A command that changes the map. */
 export type KvCommand =
   | { readonly type: 'set'; readonly key: string; readonly value: JsonValue }
   | { readonly type: 'cas'; readonly key: string; readonly expect: KvExpectation; readonly value: JsonValue }
   | { readonly type: 'delete'; readonly key: string; readonly expect?: KvExpectation };
 
-/** A key with what it holds. */
+/** A key with its value and version. */
 export interface KvEntry<V = JsonValue> {
   readonly key: string;
   readonly value: V;
-  /** The log index of the command that wrote it last: it only grows, also over a deletion. */
+  /** The log index of the command that last wrote the key. It only grows, even across a deletion. */
   readonly version: number;
 }
 
-/** What a command did. */
+/** The result of a command. */
 export type KvResult<V = JsonValue> =
-  /** Done. `version` is the key's version now, 0 when it is gone; `existed` tells whether it was there before. */
+  /** Success. `version` is the key's new version, or 0 if deleted; `existed` tells whether the key existed before. */
   | { readonly ok: true; readonly version: number; readonly existed: boolean }
-  /** The expectation did not hold and nothing was changed; `current` is what the key holds. */
+  /** The condition failed and nothing changed. `current` is the key's current entry. */
   | { readonly ok: false; readonly current: KvEntry<V> | null };
 
-/** What can be asked. */
+/** A read-only query. */
 export type KvQuery = KvGet | KvRange | KvCount;
 
 export interface KvGet {
@@ -40,9 +39,9 @@ export interface KvRange {
   readonly type: 'range';
   /** Default: every key. */
   readonly prefix?: string;
-  /** Only keys after this one: the `next` of the page before. */
+  /** Only keys after this one. Pass the previous page's `next`. */
   readonly after?: string;
-  /** At most so many entries, 1 to 10 000. Default 100. */
+  /** Maximum number of entries, 1 to 10 000. Default 100. */
   readonly limit?: number;
 }
 
@@ -55,11 +54,11 @@ export interface KvCount {
 /** One page. It ends early, after at least one entry, where its values exceed 4 MiB. */
 export interface KvPage<V = JsonValue> {
   readonly entries: readonly KvEntry<V>[];
-  /** What to pass as `after` for the next page; null at the end. */
+  /** The `after` value for the next page; null on the last page. */
   readonly next: string | null;
 }
 
-/** The answer to a query of type `Q`. */
+/** The result of a query of type `Q`. */
 export type KvAnswerTo<Q extends KvQuery, V = JsonValue> = Q extends KvGet
   ? KvEntry<V> | null
   : Q extends KvRange

@@ -37,7 +37,7 @@ describe('a client of three nodes', () => {
     expect(await first.get('absent')).toBeNull();
   });
 
-  test('writes once what is sent twice as the same command of a session', async () => {
+  test('applies a repeated session command once', async () => {
     const session = { id: 'client-test', sequence: 1 };
     const written = await first.cas('once', { version: 0 }, 1, { session });
     expect(written.ok).toBe(true);
@@ -45,7 +45,7 @@ describe('a client of three nodes', () => {
     expect((await third.set('once', 2, { session: nodes[2]!.session() })).existed).toBe(true);
   });
 
-  test('writes only what it expects to find', async () => {
+  test('writes only if the condition holds', async () => {
     const created = await first.cas('lock', { version: 0 }, 'me');
     expect(created).toMatchObject({ ok: true, existed: false });
     const late = await second.cas('lock', { version: 0 }, 'you');
@@ -64,7 +64,7 @@ describe('a client of three nodes', () => {
     expect(await third.delete('lock')).toMatchObject({ ok: true, existed: false });
   });
 
-  test('writes many at once, and walks and counts them', async () => {
+  test('sets many keys at once, then scans and counts them', async () => {
     const entries = Array.from({ length: 250 }, (_, i) => ({ key: `row/${String(i).padStart(3, '0')}`, value: i }));
     const outcomes = await second.setMany(entries);
     expect(outcomes.every((outcome) => outcome.status === 'fulfilled' && outcome.value.ok)).toBe(true);
@@ -83,7 +83,7 @@ describe('a client of three nodes', () => {
     expect(read?.value).toBe(1);
   });
 
-  test('refuses what is no command before it is proposed, and what is no query', async () => {
+  test('rejects an invalid command before proposing it, and an invalid query', async () => {
     const notJson = Number.NaN;
     await expect(first.set('k', notJson)).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
     await expect(first.setMany([{ key: '', value: 1 }])).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
@@ -91,7 +91,7 @@ describe('a client of three nodes', () => {
     expect(await first.get('k')).toBeNull();
   });
 
-  test('is told by the cluster when a command that got past it is refused', async () => {
+  test("gets the cluster's rejection of an invalid command that bypassed its own check", async () => {
     const refused = await nodes[0]!.apply({ type: 'set', key: '', value: 1 }).catch((error: unknown) => error);
     expect(refused).toBeInstanceOf(RaftError);
     expect(refused).toMatchObject({ code: 'RAFT_COMMAND_REJECTED', httpStatus: 422 });

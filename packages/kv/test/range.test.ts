@@ -18,7 +18,7 @@ function allPages(machine: KvStateMachine, prefix: string, limit: number): { key
 }
 
 describe('a range', () => {
-  test('gives the keys with the prefix in order, whole and page by page, and counts them', () => {
+  test('returns the keys with the prefix in order, at once and page by page, and counts them', () => {
     const alphabet = fc.constantFrom('a', 'b', '/', '\u0000', '~', 'é', '語', '\ue000', '\uffff', '😀', '🂡');
     const anyText = (minLength: number) => fc.string({ unit: alphabet, minLength, maxLength: 4 });
     const anyKeys = fc.uniqueArray(anyText(1), { maxLength: 200 });
@@ -50,7 +50,7 @@ describe('a range', () => {
     expect(rest.next).toBeNull();
   });
 
-  test('takes a cursor from outside the prefix for what it is in the order', () => {
+  test('accepts a cursor outside the prefix and respects its sort position', () => {
     const machine = machineWith(['a', 'p/1', 'p/2', 'z']);
     const keysAfter = (after: string): string[] =>
       machine.query({ type: 'range', prefix: 'p/', after }).entries.map((entry) => entry.key);
@@ -67,7 +67,7 @@ describe('a range', () => {
     expect(allPages(machine, '', 10)).toEqual({ keys: Array.from({ length: 10 }, (_, i) => `k${i}`), pages: 4 });
   });
 
-  test('has a hundred entries unless told', () => {
+  test('has a hundred entries by default', () => {
     const machine = machineWith(Array.from({ length: 101 }, (_, i) => `k${i}`));
     expect(machine.query({ type: 'range' }).entries).toHaveLength(100);
   });

@@ -22,7 +22,7 @@ async function rejects(bytes: Uint8Array): Promise<void> {
   );
   expect(error).toBeInstanceOf(RaftError);
   expect(error).toMatchObject({ code: 'RAFT_SNAPSHOT_FAILED', retryable: false });
-  expect((error as RaftError).message).toMatch(/damaged/);
+  expect((error as RaftError).message).toMatch(/corrupt/);
   expect(await machine.stateHash()).toBe(before);
 }
 
@@ -65,7 +65,7 @@ describe('a snapshot', () => {
     expect(Math.max(...sizes)).toBeLessThan(66_000);
   });
 
-  test('that is cut off anywhere, or goes on, is rejected', async () => {
+  test('that is truncated anywhere, or has trailing bytes, is rejected', async () => {
     const bytes = await bytesOf(machineWith(['a', 'b', 'c']).snapshot());
     for (let length = 0; length < bytes.length; length++) await rejects(bytes.subarray(0, length));
     await rejects(Buffer.concat([bytes, Buffer.from([0])]));
@@ -75,9 +75,9 @@ describe('a snapshot', () => {
   test('with any bit changed is rejected', async () => {
     const bytes = await bytesOf(machineWith(['a', 'b', 'c']).snapshot());
     for (let bit = 0; bit < 8 * bytes.length; bit++) {
-      const damaged = Buffer.from(bytes);
-      damaged[bit >>> 3]! ^= 1 << (bit & 7);
-      await rejects(damaged);
+      const corrupt = Buffer.from(bytes);
+      corrupt[bit >>> 3]! ^= 1 << (bit & 7);
+      await rejects(corrupt);
     }
   });
 
@@ -103,7 +103,7 @@ describe('a snapshot', () => {
     await rejects(Buffer.concat([magic!, first!, first!, second!, ...rest]));
   });
 
-  test('with correct checksums but keys out of order, records cut off or a wrong count is rejected', async () => {
+  test('with correct checksums but unordered keys, truncated records or a wrong count is rejected', async () => {
     await rejects(sealed([record('b'), record('a')], 2));
     await rejects(sealed([record('a'), record('a')], 2));
     await rejects(sealed([record('a')], 2));
@@ -114,10 +114,10 @@ describe('a snapshot', () => {
     expect(machine.query({ type: 'get', key: 'b' })).toEqual({ key: 'b', value: 1, version: 5 });
   });
 
-  test('of another format is rejected with a word about it', async () => {
+  test('of another format is rejected with a message that says so', async () => {
     const bytes = await bytesOf(machineWith(['a']).snapshot());
     bytes[7] = 2;
-    await expect(new KvStateMachine().restore(cut(bytes))).rejects.toThrow('its format 2 is not known here');
+    await expect(new KvStateMachine().restore(cut(bytes))).rejects.toThrow('its format version 2 is not supported');
     await expect(new KvStateMachine().restore(cut(Buffer.from('{"a":1,"b":2}')))).rejects.toThrow('not a snapshot');
   });
 });

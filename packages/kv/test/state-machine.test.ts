@@ -10,7 +10,7 @@ interface Held {
   readonly version: number;
 }
 
-/** Few keys, so that steps meet; among them those that trip naive maps. */
+/** Few keys, so that steps collide. Includes keys that break naive maps. */
 const anyKey = fc.constantFrom('a', 'a/b', 'a/c', 'b', '__proto__', 'constructor', 'ä', '😀', '\u0000', '\uffff');
 const anyValue = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<JsonValue>;
 const anyExpectation: fc.Arbitrary<KvExpectation> = fc.oneof(
@@ -28,7 +28,7 @@ const anyCommand: fc.Arbitrary<KvCommand> = fc.oneof(
   fc.record({ type: fc.constant('delete' as const), key: anyKey, expect: anyExpectation }),
 );
 
-/** What a plain map would do. */
+/** The reference model: a plain map. */
 function model(state: Map<string, Held>, index: number, command: KvCommand): unknown {
   const held = state.get(command.key);
   const expect = 'expect' in command ? command.expect : undefined;
@@ -76,7 +76,7 @@ describe('the key-value state machine', () => {
     await fc.assert(property, { numRuns: 150 });
   });
 
-  test('gives equal bytes and hashes for equal states, however they came to be', async () => {
+  test('gives equal bytes and hashes for equal states, regardless of history', async () => {
     const anyState = fc.uniqueArray(fc.record({ key: fc.string({ minLength: 1, maxLength: 8 }), value: anyValue }), {
       selector: (row) => row.key,
       maxLength: 300,
@@ -104,7 +104,7 @@ describe('the key-value state machine', () => {
     await fc.assert(property, { numRuns: 40 });
   });
 
-  test('hashes states apart that differ in a value, a version or a key', async () => {
+  test('gives different hashes to states that differ in a value, a version or a key', async () => {
     const states: [string, number, JsonValue][] = [
       ['a', 1, 1],
       ['a', 1, 2],
@@ -143,7 +143,7 @@ describe('the key-value state machine', () => {
     expect(applyAt(machine, 2, { type: 'cas', key: '__proto__', expect: expect1, value: 1 }).ok).toBe(false);
   });
 
-  test('never gives the version of a deleted key again', () => {
+  test('never reuses the version of a deleted key', () => {
     const machine = machineWith(['k']);
     applyAt(machine, 2, { type: 'delete', key: 'k' });
     applyAt(machine, 3, { type: 'set', key: 'k', value: 'k' });
@@ -190,7 +190,7 @@ describe('the key-value state machine', () => {
     ['a negative version', { type: 'delete', key: 'k', expect: { version: -1 } }],
     ['a fractional version', { type: 'cas', key: 'k', value: 1, expect: { version: 0.5 } }],
     ['an expected value that is too deep', { type: 'delete', key: 'k', expect: { value: veryDeep } }],
-  ])('refuses a command with %s and changes nothing', async (_what, command) => {
+  ])('rejects a command with %s and changes nothing', async (_what, command) => {
     const machine = machineWith(['k']);
     const before = await machine.stateHash();
     const refusal = catchFrom(() => applyAt(machine, 2, command as KvCommand));
@@ -214,7 +214,7 @@ describe('the key-value state machine', () => {
     [{ type: 'range', limit: Number.NaN }],
     [{ type: 'range', prefix: 1 }],
     [{ type: 'count', prefix: null }],
-  ])('refuses the query %j', (query) => {
+  ])('rejects the query %j', (query) => {
     const refusal = catchFrom(() => machineWith(['k']).query(query as never));
     expect(refusal).toBeInstanceOf(RaftError);
     expect((refusal as RaftError).code).toBe('RAFT_INVALID_COMMAND');
@@ -230,7 +230,7 @@ function catchFrom(action: () => unknown): unknown {
   return undefined;
 }
 
-test('takes commands in the customary shape, with a payload', () => {
+test('accepts commands with a payload field', () => {
   const machine = new KvStateMachine();
   const command = { type: 'set', payload: { key: 'a', value: 1 } } as unknown as KvCommand;
   expect(machine.apply({ index: 1, term: 1, command, clusterTime: 0 })).toMatchObject({ ok: true });

@@ -85,7 +85,7 @@ describe('a tree', () => {
     }
   });
 
-  test('refuses to be built from keys that are out of order or repeated', () => {
+  test('cannot be built from unordered or duplicate keys', () => {
     const builder = new TreeBuilder<number>();
     expect(builder.add('b', 1)).toBe(true);
     expect(builder.add('b', 2)).toBe(false);
@@ -93,7 +93,7 @@ describe('a tree', () => {
     expect([...builder.build().peek().entries()]).toEqual([['b', 1]]);
   });
 
-  test('keeps its nodes full enough when most keys go', () => {
+  test('keeps its nodes full enough when most keys are deleted', () => {
     const tree = new Tree<number>();
     for (let i = 0; i < 20_000; i++) tree.set(keyOf(i), i);
     for (let i = 0; i < 20_000; i++) if (i % 100 !== 0) tree.delete(keyOf(i));

@@ -8,7 +8,7 @@ const table = Int32Array.from({ length: 8 * 256 }, (_, index) => {
   return remainder;
 });
 
-/** CRC-32C (RFC 3720), which zlib has not. */
+/** CRC-32C (RFC 3720), which zlib does not provide. */
 export function crc32c(bytes: Uint8Array): number {
   let remainder = -1;
   let i = 0;
@@ -27,7 +27,7 @@ export function crc32c(bytes: Uint8Array): number {
   return ~remainder >>> 0;
 }
 
-/** The CRC as LevelDB stores it: changed, so that the CRC of what contains one stays a good one. */
+/** The masked CRC that LevelDB stores. Masking keeps a CRC effective over data that contains CRCs. */
 export function maskedCrc32c(bytes: Uint8Array): number {
   const crc = crc32c(bytes);
   return (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;

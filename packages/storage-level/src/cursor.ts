@@ -20,7 +20,7 @@ export class Cursor {
     }
   }
 
-  /** Skips `length` bytes. Default: as many as a varint before them says. */
+  /** Skips `length` bytes. Default: reads the length from a varint prefix. */
   skip(length = this.varint()): void {
     this.#at += length;
   }

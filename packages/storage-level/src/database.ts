@@ -1,4 +1,4 @@
-/** Keys and values as they are. */
+/** Keys and values as raw buffers. */
 export const raw = { keyEncoding: 'buffer', valueEncoding: 'buffer' } as const;
 
 type Raw = typeof raw;
@@ -19,8 +19,8 @@ interface All<T> {
 }
 
 /**
- * What the storage needs of an `abstract-level` database: what is the same in its major versions, so that LevelDB (3),
- * RocksDB (1) and whatever else is handed in fit.
+ * The subset of `abstract-level` that the storage needs. It is the same across major versions, so LevelDB (3), RocksDB
+ * (1) and user-supplied databases all fit.
  */
 export interface LevelDatabase {
   open(): Promise<void>;
@@ -29,6 +29,6 @@ export interface LevelDatabase {
   batch(ops: LevelOp[], options: Raw & { readonly sync: boolean }): Promise<void>;
   iterator<K, V>(options: LevelRange): All<[K, V]>;
   keys<K>(options: LevelRange): All<K>;
-  /** LevelDB has it; RocksDB's library has not. */
+  /** Provided by LevelDB's binding but not by RocksDB's. */
   compactRange?<K>(start: K, end: K, options: Raw): Promise<void>;
 }

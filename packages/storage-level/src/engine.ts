@@ -26,8 +26,8 @@ import { makeDatabase } from './make-database.js';
 import { readManifest } from './manifest.js';
 import type { LevelPlace, LevelSettings } from './options.js';
 
-/** Databases that were handed in and are in use: they have no lock of their own. */
-const handedIn = new WeakSet<LevelDatabase>();
+/** User-supplied databases in use. They have no lock of their own. */
+const userDatabases = new WeakSet<LevelDatabase>();
 
 function levelRange(range: KeyRange, { limit, reverse = false }: RangeOptions = {}): LevelRange {
   const { start, end } = shortRange(range);
@@ -35,28 +35,28 @@ function levelRange(range: KeyRange, { limit, reverse = false }: RangeOptions = 
 }
 
 function claimDatabase(database: LevelDatabase, errors: StoreErrors): Claim {
-  if (handedIn.has(database)) throw errors.inUse();
-  handedIn.add(database);
-  return { path: '', release: () => handedIn.delete(database) };
+  if (userDatabases.has(database)) throw errors.inUse();
+  userDatabases.add(database);
+  return { path: '', release: () => userDatabases.delete(database) };
 }
 
-/** After a failure RocksDB reports it once more, and is closed all the same. */
+/** After a failure, RocksDB's `close` reports the error again but still closes. */
 function closed(database: LevelDatabase): Promise<void> {
   return database.close().catch(() => database.close());
 }
 
-/** An `abstract-level` database, which it owns. */
+/** The storage engine on an `abstract-level` database, which it owns. */
 export class LevelEngine implements StorageEngine {
-  /** `undefined` for a database that was handed in: its files are not known. */
+  /** `undefined` for a user-supplied database, whose files are unknown. */
   readonly sideFiles: SideFiles | undefined;
   #tracker: LogTracker | undefined;
   readonly #database: LevelDatabase;
   readonly #claim: Claim;
   readonly #sync: boolean;
   readonly #isRocksDb: boolean;
-  /** One that was handed in may keep, and give away, the very arrays that it is given (`memory-level`). */
+  /** A user-supplied database may keep and return the caller's arrays without copying (`memory-level`). */
   readonly #keepsArrays: boolean;
-  /** The last record of the log is the format's, or a write has failed. */
+  /** True if the log ends with the format marker, or a write has failed. */
   #isMarked = true;
 
   private constructor(database: LevelDatabase, owned: Claim, { place, sync }: LevelSettings, sideFiles?: SideFiles) {
@@ -103,8 +103,8 @@ export class LevelEngine implements StorageEngine {
   }
 
   /**
-   * Every batch is synced, also one that need not be: LevelDB does not sync a log that it leaves for the next one, so that
-   * a later sync would not cover what was written before.
+   * Syncs every batch, even when not requested. LevelDB does not sync a log when it switches to the next, so a later
+   * sync would not cover earlier writes.
    */
   async write(ops: readonly BatchOp[], _flush: boolean, { hasRange }: BatchSize): Promise<void> {
     const points = hasRange ? await this.#withoutRanges(ops) : (ops as readonly PointOp[]);
@@ -159,7 +159,7 @@ export class LevelEngine implements StorageEngine {
     return this.#keepsArrays ? unseal(Buffer.from(key), Buffer.from(value)) : unseal(key, value);
   }
 
-  /** Refuses what is not ours, and marks what is new. */
+  /** Rejects a foreign database, and writes the format marker to a new one. */
   async #prepare(place: LevelPlace, errors: StoreErrors): Promise<void> {
     const found = await this.#get(formatKey);
     const others = await this.#database.keys<Buffer>({ ...raw, gte: Buffer.alloc(0), lt: formatKey, limit: 1 }).all();
@@ -171,7 +171,7 @@ export class LevelEngine implements StorageEngine {
     if (isNew) await this.#writeFormat();
   }
 
-  /** Written again at the end, so that in a log that was closed every other record is followed by a sound one. */
+  /** Also written on close, so that in a cleanly closed log every other record is followed by a valid one. */
   #writeFormat(): Promise<void> {
     return this.#write([{ type: 'put', key: formatKey, value: currentFormat }]);
   }

@@ -1,6 +1,6 @@
 import type { Trouble } from '@raft/core/storage';
 
-/** LevelDB and RocksDB tell what happened in their message; the code says little more than that something did. */
+/** LevelDB and RocksDB give the cause only in the message; their error codes are generic. */
 const signs: readonly (readonly [RegExp, Trouble])[] = [
   [/no space left|disk quota/i, 'full'],
   [/corruption|checksum mismatch|not an sstable|missing files|\.sst: No such file/i, 'damaged'],
@@ -8,7 +8,7 @@ const signs: readonly (readonly [RegExp, Trouble])[] = [
   [/read-only file system|permission denied/i, 'not-writable'],
 ];
 
-/** What an error, or the one that it was made from, means. */
+/** Classifies an error by its own message or its cause's. */
 export function diagnose(error: unknown): Trouble | undefined {
   if (!(error instanceof Error)) return undefined;
   const code = 'code' in error ? String(error.code) : '';

@@ -8,7 +8,7 @@ import {
   storeTypesIn,
   syncDirectory,
 } from '@raft/core/storage';
-import { isDamaged, validPrefix } from './log-files.js';
+import { isCorrupt, validPrefix } from './log-files.js';
 import { decodeMark, fileName, logsIn } from './log-tracker.js';
 import { contentOf, type Manifest, readManifest } from './manifest.js';
 import type { LevelEngineName } from './options.js';
@@ -24,7 +24,7 @@ export interface InspectOptions {
   readonly allowsLoss: boolean;
 }
 
-/** What survives ends in the log `number`, after `length` bytes. */
+/** The surviving data ends in log `number`, after `length` bytes. */
 interface Loss {
   readonly what: string;
   readonly number: number;
@@ -71,7 +71,7 @@ function findLoss(options: InspectOptions): Loss | undefined {
     const name = fileName(number, 'log');
     const log = contentOf(join(directory, name));
     const synced = mark?.logs.get(number);
-    // The log was removed rightly, after an edit that can no longer be read.
+    // The log was legitimately removed by a manifest edit that is no longer readable.
     if (log === undefined && manifest.hasInvalidTail) throw errors.corrupt('the manifest is truncated or corrupt');
     if (log === undefined) return { what: `the log ${name} is missing`, number, length: 0 };
     const prefix = validPrefix(log);
@@ -82,14 +82,17 @@ function findLoss(options: InspectOptions): Loss | undefined {
     const isContinued = numbers
       .slice(position + 1)
       .some((later) => sizeOf(join(directory, fileName(later, 'log'))) > 0);
-    if (sync && ((isContinued && stoppedAt < log.length) || isDamaged(log, prefix))) {
+    if (sync && ((isContinued && stoppedAt < log.length) || isCorrupt(log, prefix))) {
       return { what: `the log ${name} is corrupt after byte ${length}, and valid writes follow`, number, length };
     }
   }
   return undefined;
 }
 
-/** The libraries would replay what follows the gap. The later logs go first, so that a crash here leaves no gap either. */
+/**
+ * Cuts the logs at the gap, or the libraries would replay what follows it. Later logs go first, so a crash here leaves
+ * no gap.
+ */
 function cutLogs({ number, length }: Loss, { directory, sideFiles }: InspectOptions): void {
   const affected = logsIn(directory).filter((found) => found >= number);
   for (const found of affected.reverse()) {
@@ -102,8 +105,8 @@ function cutLogs({ number, length }: Loss, { directory, sideFiles }: InspectOpti
 }
 
 /**
- * Rejects a directory that is not ours to open, is corrupt, or has lost synced writes. This comes before the library sees it,
- * which passes over a corrupt log and then removes it.
+ * Rejects a directory that is foreign, corrupt, or has lost synced writes. Runs before the library opens it, because
+ * the library skips a corrupt log and then deletes it.
  */
 export function inspectDirectory(options: InspectOptions): void {
   const { directory, engine, sideFiles, errors, allowsLoss } = options;

@@ -1,14 +1,15 @@
 import { maskedCrc32c } from './crc32c.js';
 
 /*
- * The log of LevelDB, which RocksDB has kept (github.com/google/leveldb, doc/log_format.md): blocks of 32 KiB, and in them
- * pieces with a header of CRC (4 bytes, little-endian, masked), length (2) and type (1). A piece that does not fit into its
- * block goes on in the next; a rest of less than a header is left empty. A manifest has the same form.
+ * The log format of LevelDB and RocksDB (github.com/google/leveldb, doc/log_format.md): 32 KiB blocks of fragments
+ * ("pieces" here), each with a header of CRC (4 bytes, little-endian, masked), length (2) and type (1). A record that
+ * does not fit continues in the next block; a remainder smaller than a header is left empty. Manifests use the same
+ * format.
  */
 const blockBytes = 32_768;
 const headerBytes = 7;
 
-/** The types of pieces: a whole record, and its first, a middle and its last part. */
+/** The piece types: a full record, or its first, middle or last part. */
 const [whole, first, , last] = [1, 2, 3, 4];
 
 /** A batch begins with its sequence number (8 bytes) and the count of its steps (4). */
@@ -22,7 +23,7 @@ const blockEnd = (at: number): number => at - (at % blockBytes) + blockBytes;
 /** Where the next piece can begin, after one that ended at `end`. */
 const startAfter = (end: number): number => (blockEnd(end) - end < headerBytes ? blockEnd(end) : end);
 
-/** Where the piece at `at` ends, by its own account. */
+/** Where the piece at `at` ends, according to its header. */
 const endOfPiece = (log: Buffer, at: number): number => at + headerBytes + log.readUInt16LE(at + 4);
 
 function isValid(log: Buffer, at: number): boolean {
@@ -33,7 +34,7 @@ function isValid(log: Buffer, at: number): boolean {
 }
 
 export interface ValidPrefix {
-  /** Each as its pieces. */
+  /** Each record as a list of its pieces. */
   readonly records: readonly (readonly Buffer[])[];
   /** Where the last of them ends. */
   readonly length: number;
@@ -58,16 +59,16 @@ export function validPrefix(log: Buffer): ValidPrefix {
 }
 
 /**
- * Whether a valid batch begins after an invalid piece. Every write waits for the one before to be synced, so a power cut can
- * only tear the last one: this is corruption, which the libraries pass over without a word.
+ * Whether a valid batch follows an invalid piece. Each write waits for the previous one's sync, so a power cut can only
+ * tear the last. Anything else is corruption, which the libraries skip silently.
  */
-export function isDamaged(log: Buffer, { records, stoppedAt }: ValidPrefix = validPrefix(log)): boolean {
+export function isCorrupt(log: Buffer, { records, stoppedAt }: ValidPrefix = validPrefix(log)): boolean {
   const previous = Buffer.concat(records.at(-1) ?? [Buffer.alloc(0)], batchHeaderBytes);
   const sequence = Number(previous.readBigUInt64LE());
   // Every position, since the length of the invalid piece may be what is corrupt.
   for (let at = stoppedAt + 1; at + headerBytes + batchHeaderBytes <= log.length; at++) {
     if (log[at + 6] !== whole && log[at + 6] !== first) continue;
-    // A value in the torn batch may look like a piece, but hardly like the batch that is due next.
+    // A value in the torn batch may look like a piece, but is unlikely to have the next sequence number.
     const gap = Number(log.readBigUInt64LE(at + headerBytes)) - sequence;
     const isDue = gap > 0 && gap < (records.length === 0 ? Number.MAX_SAFE_INTEGER : maxSequenceGap);
     if (isDue && isValid(log, at)) return true;

@@ -14,13 +14,13 @@ export function logsIn(directory: string): number[] {
 
 /** How far a directory was synced. */
 export interface SyncMark {
-  /** What the manifest said when the store was opened. It only grows. */
+  /** The manifest's first log when the store was opened. Never decreases. */
   readonly firstLog: number;
   /** The synced bytes of the latest logs, by their numbers. */
   readonly logs: ReadonlyMap<number, number>;
 }
 
-/** Logs that a mark has room for; the libraries have fewer in use. */
+/** Maximum logs in a mark. The libraries use fewer at a time. */
 const maxLogs = 7;
 
 export function decodeMark(fields: readonly number[] | undefined): SyncMark | undefined {
@@ -29,7 +29,7 @@ export function decodeMark(fields: readonly number[] | undefined): SyncMark | un
   return { firstLog: fields[0]!, logs: new Map(pairs.filter(([, bytes]) => bytes > 0)) };
 }
 
-/** Keeps the sync mark up to date. Every write is synced, and only one is under way: so a log is synced to its end. */
+/** Keeps the sync mark up to date. Writes are synced one at a time, so a log is always synced to its end. */
 export class LogTracker {
   readonly #directory: string;
   readonly #sideFiles: SideFiles;
@@ -62,7 +62,7 @@ export class LogTracker {
     return true;
   }
 
-  /** The library has begun another log. It may have begun yet another since, which is still empty. */
+  /** The library has switched logs. It may have switched again since, to a log that is still empty. */
   #findLatest(): void {
     for (const number of logsIn(this.#directory).filter((found) => found > (this.#logs[0] ?? 0))) {
       this.#latest = join(this.#directory, fileName(number, 'log'));

@@ -21,7 +21,7 @@ const libraries: Readonly<Record<LevelEngineName, Make>> = {
     return new RocksLevel(directory, {
       createIfMissing: true,
       cacheSize: cacheBytes,
-      // The library has no option for the buffer itself: a quarter of this becomes one.
+      // The library has no option for the write buffer: it uses a quarter of the memtable budget.
       compaction: 'level',
       memtableMemoryBudget: 4 * writeBufferBytes,
       walCompression: false,

@@ -5,13 +5,13 @@ import { Cursor } from './cursor.js';
 import { validPrefix } from './log-files.js';
 import type { LevelEngineName } from './options.js';
 
-/** Which files of a directory count. */
+/** The live files of a directory. */
 export interface Manifest {
   /** Logs with a lower number are in the tables. */
   readonly firstLog: number;
   /** The bytes of each table, by its number. Of LevelDB only. */
   readonly tables: ReadonlyMap<number, number>;
-  /** Something follows the last valid edit: a torn one, or corruption. */
+  /** Whether bytes follow the last valid edit: a torn write, or corruption. */
   readonly hasInvalidTail: boolean;
 }
 
@@ -28,7 +28,7 @@ export function contentOf(file: string): Buffer | undefined {
   }
 }
 
-/** What the library will make of the manifest that `CURRENT` names. */
+/** Reads the manifest that `CURRENT` names, as the library will. */
 export function readManifest(directory: string, engine: LevelEngineName, errors: StoreErrors): Manifest {
   const name = /^(MANIFEST-\d+)\n$/.exec(String(contentOf(join(directory, 'CURRENT'))))?.[1];
   const bytes = name === undefined ? undefined : contentOf(join(directory, name));
@@ -53,7 +53,7 @@ export function readManifest(directory: string, engine: LevelEngineName, errors:
 
 /** An edit lists its deleted tables before its new ones. */
 function readLevelField(tag: number, edit: Cursor, tables: Map<number, number>): void {
-  // The level; of the other fields, all that they have.
+  // The level, which every such field starts with.
   edit.varint();
   if (tag === tags.compactPointer) edit.skip();
   else if (tag === tags.deletedTable) tables.delete(edit.varint());

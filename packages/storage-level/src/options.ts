@@ -3,40 +3,40 @@ import { type LoggerLike, RaftError, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 import type { LevelDatabase } from './database.js';
 
-/** What `levelStorage` takes. A wrong value throws `RAFT_INVALID_CONFIG`, which lists every problem. */
+/** Options of `levelStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface LevelStorageOptions {
   /**
    * The directory of the database. A relative path is resolved at once. Missing directories are created. Required unless
    * there is a `database`. Put it on a local disk.
    */
   readonly path?: string;
-  /** `'leveldb'`, which comes along, or `'rocksdb'`, for which `@nxtedition/rocksdb` must be installed. Default LevelDB. */
+  /** `'leveldb'` (included), or `'rocksdb'`, which needs `@nxtedition/rocksdb` installed. Default LevelDB. */
   readonly engine?: LevelEngineName;
   /**
-   * An `abstract-level` database of your own, in the place of `path` and `engine`, which nobody else uses. It is opened and
-   * closed with the store, and must sync when a batch asks for it: what it does is what is promised.
+   * Your own `abstract-level` database, instead of `path` and `engine`. Nothing else may use it. The store opens and
+   * closes it. Durability depends on the database honouring a batch's `sync` option.
    */
   readonly database?: LevelDatabase;
   /**
-   * `false`: no write waits for the disk, whatever its own `sync` says. A power cut then loses the last writes that were
-   * acknowledged, which Raft does not survive. Warned about at every `open`. Default `true`.
+   * `false`: never wait for the disk, even for a write with `sync`. A power cut then loses acknowledged writes, which
+   * breaks Raft's guarantees. Every `open` logs a warning. Default `true`.
    */
   readonly sync?: boolean;
   /** Bytes of the database kept in memory, uncompressed; at least 65,536. Default 16 MiB. */
   readonly cacheBytes?: number;
   /**
-   * Bytes that gather in memory, and in the log on disk, before they become a sorted file; at least 65,536. More: faster
-   * under load, and a longer start after a crash. Default 16 MiB.
+   * Bytes buffered in memory and in the on-disk log before they are written as a sorted table; at least 65,536. A
+   * larger buffer is faster under load but slows recovery after a crash. Default 16 MiB.
    */
   readonly writeBufferBytes?: number;
-  /** Told about `sync: false`. Default: silent. */
+  /** Receives the warning about `sync: false`. Default: silent. */
   readonly logger?: LoggerLike;
 }
 
 /** The libraries that the package knows how to open. */
 export type LevelEngineName = 'leveldb' | 'rocksdb';
 
-/** Where the records are: a directory, or what was handed in. */
+/** Where the records are stored: a directory, or a user-supplied database. */
 export type LevelPlace =
   | { readonly path: string; readonly engine: LevelEngineName }
   | { readonly database: LevelDatabase };

@@ -3,9 +3,9 @@ import { LevelEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type LevelSettings, type LevelStorageOptions, settingsFrom } from './options.js';
 
-/** A `Storage` in LevelDB, RocksDB or another `abstract-level` database, with what an operator needs besides. */
+/** A `Storage` in LevelDB, RocksDB or another `abstract-level` database, with maintenance operations. */
 export interface LevelStorage extends MaintainedStorage {
-  /** The directory, absolute; `undefined` for a database that was handed in. */
+  /** The absolute directory path; `undefined` for a user-supplied database. */
   readonly path: string | undefined;
 }
 

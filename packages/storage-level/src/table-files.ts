@@ -10,7 +10,7 @@ const footerBytes = 48;
 const magic = 0xdb4775248b80fb57n;
 const snappy = 1;
 
-/** Verifies the block whose offset and size `cursor` is at, and gives it with its compression byte. */
+/** Verifies the block whose offset and size are at `cursor`, and returns it with its compression byte. */
 function blockAt(table: Buffer, cursor: Cursor): Buffer {
   const offset = cursor.varint();
   const end = offset + cursor.varint() + 1;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { levelStorage } from '@raft/storage-level';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { crc32c } from '../src/crc32c.js';
-import { isDamaged } from '../src/log-files.js';
+import { isCorrupt } from '../src/log-files.js';
 import { levelSubject } from './support/subject.js';
 
 const engines = ['leveldb', 'rocksdb'] as const;
@@ -35,33 +35,33 @@ it('crc32c gives the value of the standard', () => {
 });
 
 describe.each(engines)('a log of %s', (engine) => {
-  it('that is whole is sound, and so is one that a power cut has cut off anywhere', async () => {
+  it('is valid when complete, and when a power cut has truncated it anywhere', async () => {
     const log = await logOf(engine);
-    for (let length = log.length; length > 0; length -= 997) expect(isDamaged(log.subarray(0, length))).toBe(false);
+    for (let length = log.length; length > 0; length -= 997) expect(isCorrupt(log.subarray(0, length))).toBe(false);
   });
 
-  it('whose last batch reached the disk in part is sound', async () => {
+  it('is valid when its last batch was partly written', async () => {
     const log = await logOf(engine);
     const last = log.lastIndexOf('k40000');
     const torn = Buffer.concat([log.subarray(0, last + 100), Buffer.alloc(8_192), log.subarray(last + 8_292, -60)]);
-    expect(isDamaged(torn)).toBe(false);
+    expect(isCorrupt(torn)).toBe(false);
   });
 
-  it('with a flipped bit before its last batch is damaged', async () => {
+  it('with a flipped bit before its last batch is corrupt', async () => {
     const log = await logOf(engine);
     const last = log.lastIndexOf('k30');
-    for (let at = 1; at < last - 60; at += 7_919) expect(isDamaged(spoilt(log, at)), `at ${at}`).toBe(true);
+    for (let at = 1; at < last - 60; at += 7_919) expect(isCorrupt(spoilt(log, at)), `at ${at}`).toBe(true);
   });
 
-  it('with a flipped bit in a length of its last block is damaged', async () => {
+  it('with a flipped bit in a length of its last block is corrupt', async () => {
     const log = await logOf(engine);
-    // After the record of the format.
+    // After the format marker.
     const second = 7 + log.readUInt16LE(4);
     const short = log.subarray(0, log.indexOf('k100000') - 21);
-    expect(isDamaged(Buffer.concat([spoilt(short.subarray(0, second), 5), short.subarray(second)]))).toBe(true);
+    expect(isCorrupt(Buffer.concat([spoilt(short.subarray(0, second), 5), short.subarray(second)]))).toBe(true);
   });
 
-  it('that is damaged is refused at start, and left as it is', async () => {
+  it('that is corrupt is rejected at start and left unchanged', async () => {
     const subject = levelSubject(engine, () => '');
     const path = await subject.setup();
     onTestFinished(() => subject.teardown(path));

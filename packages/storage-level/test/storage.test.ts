@@ -46,7 +46,7 @@ describe('options', () => {
 });
 
 describe('a directory', () => {
-  it('with the database of another application is refused and left alone', async () => {
+  it("with another application's database is rejected and left unchanged", async () => {
     const path = await newPath();
     const other = new ClassicLevel(path);
     await other.put('theirs', 'value');
@@ -56,7 +56,7 @@ describe('a directory', () => {
     await other.close();
   });
 
-  it('that a newer version has written is refused', async () => {
+  it('written by a newer version is rejected', async () => {
     const path = await newPath();
     const newer = new ClassicLevel<Buffer, string>(path, { keyEncoding: 'buffer' });
     await newer.put(Buffer.alloc(1025, 0xff), 'raft 2');
@@ -77,7 +77,7 @@ it('check names a record whose value was changed', async () => {
   await store.close();
 });
 
-it('compact gives back the space of records that were removed before they reached a table', async () => {
+it('compact reclaims the space of records that were removed before they reached a table', async () => {
   const path = await newPath();
   const store = levelStorage({ path });
   await store.open();

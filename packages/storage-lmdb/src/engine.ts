@@ -32,7 +32,7 @@ import { lockFile, ownFile } from './owned-file.js';
 
 function lmdbRange(range: KeyRange, { limit, reverse = false }: RangeOptions = {}): LmdbRange {
   const { start, end } = shortRange(range);
-  // LMDB takes an empty end for none.
+  // LMDB treats an empty end key as unbounded.
   if (end.length === 0) return { limit: 0 };
   const bounds = reverse
     ? { start: end, exclusiveStart: true, ...(start.length > 0 && { end: start, inclusiveEnd: true }) }
@@ -55,11 +55,14 @@ interface Owned {
   readonly environment: Environment;
   readonly file: Claim;
   readonly sideFiles: SideFiles;
-  /** Releases the lock that keeps other processes out: LMDB itself would let them in. */
+  /** Releases the lock that excludes other processes. LMDB itself would allow them. */
   readonly unlock: () => void;
 }
 
-/** An LMDB file, which it owns. Synchronous: LMDB reads from memory, and waits for the disk in the calling thread. */
+/**
+ * The storage engine on an LMDB file, which it owns. Synchronous: LMDB reads from memory and syncs in the calling
+ * thread.
+ */
 export class LmdbEngine implements StorageEngine {
   readonly sideFiles: SideFiles;
   readonly #unlock: () => void;
@@ -95,15 +98,15 @@ export class LmdbEngine implements StorageEngine {
       unlock = lockFile(`${path}-owner`, errors);
       isNew = statSync(path).size === 0;
       inspectFile(path, { sideFiles, errors, allowsLoss });
-      // What a compaction that was killed has left.
+      // Remove the leftovers of an interrupted compaction.
       rmSync(draftOf(file.path), { force: true });
-      // LMDB writes to its files as if they were memory, and a process that touches a page without room is killed.
+      // LMDB maps its files into memory, and touching a page on a full disk kills the process.
       if (isNew && freeBytes(file.path) < leastFreeBytes) throw errors.full(undefined);
       environment = openEnvironment(file.path, settings);
       return new LmdbEngine({ environment, file, sideFiles, unlock }, settings, errors);
     } catch (error) {
       await environment?.close();
-      // The half of a first page would be taken for damage.
+      // A half-written first page would look like corruption.
       if (isNew) truncateSync(file.path, 0);
       sideFiles.close();
       file.release();
@@ -134,7 +137,7 @@ export class LmdbEngine implements StorageEngine {
       if (this.#settings.sync) this.sideFiles.writeMark(() => [transaction]);
     } catch (error) {
       if (!this.#isDiskFull()) throw error;
-      // LMDB calls a write that found room for a part only an input/output error.
+      // LMDB reports a short write on a full disk as a generic I/O error.
       throw Object.assign(new Error('no space left', { cause: error }), { code: fullCode });
     }
   }
@@ -143,7 +146,7 @@ export class LmdbEngine implements StorageEngine {
     return findHiddenRecords(this.#records);
   }
 
-  /** Copies what is in use into a new file, which takes the place of the old one. */
+  /** Copies the live data into a new file, which replaces the old one. */
   async compact(): Promise<void> {
     const { path } = this.#file;
     const draft = draftOf(path);
@@ -152,9 +155,12 @@ export class LmdbEngine implements StorageEngine {
       await this.#environment.backup(draft, true);
       syncFile(draft);
     } catch (error) {
-      // What was copied until then may have taken the last space.
+      // The partial copy may have filled the disk.
       rmSync(draft, { force: true });
-      throw this.#errors.unavailable('no copy could be made, nothing was changed. Free some space', error);
+      throw this.#errors.unavailable(
+        'the copy could not be written, and nothing was changed. Free some disk space',
+        error,
+      );
     }
     const next = ownFile(draft, this.#errors);
     try {
@@ -182,7 +188,7 @@ export class LmdbEngine implements StorageEngine {
     }
   }
 
-  /** Whether it has changed anything. */
+  /** Returns whether anything changed. */
   #apply(op: BatchOp): boolean {
     switch (op.type) {
       case 'set':

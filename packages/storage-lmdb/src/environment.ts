@@ -2,14 +2,14 @@ import type { StoreErrors } from '@raft/core/storage';
 import { type Database, open, type RootDatabase } from 'lmdb';
 import type { LmdbSettings } from './options.js';
 
-/** The file, mapped into memory. It holds one database, which has its format as its name. */
+/** The memory-mapped file. It holds one database, named after the format. */
 export type Environment = RootDatabase<undefined, Buffer>;
 
 export type Records = Database<Buffer, Buffer>;
 
 const name = 'raft 1';
 
-/** Maps the file. Does not write to one that is there. */
+/** Maps the file. Does not write to an existing one. */
 export function openEnvironment(path: string, { sync, mapSizeBytes }: LmdbSettings): Environment {
   const environment: Environment = open({
     path,
@@ -17,20 +17,20 @@ export function openEnvironment(path: string, { sync, mapSizeBytes }: LmdbSettin
     keyEncoding: 'binary',
     maxDbs: 1,
     mapSize: mapSizeBytes,
-    // One process with one reader at a time; there is room for those that died.
+    // One reader at a time; the other slots allow for stale readers of dead processes.
     maxReaders: 16,
-    // Each commit syncs its pages, and then the page that makes them count.
+    // Each commit syncs its data pages, then its meta page.
     overlappingSync: false,
     noSync: !sync,
   });
-  // Pages that a dead process was reading would never be used again.
+  // Clear stale readers, or their pages would never be reused.
   environment.readerCheck();
   return environment;
 }
 
-/** Opens the records, or creates a place for them. Refuses a file that is not ours. */
+/** Opens or creates the records database. Rejects a foreign file. */
 export function openRecords(environment: Environment, errors: StoreErrors): Records {
-  // LMDB ends them as C does.
+  // LMDB's names are NUL-terminated.
   const names = [...environment.getKeys()].map((key) => String(key).replace('\0', ''));
   const other = names.find((found) => found !== name);
   const version = /^raft (\d+)$/.exec(other ?? '')?.[1];
@@ -40,7 +40,7 @@ export function openRecords(environment: Environment, errors: StoreErrors): Reco
     name,
     encoding: 'binary',
     keyEncoding: 'binary',
-    // A number beside each value, for which that need not be copied: its checksum.
+    // LMDB's per-value version number holds the checksum, which avoids copying the value.
     useVersions: true,
   });
   return records;
@@ -51,7 +51,7 @@ export function lastTransaction(environment: Environment): number {
   return (environment.getStats() as { readonly lastTxnId: number }).lastTxnId;
 }
 
-/** The commit is done, and synced, when the call returns; what the changes throw takes all of them back. */
+/** Transaction flags: the commit is synced before the call returns, and an exception rolls back all changes. */
 const abortableAndSynced = 1 | 2;
 
 export function commit(environment: Environment, changes: () => void): void {
@@ -59,8 +59,8 @@ export function commit(environment: Environment, changes: () => void): void {
 }
 
 /**
- * What the tree and the count that is kept beside it say of each other. LMDB has no checksums: a damaged page can hide
- * records, which nothing else would notice.
+ * Compares the records in the tree with the stored count. LMDB has no checksums, so a corrupt page could hide records
+ * unnoticed.
  */
 export function findHiddenRecords(records: Records): string[] {
   const { entryCount } = records.getStats() as { readonly entryCount: number };

@@ -3,7 +3,7 @@ import type { Trouble } from '@raft/core/storage';
 /** `ENOSPC`. */
 export const fullCode = 28;
 
-/** What lmdb reports as `code`: the system's numbers, and LMDB's own, which are negative. */
+/** Maps lmdb's `code`: errno values, and LMDB's own negative codes. */
 const troubles: Readonly<Record<number, Trouble>> = {
   1: 'not-writable',
   13: 'not-writable',

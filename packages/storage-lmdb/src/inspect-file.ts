@@ -3,7 +3,7 @@ import { endianness } from 'node:os';
 import type { SideFiles, StoreErrors } from '@raft/core/storage';
 import { validateFile } from './validate.js';
 
-/** LMDB's file has the layout of the machine; this is the one that `validateFile` knows. */
+/** LMDB's file layout depends on the platform. `validateFile` supports only this one. */
 const canValidate = endianness() === 'LE' && process.arch.includes('64');
 
 export interface InspectOptions {
@@ -12,7 +12,7 @@ export interface InspectOptions {
   readonly allowsLoss: boolean;
 }
 
-/** Rejects a file that is not ours to open, is corrupt, or has lost synced writes. The caller holds its lock. */
+/** Rejects a file that is foreign, corrupt, or has lost synced writes. The caller holds its lock. */
 export function inspectFile(path: string, { sideFiles, errors, allowsLoss }: InspectOptions): void {
   if (statSync(path).size === 0) {
     sideFiles.assertNew(path);

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { type LoggerLike, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from '@raft/core/storage';
 
-/** What `lmdbStorage` takes. A wrong value throws `RAFT_INVALID_CONFIG`, which lists every problem. */
+/** Options of `lmdbStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface LmdbStorageOptions {
   /**
    * The database file; `-lock` is appended for a second one beside it. A relative path is resolved at once. Missing parent
@@ -10,16 +10,16 @@ export interface LmdbStorageOptions {
    */
   readonly path: string;
   /**
-   * `false`: no write waits for the disk, whatever its own `sync` says. A power cut then loses acknowledged writes, which
-   * Raft does not survive, and may damage the file. Warned about at every `open`. Default `true`.
+   * `false`: never wait for the disk, even for a write with `sync`. A power cut then loses acknowledged writes, which
+   * breaks Raft's guarantees, and may corrupt the file. Every `open` logs a warning. Default `true`.
    */
   readonly sync?: boolean;
   /**
-   * Bytes of address space that the file is mapped to at first; at least 1,048,576. It grows by itself. Larger: no pauses for
-   * that; it takes neither memory nor disk. Default 256 MiB.
+   * Initial size of the memory map in bytes; at least 1,048,576. It grows automatically. A larger map avoids pauses for
+   * growth and uses only address space, not memory or disk. Default 256 MiB.
    */
   readonly mapSizeBytes?: number;
-  /** Told about `sync: false`. Default: silent. */
+  /** Receives the warning about `sync: false`. Default: silent. */
   readonly logger?: LoggerLike;
 }
 

@@ -3,16 +3,15 @@ import { type Claim, claim, type StoreErrors } from '@raft/core/storage';
 import { tryLock } from 'fs-native-extensions';
 
 /**
- * Locks a file, which is created unless it is there, and gives the function that ends this. The lock belongs to the
- * descriptor, so that the kernel releases it when this process ends, and nothing else that happens to the file in this
- * process does.
+ * Locks a file, creating it if needed, and returns the unlock function. The lock belongs to the descriptor: the kernel
+ * releases it when the process exits, and other uses of the file in this process do not.
  */
 export function lockFile(path: string, errors: StoreErrors): () => void {
   let descriptor: number | undefined;
   try {
     const locked = openSync(path, constants.O_RDWR | constants.O_CREAT, 0o600);
     descriptor = locked;
-    // A store that is being compacted puts another file in the place of this one, and lets go of the lock then.
+    // A compacting store replaces the file and then releases the lock, so check that it is still the same file.
     if (tryLock(locked) && fstatSync(locked).ino === statSync(path).ino) return () => closeSync(locked);
     throw errors.inUse();
   } catch (error) {
@@ -22,8 +21,8 @@ export function lockFile(path: string, errors: StoreErrors): () => void {
 }
 
 /**
- * Creates a data file unless it is there, and claims it. It is locked too, because the first release knows no other lock;
- * but not on Windows, where a lock would keep LMDB itself from the file.
+ * Creates the data file if needed, and claims it. The data file is locked too, because the first release checks no
+ * other lock. Not on Windows, where the lock would block LMDB itself.
  */
 export function ownFile(path: string, errors: StoreErrors): Claim {
   const claimed = claim(path, 'file', errors);

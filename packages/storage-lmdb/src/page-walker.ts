@@ -38,7 +38,7 @@ interface Bounds {
 
 const [used, free] = [1, 2];
 
-/** Follows every reference that LMDB would follow, with ordinary reads, and throws where LMDB would go astray. */
+/** Follows every reference that LMDB would follow, using ordinary reads, and throws on an invalid one. */
 export class PageWalker {
   readonly #descriptor: number;
   readonly #meta: Meta;

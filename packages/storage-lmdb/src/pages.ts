@@ -22,7 +22,7 @@ export interface Tree {
   readonly flags: number;
   readonly depth: number;
   readonly entries: number;
-  /** `undefined`: it is empty. */
+  /** `undefined` for an empty tree. */
   readonly root: number | undefined;
 }
 
@@ -48,7 +48,7 @@ export interface Meta {
   readonly transaction: number;
 }
 
-/** `undefined` when the file ends before. */
+/** `undefined` if the file is too short. */
 export function readMeta(descriptor: number, position: number): Meta | undefined {
   const bytes = readAt(descriptor, position, metaBytes);
   if (bytes.length < metaBytes) return undefined;

@@ -3,7 +3,7 @@ import { LmdbEngine } from './engine.js';
 import { diagnose } from './errors.js';
 import { type LmdbSettings, type LmdbStorageOptions, settingsFrom } from './options.js';
 
-/** A `Storage` in an LMDB file, with what an operator needs besides. */
+/** A `Storage` in an LMDB file, with maintenance operations. */
 export interface LmdbStorage extends MaintainedStorage {
   /** The database file, absolute. */
   readonly path: string;

@@ -37,7 +37,7 @@ function rootTransaction(descriptor: number, { main: { root } }: Meta, pageBytes
 
 /** `isUnchanged`: nothing was committed since this version last did. */
 function recordsTree(entries: readonly Entry[], isUnchanged: boolean, errors: StoreErrors): Tree | undefined {
-  // LMDB ends names as C does.
+  // LMDB's names are NUL-terminated.
   const own = Buffer.concat([currentFormat, Buffer.of(0)]);
   const other = entries.find(({ key }) => !key.equals(own))?.key;
   if (other !== undefined) {

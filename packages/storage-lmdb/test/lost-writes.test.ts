@@ -24,7 +24,7 @@ function flip(path: string, positions: readonly number[], bits: number): void {
   writeFileSync(path, bytes);
 }
 
-/** Of the last byte of `text`, wherever it is: old pages hold it too. */
+/** Every position of the last byte of `text`; old pages hold copies too. */
 function positionsOf(path: string, text: string): number[] {
   const found = readFileSync(path, 'latin1').matchAll(new RegExp(text, 'g'));
   return Array.from(found, ({ index }) => index + text.length - 1);

@@ -38,7 +38,7 @@ it('the map grows with the data', async () => {
   await store.close();
 });
 
-it('what is removed is used again, also while readers come and go', async () => {
+it('reuses the space of removed records, even with readers', async () => {
   const store = lmdbStorage({ path: await newPath() });
   await store.open();
   const value = new Uint8Array(64 * 1024);
@@ -54,7 +54,7 @@ it('what is removed is used again, also while readers come and go', async () => 
 });
 
 describe('compact', () => {
-  it('gives back the space of what was removed, keeps the rest, and keeps others out', async () => {
+  it('reclaims the space of removed records, keeps the rest, and keeps the lock', async () => {
     const store = lmdbStorage({ path: await newPath() });
     await store.open();
     for (let n = 0; n < 64; n++) await store.set(text(`k${n}`), new Uint8Array(32 * 1024));
@@ -75,7 +75,7 @@ describe('compact', () => {
 });
 
 describe('a file', () => {
-  it('of another application is refused and left alone', async () => {
+  it('of another application is rejected and left unchanged', async () => {
     const path = await newPath();
     const other = open<string, string>({ path, noSubdir: true });
     await other.put('theirs', 'value');
@@ -85,7 +85,7 @@ describe('a file', () => {
     expect(readFileSync(path).equals(before)).toBe(true);
   });
 
-  it('that is no database is refused and left alone', async () => {
+  it('that is not a database is rejected and left unchanged', async () => {
     const path = await newPath();
     writeFileSync(path, 'not a database, but long enough to be looked at as one. '.repeat(200));
     const before = readFileSync(path);
@@ -93,7 +93,7 @@ describe('a file', () => {
     expect(readFileSync(path).equals(before)).toBe(true);
   });
 
-  it('in which a damaged page hides records is refused', async () => {
+  it('in which a corrupt page hides records is rejected', async () => {
     const store = lmdbStorage({ path: await newPath() });
     await store.open();
     const records = Array.from({ length: 2_000 }, (_, n) => ({

@@ -4,15 +4,15 @@ import type { StoreContext } from './schema.js';
 
 /** A store that connects to its schema. */
 export interface Claimant {
-  /** A name that no other store has. */
+  /** A unique id of the store. */
   readonly id: string;
-  /** How many batches it knows to be committed; `undefined` at its first connection. */
+  /** The number of batches known to be committed; `undefined` at the first connection. */
   readonly batches: number | undefined;
 }
 
 /**
- * Makes a store the owner of the schema, and returns how many batches the schema has taken. It is a write, so that what was
- * committed before, and is about to be read, is on disk.
+ * Makes a store the schema's owner, and returns the schema's batch count. This is a write, so it also forces earlier
+ * commits to disk before they are read.
  */
 export async function claimSchema(
   client: Client,
@@ -30,7 +30,10 @@ export async function claimSchema(
   throw context.errors.make('RAFT_STORAGE_FAILED', message);
 }
 
-/** Only a running store can know that the server has lost batches. It records that, so that a restart does not hide it. */
+/**
+ * Only a running store can detect that the server lost batches. It records the loss, so that a restart does not hide
+ * it.
+ */
 async function detectLoss(client: Client, known: number, { sql, errors }: StoreContext): Promise<void> {
   const found = Number((await oneValue(client, `SELECT batches FROM ${sql.names.state}`)) ?? 0);
   if (found >= known) return;

@@ -3,21 +3,21 @@ import pg, { type Client } from 'pg';
 import { targetOf } from './dsn.js';
 import type { PostgresSettings } from './options.js';
 
-/** A client that is not connected yet, over a socket that its owner can end. */
+/** An unconnected client, on a socket that the caller can destroy. */
 export function newClient({ dsn, tls, schema, timeoutMs }: PostgresSettings, socket = new Socket()): Client {
   const client = new pg.Client({
     ...targetOf(dsn, tls),
     stream: () => socket,
     application_name: `raft ${schema}`,
     connectionTimeoutMillis: timeoutMs,
-    // An answer that does not come ends the connection, and with it every query that waits.
+    // A query timeout closes the connection and fails every pending query.
     query_timeout: timeoutMs,
     keepAlive: true,
-    // The statements of a batch are sent together: one way there and back instead of one for each.
+    // Send a batch's statements together, in one round trip.
     pipeline: true,
   });
   client.on('error', () => {
-    // What it does to queries shows there, and without one at the next.
+    // Connection errors surface in the pending query, or else in the next one.
   });
   return client;
 }

@@ -11,8 +11,8 @@ import type { Query } from './statements.js';
 /** A row of a query, by the names of its columns. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** How long the server may take to say goodbye. */
-const goodbyeMs = 2_000;
+/** How long a graceful close may take. */
+const closeTimeoutMs = 2_000;
 const hourMs = 3_600_000;
 
 /** A session on the server, which holds the lock of the schema. */
@@ -53,12 +53,12 @@ export class Connection {
     this.#batches = await claimSchema(client, claimant, context);
   }
 
-  /** How many batches the schema has taken. */
+  /** The schema's batch count. */
   get batches(): number {
     return this.#batches;
   }
 
-  /** It has ended, or was given up. */
+  /** Whether the connection has ended or was abandoned. */
   get isLost(): boolean {
     return this.#isLost;
   }
@@ -77,8 +77,8 @@ export class Connection {
   }
 
   /**
-   * Commits the statements as the next batch. Throws `BatchRolledBack` if it is certain that nothing was written. After any
-   * other error only the count of batches, read in a new session, tells.
+   * Commits the statements as the next batch. Throws `BatchRolledBack` if nothing was written for certain. After any
+   * other error, only the batch count, read in a new session, shows the outcome.
    */
   async commit(queries: readonly QueryConfig[]): Promise<void> {
     const { sql, errors } = this.#context;
@@ -113,7 +113,7 @@ export class Connection {
     throw new SessionInDoubt(cause);
   }
 
-  /** Writes the table anew, however long that takes. */
+  /** Rewrites the table, with no timeout. */
   async vacuum(): Promise<void> {
     await this.query({ text: `VACUUM FULL ${this.#context.sql.names.kv}`, query_timeout: hourMs });
   }
@@ -124,17 +124,17 @@ export class Connection {
   }
 
   async close(): Promise<void> {
-    await Promise.race([this.#sayGoodbye(), sleep(goodbyeMs, undefined, { ref: false })]);
+    await Promise.race([this.#closeGracefully(), sleep(closeTimeoutMs, undefined, { ref: false })]);
     this.abandon();
   }
 
-  /** The next owner of the schema need not wait until the server has cleared this session away. */
-  async #sayGoodbye(): Promise<void> {
+  /** Releases the lock explicitly, so that the next owner need not wait for the server to clean up this session. */
+  async #closeGracefully(): Promise<void> {
     try {
       await this.query({ text: 'SELECT pg_advisory_unlock_all()' });
       await this.#client.end();
     } catch {
-      // A session that is lost has no lock.
+      // A lost session holds no lock.
     }
   }
 }

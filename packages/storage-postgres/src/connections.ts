@@ -2,20 +2,20 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
 import { Connection } from './connection.js';
-import { isConnectionProblem, ServerAway, SessionInDoubt } from './errors.js';
+import { isConnectionProblem, ServerUnavailable, SessionInDoubt } from './errors.js';
 import type { StoreContext } from './schema.js';
 
 const reconnectEveryMs = 100;
 
-/** One connection at a time, and the next one when it is lost. */
+/** Holds one connection at a time, and reconnects when it is lost. */
 export class Connections {
   /** Batches that the store knows to be committed. A new connection to a server that has fewer is rejected. */
   batches: number;
   readonly #context: StoreContext;
-  /** Under which the server knows the store that these belong to. */
+  /** The store's id, as recorded on the server. */
   readonly #id: string;
   #current: Connection;
-  /** Why the schema could not be used again. Final: the server that showed it may not be the one that answers next. */
+  /** Why the schema became unusable. Permanent, because the next connection may reach a different server. */
   #failure: RaftError | undefined;
 
   private constructor(first: Connection, id: string, context: StoreContext) {
@@ -36,8 +36,8 @@ export class Connections {
   }
 
   /**
-   * Runs a task, and again with the next connection when its own is lost. Throws `ServerAway` when none can be had for too
-   * long, and what the task throws otherwise.
+   * Runs a task, and retries it on a new connection if its own is lost. Throws `ServerUnavailable` if reconnecting times out;
+   * otherwise rethrows the task's error.
    */
   async run<T>(task: (connection: Connection) => Promise<T>): Promise<T> {
     const { settings, errors } = this.#context;
@@ -52,7 +52,7 @@ export class Connections {
           giveUpAt = Date.now() + settings.timeoutMs;
           errors.warn(settings.logger, 'the connection to the server is lost; connecting again', error);
         }
-        if (Date.now() >= giveUpAt) throw new ServerAway(error);
+        if (Date.now() >= giveUpAt) throw new ServerUnavailable(error);
       }
       await sleep(reconnectEveryMs);
     }
@@ -66,7 +66,7 @@ export class Connections {
       return this.#current;
     } catch (error) {
       if (error instanceof RaftError) this.#failure = error;
-      // Whatever a server has against a new session while it comes back, it may not have for long.
+      // A recovering server may reject a new session only temporarily.
       throw this.#failure ?? new SessionInDoubt(error);
     }
   }

@@ -51,7 +51,7 @@ function driverProblem(dsn: string): string | undefined {
   }
 }
 
-/** What is wrong with the TLS parameters of a well-formed DSN, which matter only without the option `tls`. */
+/** Validates the TLS parameters of a well-formed DSN. They matter only without the option `tls`. */
 export const hasValidTls: OptionRule = (dsn) => {
   try {
     const { ssl }: { ssl: unknown } = new pg.Client(String(dsn));

@@ -11,14 +11,21 @@ import type { QueryConfig } from 'pg';
 import { newClient } from './client.js';
 import type { Connection, Row } from './connection.js';
 import { Connections } from './connections.js';
-import { BatchRolledBack, batchRefused, connectFailed, outcomeUnknown, ServerAway, unreachable } from './errors.js';
+import {
+  BatchRolledBack,
+  batchRefused,
+  connectFailed,
+  outcomeUnknown,
+  ServerUnavailable,
+  unreachable,
+} from './errors.js';
 import type { StoreContext } from './schema.js';
 import type { Statements } from './statements.js';
 
 /** `bigint` arrives as text, and `bytea` as `Buffer`; no column is ever null. */
 const recordOf = ({ key, value, sum }: Row): StoredRecord => ({ key, value, sum: Number(sum) }) as StoredRecord;
 
-/** Without the values that a later one of the same run replaces: a statement may not touch a row twice. */
+/** Drops puts that a later put in the same run overwrites, because a statement may not touch a row twice. */
 function withoutOverwritten(ops: readonly BatchOp[]): BatchOp[] {
   const later = new Set<string>();
   const kept: BatchOp[] = [];
@@ -34,7 +41,7 @@ function withoutOverwritten(ops: readonly BatchOp[]): BatchOp[] {
   return kept.reverse();
 }
 
-/** A schema on a PostgreSQL server, which it owns. */
+/** The storage engine on a PostgreSQL schema, which it owns. */
 export class PostgresEngine implements StorageEngine {
   readonly #errors: StoreErrors;
   readonly #connections: Connections;
@@ -51,7 +58,7 @@ export class PostgresEngine implements StorageEngine {
   static async open(context: StoreContext): Promise<PostgresEngine> {
     const { settings, errors } = context;
     const { host, port, database } = newClient(settings);
-    // The lock would tell as well, after a while.
+    // The schema lock would detect this too, but only after its timeout.
     const release = claimName(`${host}:${port}/${database} ${settings.schema}`, errors);
     try {
       return new PostgresEngine(await Connections.open(context), context, release);
@@ -72,8 +79,8 @@ export class PostgresEngine implements StorageEngine {
   }
 
   /**
-   * Every batch is synced, also one that need not be: the server can lose what is not while this process goes on, and relies
-   * on it.
+   * Syncs every batch, even when not requested: the server could lose an unsynced batch while this process keeps
+   * running and relies on it.
    */
   async write(ops: readonly BatchOp[]): Promise<void> {
     const number = this.#connections.batches + 1;
@@ -81,7 +88,7 @@ export class PostgresEngine implements StorageEngine {
     let isUnknown = false;
     try {
       await this.#connections.run(async (connection) => {
-        // The last attempt at this very batch was committed, and only the answer was lost.
+        // The previous attempt at this batch committed, and only the response was lost.
         if (isUnknown && connection.batches === number) return;
         if (connection.batches !== number - 1) {
           const message = `the schema has ${connection.batches} batches instead of ${number - 1}: something else writes to it. Give each node a schema of its own`;
@@ -121,7 +128,7 @@ export class PostgresEngine implements StorageEngine {
     try {
       return await this.#connections.run((connection) => connection.read(query));
     } catch (error) {
-      throw error instanceof ServerAway ? unreachable(error, this.#errors) : error;
+      throw error instanceof ServerUnavailable ? unreachable(error, this.#errors) : error;
     }
   }
 
@@ -130,7 +137,7 @@ export class PostgresEngine implements StorageEngine {
     try {
       await this.#connections.run(task);
     } catch (error) {
-      throw error instanceof ServerAway ? unreachable(error, this.#errors) : batchRefused(error, this.#errors);
+      throw error instanceof ServerUnavailable ? unreachable(error, this.#errors) : batchRefused(error, this.#errors);
     }
   }
 }

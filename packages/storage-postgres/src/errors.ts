@@ -11,7 +11,7 @@ const troubles: Readonly<Record<string, Trouble>> = {
   XX002: 'damaged',
 };
 
-/** What the server says to an operation; `undefined` when the error is not from the server. */
+/** The error's SQLSTATE; `undefined` if the error is not from the server. */
 function sqlState(error: unknown): string | undefined {
   return error instanceof Error && 'severity' in error && 'code' in error ? String(error.code) : undefined;
 }
@@ -19,8 +19,8 @@ function sqlState(error: unknown): string | undefined {
 export const diagnose = (error: unknown): Trouble | undefined => troubles[sqlState(error) ?? ''];
 
 /**
- * Whether there is no connection, rather than an operation that was refused: no answer from a server at all, or one that is
- * starting or stopping (class 08, and 57P01 to 57P03), or has no room for another session (53300).
+ * Whether the connection failed, as opposed to the operation: no response at all, a server that is starting or stopping
+ * (class 08, 57P01 to 57P03), or too many connections (53300).
  */
 export function isConnectionProblem(error: unknown): boolean {
   if (error instanceof RaftError || error instanceof BatchRolledBack) return false;
@@ -33,7 +33,7 @@ const reasonOf = (error: unknown): string => (error instanceof Error ? error.mes
 /** The conditions of `Statements.count` did not hold: not_null_violation. */
 export const isFailedCount = (error: unknown): boolean => sqlState(error) === '23502';
 
-/** The session could not be opened, or what it knows of the schema is in doubt. A new session will tell. */
+/** The session could not be opened, or its view of the schema is uncertain. A new session resolves this. */
 export class SessionInDoubt extends Error {
   constructor(cause: unknown) {
     super(reasonOf(cause), { cause });
@@ -47,15 +47,15 @@ export class BatchRolledBack extends Error {
   }
 }
 
-/** No connection could be had for as long as the options allow. */
-export class ServerAway extends Error {
+/** No connection could be made within `timeoutMs`. */
+export class ServerUnavailable extends Error {
   constructor(cause: unknown) {
-    super(`the server was away for too long (${reasonOf(cause)})`, { cause });
+    super(`the server was unavailable for too long (${reasonOf(cause)})`, { cause });
   }
 }
 
 export const unreachable = (error: unknown, errors: StoreErrors): RaftError =>
-  errors.unavailable(`the server cannot be reached (${reasonOf(error)}). Look at it and at the network`, error);
+  errors.unavailable(`the server cannot be reached (${reasonOf(error)}). Check the server and the network`, error);
 
 /** A batch was sent, and the server has confirmed neither its commit nor its rollback. */
 export function outcomeUnknown(cause: unknown, errors: StoreErrors): RaftError {
@@ -63,7 +63,7 @@ export function outcomeUnknown(cause: unknown, errors: StoreErrors): RaftError {
   return errors.make('RAFT_STORAGE_FAILED', message, { cause });
 }
 
-/** Why the first connection failed. */
+/** The error for a failed first connection. */
 export function connectFailed(error: unknown, errors: StoreErrors): unknown {
   if (isConnectionProblem(error)) return unreachable(error, errors);
   if (sqlState(error) === '42501') {
@@ -75,10 +75,10 @@ export function connectFailed(error: unknown, errors: StoreErrors): unknown {
   return errors.make('RAFT_INVALID_CONFIG', `${reasonOf(error)}. Check the DSN`, { cause: error });
 }
 
-/** Why the server did not take a batch. It has taken back what was begun. */
+/** The error for a batch that the server rejected and rolled back. */
 export function batchRefused(error: unknown, errors: StoreErrors): unknown {
   const trouble = diagnose(error);
   if (trouble === 'damaged' || error instanceof RaftError) return error;
   if (trouble === 'full') return errors.full(error);
-  return errors.unavailable(`the server refuses the batch, nothing was written (${reasonOf(error)})`, error);
+  return errors.unavailable(`the server rejected the batch, and nothing was written (${reasonOf(error)})`, error);
 }

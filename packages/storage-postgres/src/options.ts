@@ -3,7 +3,7 @@ import { type LoggerLike, silentLogger } from '@raft/core';
 import { between, checkOptions, isBoolean, isLogger, type OptionRule, withDefaults } from '@raft/core/storage';
 import { hasValidTls, isDsn } from './dsn.js';
 
-/** What `postgresStorage` takes. A wrong value throws `RAFT_INVALID_CONFIG`, which lists every problem. */
+/** Options of `postgresStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface PostgresStorageOptions {
   /**
    * Where the database is: `postgres://user:password@host:5432/database`. Required; one host. A pooler that shares
@@ -18,21 +18,21 @@ export interface PostgresStorageOptions {
    */
   readonly tls?: ConnectionOptions;
   /**
-   * `false`: no write waits for the disk, whatever its own `sync` says. A power cut then loses the last writes that were
-   * acknowledged, which Raft does not survive. Warned about at every `open`. Default `true`.
+   * `false`: never wait for the disk, even for a write with `sync`. A power cut then loses acknowledged writes, which
+   * breaks Raft's guarantees. Every `open` logs a warning. Default `true`.
    */
   readonly sync?: boolean;
   /**
-   * Milliseconds that the server may be silent, and then away, before an operation fails. Meanwhile the store connects again
-   * and again. Default 30,000; 100 to 3,600,000.
+   * Timeout in milliseconds for a query, and then again for reconnecting, before an operation fails. Default 30,000;
+   * 100 to 3,600,000.
    */
   readonly timeoutMs?: number;
   /**
-   * Milliseconds that `open` waits for the lock of the schema: the server notices with a delay that the process which had it
-   * is dead. Default 15,000; 0 to 3,600,000.
+   * Milliseconds that `open` waits for the schema lock, because the server takes a while to notice that the previous
+   * owner died. Default 15,000; 0 to 3,600,000.
    */
   readonly lockTimeoutMs?: number;
-  /** Told about `sync: false`, and when the connection is lost and found. Default: silent. */
+  /** Receives the warning about `sync: false`, and messages about lost and restored connections. Default: silent. */
   readonly logger?: LoggerLike;
 }
 

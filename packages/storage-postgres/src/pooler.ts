@@ -5,7 +5,7 @@ import { newClient, oneValue } from './client.js';
 import type { PostgresSettings } from './options.js';
 
 const rounds = 5;
-/** A pooler in session mode that has no session left lets the probe wait. */
+/** A session-mode pooler with no free session makes the probe wait. */
 const probeTimeoutMs = 2_000;
 
 const backendOf = async (client: Client): Promise<number> => Number(await oneValue(client, 'SELECT pg_backend_pid()'));
@@ -36,7 +36,8 @@ async function isShared(client: Client, backend: number, settings: PostgresSetti
     }
     return false;
   } catch {
-    // No second session is to be had, which a pooler that shares them would not say. Every batch checks its session too.
+    // No second session is available, which would not happen with a sharing pooler. Every batch also checks its
+    // session.
     return false;
   } finally {
     socket.destroy();

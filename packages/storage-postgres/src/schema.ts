@@ -13,33 +13,33 @@ export interface StoreContext {
   readonly allowsLoss: boolean;
 }
 
-/** Timeouts that a role or database may have, and that would end a session which is only waiting for work. */
+/** Disables role or database timeouts that would end an idle session. */
 const liftTimeouts = `SELECT set_config(name, '0', false) FROM pg_settings
   WHERE name IN ('statement_timeout', 'idle_session_timeout', 'idle_in_transaction_session_timeout', 'transaction_timeout')`;
 
 /**
- * A machine that has lost its power says no goodbye: within some ten seconds the server notices by itself, and lets go of the
- * lock. Not every version has all of these.
+ * A client that loses power does not close its connection. With these settings the server notices within about ten
+ * seconds and releases the lock. Not every server version has all of them.
  */
-const noticeSilence = `SELECT set_config(name, value, false)
+const enableKeepAlive = `SELECT set_config(name, value, false)
   FROM (VALUES ('tcp_keepalives_idle', '5'), ('tcp_keepalives_interval', '2'), ('tcp_keepalives_count', '3'),
     ('tcp_user_timeout', '10000')) AS wanted (name, value)
   WHERE name IN (SELECT name FROM pg_settings)`;
 
-/** The server releases it with the session, however that ends. */
+/** Takes the schema lock. The server releases it when the session ends. */
 async function lock(client: Client, { schema, lockTimeoutMs, timeoutMs }: PostgresSettings): Promise<void> {
   await client.query(`SET lock_timeout = ${Math.max(1, lockTimeoutMs)}`);
   const request: Query = {
     text: 'SELECT pg_advisory_lock(hashtextextended($1, 0))',
     values: [`@raft/storage-postgres ${schema}`],
-    // It is the server that tells when the time is over.
+    // Let the server's lock timeout fire first.
     query_timeout: lockTimeoutMs + timeoutMs,
   };
   await client.query(request);
   await client.query('SET lock_timeout = 0');
 }
 
-/** Every commit waits for the server's disk, as far as the server lets us say so. */
+/** Makes every commit wait for the server's disk, and rejects server settings that prevent it. */
 async function requireSync(client: Client, errors: StoreErrors): Promise<void> {
   await client.query('SET synchronous_commit = on');
   for (const setting of durabilitySettings) {
@@ -50,7 +50,7 @@ async function requireSync(client: Client, errors: StoreErrors): Promise<void> {
   }
 }
 
-/** Creates the schema and its tables. Refuses a schema that holds something else. */
+/** Creates the schema and its tables. Rejects a schema that holds other tables. */
 async function create(client: Client, { sql, errors }: StoreContext): Promise<void> {
   const { schema } = sql.names;
   // CREATE SCHEMA IF NOT EXISTS needs the right to create one, also when it exists.
@@ -70,22 +70,22 @@ async function requireLogged(client: Client, { sql, errors }: StoreContext): Pro
   throw errors.make('RAFT_INVALID_CONFIG', message);
 }
 
-/** Makes a new session the one that uses the schema. `isBack`: the store has used the schema before, in a lost session. */
-export async function prepareSchema(client: Client, context: StoreContext, isBack: boolean): Promise<void> {
+/** Prepares a new session to use the schema. `isReconnect`: the store is reconnecting after a lost session. */
+export async function prepareSchema(client: Client, context: StoreContext, isReconnect: boolean): Promise<void> {
   const { settings, errors, sql } = context;
   await client.query(liftTimeouts);
-  await client.query(noticeSilence);
+  await client.query(enableKeepAlive);
   await lock(client, settings);
   if (settings.sync) await requireSync(client, errors);
   else await client.query('SET synchronous_commit = off');
   if ((await oneValue(client, 'SELECT to_regclass($1)', sql.names.state)) === null) {
     const message =
       'the tables of the store are gone: the server was replaced or restored from a backup. Check the server';
-    if (isBack) throw errors.make('RAFT_STORAGE_FAILED', message);
+    if (isReconnect) throw errors.make('RAFT_STORAGE_FAILED', message);
     await create(client, context);
   }
-  if (settings.sync || isBack) await requireLogged(client, context);
-  // Statistics are of no use to a log that is written at one end and removed at the other: always by the index.
+  if (settings.sync || isReconnect) await requireLogged(client, context);
+  // Planner statistics mislead for a log that grows at one end and shrinks at the other, so always use the index.
   await client.query('SET enable_seqscan = off');
   const format = await oneValue(client, `SELECT format FROM ${sql.names.state}`);
   if (format === undefined) throw errors.corrupt('the table state has lost its row');

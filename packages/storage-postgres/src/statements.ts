@@ -8,7 +8,7 @@ export interface Query extends QueryConfig {
   readonly query_timeout?: number;
 }
 
-/** What the server parses once for each connection. */
+/** A prepared statement, parsed once per connection. */
 type Prepared = (...values: unknown[]) => QueryConfig;
 
 /** Server settings without which a commit may not survive a power cut. */
@@ -56,9 +56,9 @@ export class Statements {
   }
 
   /**
-   * `bytea` is ordered by unsigned bytes, whatever the collation. EXTERNAL: values are not compressed, which costs more time
-   * than the disk would take. `state` has who opened the schema last, and counts the batches in their own transactions: after
-   * a lost connection that tells whether the last one was committed.
+   * `bytea` is ordered by unsigned bytes, whatever the collation. EXTERNAL disables compression, which costs more time
+   * than it saves. `state` holds the schema's last owner and a batch count, updated in each batch's transaction. After
+   * a lost connection, the count shows whether the last batch committed.
    */
   get createTables(): string {
     const { kv, state } = this.names;

@@ -5,7 +5,7 @@ import { diagnose } from './errors.js';
 import { type PostgresSettings, type PostgresStorageOptions, settingsFrom } from './options.js';
 import { Statements } from './statements.js';
 
-/** A `Storage` in a schema of a PostgreSQL database, with what an operator needs besides. */
+/** A `Storage` in a PostgreSQL schema, with maintenance operations. */
 export interface PostgresStorage extends MaintainedStorage {
   readonly schema: string;
 }

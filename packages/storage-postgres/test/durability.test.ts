@@ -40,7 +40,7 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
       expect(await ask(`SELECT batches FROM ${store.schema}.state`)).toBe('2');
     });
 
-    it('has an unknown outcome while the server stays away, and ends all writing', async () => {
+    it('has an unknown outcome while the server stays down, and stops all writes', async () => {
       using proxy = await commitProxy(server.port);
       const store = await openStore({ dsn: proxy.dsn, timeoutMs: 1_000 });
       proxy.atNextCommit(panic);
@@ -104,7 +104,7 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
   describe('a server that goes back in time while the store is open', () => {
     const lost = failure('RAFT_STORAGE_FAILED', /lost committed batches: 1 are there instead of 2/);
 
-    it('is noticed, and the store opens only as damaged until the loss is accepted', async () => {
+    it('is detected, and the store opens only for repair until the loss is accepted', async () => {
       const store = await openStore();
       await store.set(text('a'), text('1'));
       const [data, copy] = [join(server.folder, 'data'), join(server.folder, 'copy')];

@@ -34,7 +34,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   const { ask, newStore, openStore, endSession, keysIn } = operatorOf(() => server);
 
   it(
-    'tells a written batch from one that was not, also when the server has no room for the next session at first',
+    'finds out whether a batch was written, even if the server has no free session at first',
     async () => {
       await ask(
         'CREATE ROLE worker LOGIN',
@@ -83,7 +83,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'waits for the lock as long as it is told, and then says that the schema is in use',
+    'waits lockTimeoutMs for the lock, then reports that the schema is in use',
     async () => {
       const schema = 's_locked';
       const other = new pg.Client(server.url);
@@ -98,7 +98,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'goes on with a new connection when an idle one has ended',
+    'reconnects when an idle connection has ended',
     async () => {
       const store = await openStore({ lockTimeoutMs: patienceMs });
       await store.set(text('a'), text('1'));
@@ -111,12 +111,12 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'gives a server that does not answer up after timeoutMs, and then refuses to write',
+    'gives up on an unresponsive server after timeoutMs, then rejects writes',
     async () => {
       const store = newStore({ timeoutMs: 500 });
       // A busy machine may take longer than that to connect.
       while ((await Promise.allSettled([store.open()]))[0].status === 'rejected');
-      // Somebody holds the table: the batch is sent, and no answer comes.
+      // Another session locks the table, so the batch gets no response.
       const blocker = new pg.Client(server.url);
       await blocker.connect();
       await blocker.query(`BEGIN; LOCK TABLE ${store.schema}.kv`);
@@ -153,7 +153,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'refuses what the server refuses, and goes on',
+    'reports a batch that the server rejects, and keeps working',
     async () => {
       const store = await openStore();
       await ask(`ALTER TABLE ${store.schema}.kv ADD CHECK (length(value) < 10)`);
@@ -167,7 +167,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'reads nothing from a server that has lost batches, as a standby may have that took over',
+    'reads nothing from a server that has lost batches, such as a promoted standby',
     async () => {
       const schema = 's_lost';
       const store = await openStore({ schema });
@@ -182,7 +182,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'refuses a server that does not sync',
+    'rejects a server that does not sync',
     async () => {
       await ask('ALTER SYSTEM SET fsync = off', 'SELECT pg_reload_conf()');
       onTestFinished(async () => void (await ask('ALTER SYSTEM RESET fsync', 'SELECT pg_reload_conf()')));
@@ -195,7 +195,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'refuses a schema with tables of another application, and leaves it alone',
+    "rejects a schema with another application's tables, and leaves it unchanged",
     async () => {
       await ask('CREATE SCHEMA theirs', 'CREATE TABLE theirs.orders (id int)');
       await expect(newStore({ schema: 'theirs' }).open()).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
@@ -235,7 +235,7 @@ describe.skipIf(missing !== undefined)('postgresStorage', () => {
   );
 
   it(
-    'takes the authority from the DSN when the option tls has none',
+    'takes the CA from the DSN when the option tls has none',
     async () => {
       const file = join(server.folder, 'authority.crt');
       writeFileSync(file, credentials.ca);

@@ -1,20 +1,21 @@
 import { type ChannelOptions, experimental } from '@grpc/grpc-js';
 
-/** No host can have this name: the library takes the `host` of `host:port` for a scheme when it knows one. */
+/** Not a valid host name, because grpc-js treats the `host` of `host:port` as a scheme if one has that name. */
 const scheme = 'raft+dns';
 const signalOption = 'raft.signal';
 
-/** Target and options of a channel that has no socket any more, connected or not, once `signal` has aborted. */
+/** The target and options of a channel whose sockets, connected or not, are destroyed when `signal` aborts. */
 export function abortableTarget(remote: string, signal: AbortSignal): readonly [string, ChannelOptions] {
   return [`${scheme}:${remote}`, { [signalOption]: signal }];
 }
 
 /**
- * Finds hosts as the library does, and puts the signal into their addresses, which it gives to `net.connect` as they are.
- * Closing a channel is not enough: what is being connected then goes on, what is connected waits for the other side to
- * close it as well, and what has failed is tried once more.
+ * Resolves hosts as grpc-js does, and adds the signal to the addresses, which grpc-js passes unchanged to
+ * `net.connect`. Closing a channel is not enough: a pending connect continues, an open socket waits for the peer to
+ * close, and a failed connect is retried.
  *
- * The `experimental` API may change in any release, so package.json pins the library. test/hanging-up.test.ts covers this class.
+ * The `experimental` API may change in any release, so package.json pins the library. test/hanging-up.test.ts covers
+ * this class.
  */
 class AbortableResolver implements experimental.Resolver {
   private readonly resolver: experimental.Resolver;
@@ -45,7 +46,7 @@ class AbortableResolver implements experimental.Resolver {
 function abortable(address: experimental.SubchannelAddress, signal: AbortSignal) {
   return {
     ...address,
-    /** Node connects a socket all the same whose signal has aborted before: whoever asks for it then gets the error. */
+    /** Node still connects a socket whose signal has already aborted, so the getter throws in that case. */
     get signal(): AbortSignal {
       signal.throwIfAborted();
       return signal;

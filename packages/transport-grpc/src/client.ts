@@ -20,12 +20,12 @@ export interface DialledStream {
   readonly ended: Promise<void>;
 }
 
-/** The name that TLS asks for: node ids are checked, not host names. */
+/** The TLS server name. Certificates are checked against node ids, not host names. */
 const serverName = 'raft';
 
 /**
- * A channel with one stream to a peer. It is used once: when it is lost, `@raft/wire` decides when to dial again, not the
- * library's own backoff.
+ * Opens a single-use channel with one stream to a peer. After a loss, `@raft/wire` decides when to dial again, instead
+ * of the backoff of grpc-js.
  */
 export function dialStream(peer: PeerAddress, settings: TransportSettings, events: DialEvents): DialledStream {
   const remote = hostAndPort(peer.address, peer.port);
@@ -62,12 +62,12 @@ export function dialStream(peer: PeerAddress, settings: TransportSettings, event
       resolve();
     });
   });
-  // Whatever is written waits in the stream until the channel is connected.
+  // Writes are buffered in the stream until the channel connects.
   process.nextTick(() => events.onOpen());
   return { connection, ended };
 }
 
-/** The stream of a channel that could not even be made. */
+/** A stream for a channel that could not be created. */
 export function failedStream(peer: PeerAddress, cause: Error, events: DialEvents): DialledStream {
   const connection = new StreamConnection(new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() }), {
     remoteAddress: peer.address,
@@ -83,13 +83,13 @@ export function failedStream(peer: PeerAddress, cause: Error, events: DialEvents
 
 function optionsFor({ maxMessageBytes }: TransportSettings): ChannelOptions {
   return {
-    // Streams of one pool share a connection: heartbeats would wait for snapshots.
+    // A shared pool would put all streams on one connection, and heartbeats would wait behind snapshots.
     'grpc.use_local_subchannel_pool': 1,
     'grpc-node.flow_control_window': windowBytes,
     'grpc.max_receive_message_length': maxMessageBytes,
     'grpc.enable_retries': 0,
     'grpc.enable_channelz': 0,
-    // Proxies of the environment are for the web, and service configurations in DNS for others.
+    // Ignore HTTP proxy variables and service configuration in DNS.
     'grpc.enable_http_proxy': 0,
     'grpc.service_config_disable_resolution': 1,
     'grpc.ssl_target_name_override': serverName,
@@ -104,7 +104,7 @@ function credentialsFor(peerId: string, tls: TlsOptions | undefined): ChannelCre
   });
 }
 
-/** What went wrong, without the time at which it did: the same problem reads the same every time. */
+/** The error's reason without its timestamp, so that repeats of a problem have the same text. */
 function reasonOf(error: Error & { readonly details?: string }): string {
   return (error.details ?? error.message).replace(/ \(\d{4}-\d\d-\d\dT[\d:.]+Z\)/, '');
 }

@@ -3,8 +3,8 @@ import { type Frame, FrameKind, type FrameSource } from '@raft/wire/transport';
 import protobuf from 'protobufjs/minimal.js';
 
 /*
- * Frames as fields of the message `Frame` in raft.proto. Fields that stand one after the other are one message to protobuf,
- * so several frames travel in one element of a stream without being encoded again.
+ * Encodes frames as fields of the `Frame` message in raft.proto. Concatenated fields form one protobuf message, so
+ * several frames can share a stream element without re-encoding.
  */
 
 /** The field of each kind of frame. */
@@ -23,19 +23,19 @@ const lengthDelimited = 2;
 const kinds = new Map<number, FrameKind>();
 for (const kind of Object.values(FrameKind)) kinds.set(fields[kind], kind);
 
-/** A tag of one byte, and a length that always takes five: so that there is room for it before the payload is known. */
+/** A one-byte tag and a length padded to five bytes, so the header's size is known before the payload's. */
 export const headerBytes = 6;
 
-/** Fills in tag and length of `frame`, whose payload stands from `headerBytes` on. */
+/** Fills in the tag and length of `frame`, whose payload starts at `headerBytes`. */
 export function sealFrame(frame: Buffer, kind: FrameKind, deflated = false): void {
   const length = frame.length - headerBytes;
   frame[0] = ((deflated ? deflatedField : fields[kind]) << 3) | lengthDelimited;
-  // A number with leading zeros is as good as one without.
+  // A varint may be padded with zeros.
   for (let i = 0; i < 4; i++) frame[1 + i] = ((length >>> (7 * i)) & 127) | 128;
   frame[5] = length >>> 28;
 }
 
-/** Takes the elements of a stream apart again, without copying. */
+/** Splits stream elements into frames, without copying. */
 export class FrameReader implements FrameSource {
   maxPayloadBytes = 0;
   private readonly waiting: protobuf.Reader[] = [];
@@ -72,7 +72,7 @@ export class FrameReader implements FrameSource {
         reader.skipType(tag & 7);
         return undefined;
       }
-      if ((tag & 7) !== lengthDelimited) throw new Error(`field ${field} has another type`);
+      if ((tag & 7) !== lengthDelimited) throw new Error(`field ${field} has the wrong wire type`);
       const payload = reader.bytes() as Buffer;
       if (payload.length > this.maxPayloadBytes) {
         throw new Error(`it has ${payload.length} bytes, more than ${this.maxPayloadBytes}`);

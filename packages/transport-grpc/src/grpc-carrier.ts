@@ -21,14 +21,14 @@ import { windowBytes, withWindows } from './windows.js';
 
 type Accept = (connection: Connection) => ConnectionEvents;
 
-/** What somebody may say before saying who it is: enough for a small call without a stream. */
+/** Bytes allowed before a client identifies itself: enough for a small unary call. */
 const maxStrangerBytes = 256 * 1024;
 /** Streams of one connection. Peers open one; clients that share a connection may have more calls under way. */
 const maxStreams = 32;
 /** How long peers may take to finish their streams when this node stops. */
 const graceMs = 500;
 
-/** Carries frames over gRPC: a stream for each connection that is asked for, on an HTTP/2 connection of its own. */
+/** Carries frames over gRPC. Each logical connection is one stream on its own HTTP/2 connection. */
 export class GrpcCarrier implements Carrier {
   readonly headerBytes = headerBytes;
   readonly seal = sealFrame;
@@ -56,7 +56,7 @@ export class GrpcCarrier implements Carrier {
     return connection;
   }
 
-  /** An address that is none, and a certificate that OpenSSL refuses, are told like a peer that does not answer. */
+  /** An invalid address, or a certificate that OpenSSL rejects, is reported like an unreachable peer. */
   private open(peer: PeerAddress, events: DialEvents): DialledStream {
     try {
       return dialStream(peer, this.settings, events);
@@ -72,7 +72,7 @@ export class GrpcCarrier implements Carrier {
     server.addService(raftTransport, { connect, ...unary });
     this.endHealthService = addHealthService(server);
     if (this.reflection) await addReflection(server);
-    // The sockets are accepted here, and encrypted, so that certificates can change and strangers are counted.
+    // Accept sockets and terminate TLS here, to support certificate rotation and limit unidentified connections.
     const injector = withWindows(server, () => server.createConnectionInjector(ServerCredentials.createInsecure()));
     const onSocket = (socket: Socket) => {
       this.remember(socket);
@@ -82,7 +82,7 @@ export class GrpcCarrier implements Carrier {
     return this.entrance.listen();
   }
 
-  /** The library writes at the end of this turn of the event loop. */
+  /** grpc-js writes at the end of this event-loop iteration. */
   afterFlush(done: () => void): void {
     setImmediate(done);
   }
@@ -94,7 +94,7 @@ export class GrpcCarrier implements Carrier {
       this.server.forceShutdown();
       for (const socket of this.sockets.values()) socket.destroy();
     }, graceMs);
-    // Says GOAWAY, and waits for the streams that are ending.
+    // Sends GOAWAY and waits for the streams to end.
     await new Promise<void>((resolve) => this.server.tryShutdown(() => resolve()));
     clearTimeout(force);
     await Promise.all([this.entrance?.close(), ...this.dialled]);
@@ -104,10 +104,10 @@ export class GrpcCarrier implements Carrier {
     const remote = `${socket.remoteAddress}:${socket.remotePort}`;
     this.sockets.set(remote, socket);
     socket.once('close', () => {
-      // Another one may come from the same port already.
+      // A new socket may already use the same remote port.
       if (this.sockets.get(remote) === socket) this.sockets.delete(remote);
     });
-    // HTTP/2 says what has happened to the streams.
+    // HTTP/2 reports the error on the streams.
     socket.on('error', () => {});
   }
 
@@ -121,7 +121,7 @@ export class GrpcCarrier implements Carrier {
       destroy: () => socket?.destroy(),
     });
     connection.report(accept(connection));
-    // The dialler has nothing more to say, or the connection is gone.
+    // The dialler ended the stream, or the connection is gone.
     call.on('end', () => connection.onClosed());
     call.on('cancelled', () => connection.onClosed());
   }
@@ -146,7 +146,8 @@ function serverOptions(settings: TransportSettings): ServerOptions {
     'grpc-node.flow_control_window': windowBytes,
     // A connection without a stream is of no use to a peer.
     'grpc.max_connection_idle_ms': connectionTimeoutMs,
-    // Node goes deaf on a connection with damaged frames, and does not even notice its end: only silence gives it away.
+    // After corrupt HTTP/2 frames, Node stops reading the connection and misses its end. Only a ping timeout detects
+    // that.
     ...(keepAlive && {
       'grpc.keepalive_time_ms': keepAliveIntervalMs,
       'grpc.keepalive_timeout_ms': keepAliveTimeoutMs,

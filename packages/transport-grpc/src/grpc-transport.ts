@@ -11,15 +11,15 @@ import { UnaryCalls } from './unary-calls.js';
 
 export interface GrpcTransportOptions extends TransportOptions {
   /**
-   * Whether tools such as grpcurl may ask which services there are. Needs the packages `@grpc/reflection` and
+   * Enables server reflection, for tools such as grpcurl. Needs the packages `@grpc/reflection` and
    * `@grpc/proto-loader`. Default false.
    */
   readonly reflection?: boolean;
 }
 
 /**
- * Carries messages over gRPC: a long-lived stream for each peer and lane, each on a connection of its own, dialled by the
- * node that has something to say. The service is described in `raft.proto` of `@raft/wire`, and open to other clients.
+ * A transport over gRPC: one long-lived stream per peer and lane, each on its own connection, dialled by the sender.
+ * The service is defined in `raft.proto` of `@raft/wire`, and other clients can use it.
  *
  * Throws `RAFT_INVALID_CONFIG` when an option is out of range.
  */

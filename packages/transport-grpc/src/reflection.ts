@@ -4,8 +4,7 @@ import { RaftError } from '@raft/core';
 import { protoFile } from '@raft/wire';
 
 /**
- * Lets tools such as grpcurl ask for the services. Throws `RAFT_INVALID_CONFIG` when the packages that only this needs are not
- * installed.
+ * Adds server reflection, for tools such as grpcurl. Throws `RAFT_INVALID_CONFIG` if its optional packages are missing.
  */
 export async function addReflection(server: Server): Promise<void> {
   const { ReflectionService, loadSync } = await load();
@@ -14,7 +13,7 @@ export async function addReflection(server: Server): Promise<void> {
 
 async function load() {
   try {
-    // Each awaited directly: only then does a bundler see that it may be missing.
+    // Await each import directly, so that bundlers treat it as optional.
     const { ReflectionService } = await import('@grpc/reflection');
     const { loadSync } = await import('@grpc/proto-loader');
     return { ReflectionService, loadSync };

@@ -1,6 +1,6 @@
 import type { MethodDefinition } from '@grpc/grpc-js';
 
-/** Bytes are handed through: `@raft/wire` encodes and decodes them, and only once. */
+/** Passes bytes through: `@raft/wire` does the encoding and decoding. */
 const raw = (bytes: Buffer): Buffer => bytes;
 
 function method(name: string, isStream: boolean): MethodDefinition<Buffer, Buffer> {

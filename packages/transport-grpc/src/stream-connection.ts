@@ -1,7 +1,7 @@
 import { type Connection, type ConnectionEvents, FramePump } from '@raft/wire/transport';
 import { FrameReader } from './frame.js';
 
-/** Frames that are ready together travel in one element of up to this size: an element costs more than its bytes. */
+/** Frames that are ready together share a stream element of up to this size, to save the per-element overhead. */
 const maxBatchBytes = 65_536;
 /** How long a peer may take to read what was written before the end. */
 const lingerMs = 200;
@@ -12,7 +12,7 @@ export interface StreamContext extends Pick<Connection, 'remoteAddress' | 'remot
   destroy(): void;
 }
 
-/** The streams of both ends, whose types have nothing else in common. */
+/** What client and server streams have in common. */
 interface FrameStream {
   on(event: 'data', listener: (element: Buffer) => void): unknown;
   write(element: Buffer, onSent: () => void): unknown;
@@ -31,7 +31,7 @@ export class StreamConnection implements Connection {
   private closed = false;
   private readonly waiting: Buffer[] = [];
   private waitingBytes = 0;
-  /** Bytes of the element that is on its way: the next one gathers meanwhile. */
+  /** Bytes of the element being sent. The next element is batched meanwhile. */
   private leavingBytes = 0;
   private scheduled = false;
   private linger: NodeJS.Timeout | undefined;
@@ -61,7 +61,7 @@ export class StreamConnection implements Connection {
     return this.waitingBytes + this.leavingBytes;
   }
 
-  /** Whom to tell what happens. Called once, before anything can. */
+  /** Sets the event handlers. Called once, before any event. */
   report(events: ConnectionEvents): void {
     this.events = events;
   }
@@ -71,7 +71,7 @@ export class StreamConnection implements Connection {
     if (this.closed) return;
     this.closed = true;
     clearTimeout(this.linger);
-    // What has arrived before an orderly end is still handed out.
+    // After a clean end, frames already received are still delivered.
     if (cause !== undefined) this.pump.stop();
     this.events?.onClosed(cause);
   }
@@ -119,7 +119,7 @@ export class StreamConnection implements Connection {
     this.context.destroy();
   }
 
-  /** Frames of one kind that wait, as one element of the stream. */
+  /** Joins queued frames of one kind into a stream element. */
   private nextElement(): Buffer {
     const [first] = this.waiting;
     let count = 0;

@@ -14,10 +14,10 @@ import protobuf from 'protobufjs/minimal.js';
 type UnaryCall = ServerUnaryCall<Buffer, Buffer>;
 type Answer = sendUnaryData<Buffer>;
 
-/** Where a call comes from, as far as its connection tells. */
+/** The caller, as identified by its connection. */
 export interface Caller {
   vouchesFor(nodeId: string): boolean;
-  /** It has said who it is. */
+  /** Marks the connection as identified. */
   admit(): void;
 }
 
@@ -33,47 +33,50 @@ const methods = {
   installSnapshot: { field: 7, answer: 'snapshotResponse' },
 } as const satisfies Record<string, Method>;
 
-/** Somebody who waits for a message of `type` to the node `nodeId`. */
-interface Question {
+/** A pending call that waits for a message of `type` to node `nodeId`. */
+interface PendingCall {
   readonly nodeId: string;
   readonly type: Message['type'];
   settle(answer: Message): void;
-  /** There will be no answer. */
+  /** Fails the call. */
   giveUp(code: status, details: string): void;
 }
 
 /**
- * Nodes hear somebody new from the second message on (docs/internals/identity.md). This is a first one: an answer out of term 0 means
- * nothing to anybody.
+ * A node accepts a new peer's messages only from the second one on (docs/internals/identity.md). This is a harmless
+ * first message: a response with term 0 is ignored.
  */
 const introduction: Message = { type: 'heartbeatResponse', term: 0, round: 0, stickinessMs: 0 };
 
-/** `lane = LANE_CONTROL`: what stands last counts, and a call is in no lane that its caller could name. */
+/**
+ * `lane = LANE_CONTROL`. Appended to the caller's handshake, since the last value of a field wins and unary calls have
+ * no lane.
+ */
 const anyLane = Buffer.from([11 << 3, 1]);
 
 /**
- * Single questions of clients that do not open a stream. Consensus knows no calls: it is told the message, and what it then
- * sends to the caller's node is the answer, if it is of the right type. Answers are given in the order of the questions.
+ * Serves unary calls. The consensus layer has only one-way messages: the request is delivered to it, and its next
+ * message of the right type to the caller's node becomes the response. Responses are matched to requests in order.
  */
 export class UnaryCalls {
-  private readonly waiting = new Set<Question>();
+  private readonly waiting = new Set<PendingCall>();
 
   constructor(private readonly settings: TransportSettings) {}
 
-  /** Takes a message that somebody waits for; false when nobody does. */
+  /** Completes a pending call with the message. Returns false if no call waits for it. */
   answer(to: string, message: Message): boolean {
     if (this.waiting.size === 0) return false;
-    for (const question of this.waiting) {
-      if (question.nodeId !== to || question.type !== message.type) continue;
-      question.settle(message);
+    for (const pending of this.waiting) {
+      if (pending.nodeId !== to || pending.type !== message.type) continue;
+      pending.settle(message);
       return true;
     }
     return false;
   }
 
-  /** Nothing is answered any more: whoever waits is told to ask another node. */
+  /** Fails all pending calls, so that their clients try another node. */
   close(): void {
-    for (const question of this.waiting) question.giveUp(status.UNAVAILABLE, 'this node stops');
+    for (const pending of this.waiting) pending.giveUp(status.UNAVAILABLE, 'this node is stopping');
   }
 
   /** The implementations of the service's unary methods. */
@@ -101,9 +104,9 @@ export class UnaryCalls {
     const { timeoutMs } = this.settings;
     const end = (): void => {
       timer.cancel();
-      this.waiting.delete(question);
+      this.waiting.delete(pending);
     };
-    const question: Question = {
+    const pending: PendingCall = {
       nodeId: hello.nodeId,
       type: method.answer,
       settle: (answer) => {
@@ -115,28 +118,25 @@ export class UnaryCalls {
         respond({ code, details });
       },
     };
-    const late = `this node had no answer within ${timeoutMs} ms`;
-    const timer = context.clock.setTimer(() => question.giveUp(status.DEADLINE_EXCEEDED, late), timeoutMs);
+    const late = `this node did not respond within ${timeoutMs} ms`;
+    const timer = context.clock.setTimer(() => pending.giveUp(status.DEADLINE_EXCEEDED, late), timeoutMs);
     call.on('cancelled', end);
-    this.waiting.add(question);
+    this.waiting.add(pending);
     const sender = { id: hello.nodeId, incarnation: hello.incarnation };
     context.onMessage(sender, introduction);
     context.onMessage(sender, message);
   }
 
   private authenticate(hello: Handshake, caller: Caller, { identity }: TransportContext): void {
-    const verdict = checkHandshake(hello, identity);
-    if (!verdict.accepted) throw refusalError(verdict.refusal);
+    const handshakeResult = checkHandshake(hello, identity);
+    if (!handshakeResult.accepted) throw refusalError(handshakeResult.refusal);
     const { clusterSecret, tls } = this.settings;
     const isProved = tls !== undefined && tls.mutual !== false && !tls.skipVerify;
     if (clusterSecret !== undefined && !isProved) {
-      throw new RaftError('RAFT_UNAUTHENTICATED', 'a single call cannot prove the cluster secret: use Connect');
+      throw new RaftError('RAFT_UNAUTHENTICATED', 'a unary call cannot prove the cluster secret: use Connect');
     }
     if (!caller.vouchesFor(hello.nodeId)) {
-      throw new RaftError(
-        'RAFT_UNAUTHENTICATED',
-        `the caller's certificate is not the one of a node named ${hello.nodeId}`,
-      );
+      throw new RaftError('RAFT_UNAUTHENTICATED', `the caller's certificate is not valid for node ${hello.nodeId}`);
     }
   }
 }
@@ -146,7 +146,7 @@ function statusOf(error: unknown): status {
   return error.code === 'RAFT_UNAUTHENTICATED' ? status.UNAUTHENTICATED : status.FAILED_PRECONDITION;
 }
 
-/** Takes a call apart: who calls, and the request, which becomes the message that a stream would have carried. */
+/** Splits a call into the caller's handshake and the request, as the message that a stream would carry. */
 function readCall(bytes: Buffer, field: number): { readonly hello: Handshake; readonly message: Message } {
   const parts = new Map<number, Uint8Array>();
   const reader = protobuf.Reader.create(bytes);
@@ -168,7 +168,7 @@ function readCall(bytes: Buffer, field: number): { readonly hello: Handshake; re
   return { hello: decodeHandshake(Buffer.concat([caller, anyLane])), message };
 }
 
-/** What is in the envelope of `message`. */
+/** The encoded body of `message`, without its envelope. */
 function bodyOf(message: Message): Buffer {
   const reader = protobuf.Reader.create(encodeMessage(message));
   reader.uint32();

@@ -3,8 +3,8 @@ import type { ServerHttp2Session, ServerOptions } from 'node:http2';
 import type { Server } from '@grpc/grpc-js';
 
 /**
- * Bytes that a peer may send before it has to be told to go on. With the 64 KiB that HTTP/2 begins with, a snapshot between
- * two regions would crawl, and every larger batch of entries would wait for a round trip.
+ * The flow-control window. With HTTP/2's default of 64 KiB, a snapshot between regions would be very slow, and every
+ * large batch of entries would wait for a round trip.
  */
 export const windowBytes = 4 * 1024 * 1024;
 /** Larger frames mean fewer events for the same bytes. */
@@ -17,10 +17,9 @@ interface Internals {
 }
 
 /**
- * Gives the connections of a server that window. grpc-js has an option for it on clients only, and none for its servers
- * yet; the option that is proposed for them is set as well. Until then this reaches into the server, and does nothing
- * where its parts have other names: then it is slower, not wrong.
- *
+ * Sets the window on a server's connections. grpc-js has this option only for clients; the proposed server option is
+ * set as well. Until it exists, this uses the server's internals. If they change, it does nothing, which only costs
+ * speed.
  * @param listen makes the server create its HTTP/2 server
  */
 export function withWindows<T>(server: Server, listen: () => T): T {

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { grpcTransport } from '../src/index.js';
 import { caller, ForeignClient, questions } from './support/foreign-client.js';
 
-// Making keys takes as long as it takes.
+// Key generation can be slow.
 vi.setConfig({ hookTimeout: 120_000 });
 
 const lacksOpenssl = spawnSync('openssl', ['version']).status !== 0 && process.env.RAFT_REQUIRE_SERVICES !== '1';
@@ -35,7 +35,7 @@ afterAll(async () => {
   await node.stop();
 });
 
-/** A client that knows the node by the name in its certificate, as any library lets it. */
+/** A client that verifies the node by the name in its certificate. */
 function clientWith({ cert, key }: Pick<TlsCredentials, 'cert' | 'key'>): ForeignClient {
   const channel = credentials.createSsl(Buffer.from(authority.cert), Buffer.from(key), Buffer.from(cert));
   const client = new ForeignClient(node.transport.address(), channel, { 'grpc.ssl_target_name_override': 'node' });
@@ -43,7 +43,7 @@ function clientWith({ cert, key }: Pick<TlsCredentials, 'cert' | 'key'>): Foreig
   return client;
 }
 
-/** What an authority gives to people and programs that only ever dial. */
+/** A client-only certificate, as issued to people and programs. */
 function certificateOfPerson(name: string): { cert: string; key: string } {
   const folder = mkdtempSync(join(tmpdir(), 'raft-person-'));
   try {
@@ -84,7 +84,6 @@ it('a client with a certificate makes calls under its own name, and under no oth
   await isRefused(client, 'another');
 });
 
-it.skipIf(lacksOpenssl)(
-  'whoever may only be a client, as a person may, never speaks as a node (skipped without openssl)',
-  () => isRefused(clientWith(certificateOfPerson('alice')), 'alice'),
+it.skipIf(lacksOpenssl)('a client-only certificate cannot act as a node (skipped without openssl)', () =>
+  isRefused(clientWith(certificateOfPerson('alice')), 'alice'),
 );

@@ -31,8 +31,8 @@ async function start(options: GrpcTransportOptions = {}, identity: Partial<Local
 
 const vote = { term: 7, pre_vote: true, last_index: 3, last_term: 2 };
 
-describe('a client made out of raft.proto', () => {
-  it('asks for a vote, and has the answer that the node sends to it', async () => {
+describe('a client generated from raft.proto', () => {
+  it("requests a vote and gets the node's response", async () => {
     const { node, client } = await start();
     const answered = client.call('RequestVote', { caller, request: vote });
     const [asked] = await questions(node, 1);
@@ -61,8 +61,8 @@ describe('a client made out of raft.proto', () => {
   it.each([
     ['another cluster', { cluster_id: 'other' }, /in cluster test, not in other/],
     ['a call for another node', { target_id: 'other' }, /node is at this address/],
-    ['a version that is not spoken', { min_version: 8, max_version: 9 }, /version 8 to 9 is spoken there/],
-  ])('is told no for %s', async (_what, change, details) => {
+    ['a version that is not supported', { min_version: 8, max_version: 9 }, /the dialler supports version 8 to 9/],
+  ])('gets an error for %s', async (_what, change, details) => {
     const { node, client } = await start();
     const refused = client.call('RequestVote', { caller: { ...caller, ...change }, request: vote });
     await expect(refused).rejects.toMatchObject({
@@ -72,14 +72,14 @@ describe('a client made out of raft.proto', () => {
     expect(node.received).toStrictEqual([]);
   });
 
-  it('is told when the node has no answer', async () => {
+  it('gets an error when the node does not respond', async () => {
     const { client } = await start({ timeoutMs: 50 });
     await expect(client.call('RequestVote', { caller, request: vote })).rejects.toMatchObject({
       code: status.DEADLINE_EXCEEDED,
     });
   });
 
-  it('asks what the README shows', async () => {
+  it('can make the request that the README shows', async () => {
     const [, example] = readFileSync(new URL('../README.md', import.meta.url), 'utf8').match(/```json\n(.*?)```/s)!;
     const call = JSON.parse(example!) as { caller: { cluster_id: string; target_id: string }; request: object };
     const { node, client } = await start({}, { clusterId: call.caller.cluster_id, nodeId: call.caller.target_id });
@@ -89,7 +89,7 @@ describe('a client made out of raft.proto', () => {
     expect(await answered).toMatchObject({ granted: true });
   });
 
-  it('is told at once when the node stops, before the connection is closed in order', async () => {
+  it('gets an error as soon as the node stops, before the connection closes gracefully', async () => {
     const { node, client } = await start();
     const { address, port } = node.transport.address();
     const session = connect(`http://${address}:${port}`);
@@ -98,19 +98,19 @@ describe('a client made out of raft.proto', () => {
     const waiting = client.call('RequestVote', { caller, request: vote }).catch((error: unknown) => error);
     await questions(node, 1);
     await node.stop();
-    expect(await waiting).toMatchObject({ code: status.UNAVAILABLE, details: 'this node stops' });
+    expect(await waiting).toMatchObject({ code: status.UNAVAILABLE, details: 'this node is stopping' });
     const [code] = await goaway;
     expect(code).toBe(constants.NGHTTP2_NO_ERROR);
   });
 
-  it('cannot make single calls where a cluster secret has to be proved', async () => {
+  it('cannot make unary calls when a cluster secret is set', async () => {
     const { node, client } = await start({ clusterSecret: 'known to every node' });
     const refused = client.call('RequestVote', { caller, request: vote });
     await expect(refused).rejects.toMatchObject({ code: status.UNAUTHENTICATED });
     expect(node.received).toStrictEqual([]);
   });
 
-  it('speaks on a stream, and messages of a later version are ignored', async () => {
+  it('sends on a stream, and messages of a later version are ignored', async () => {
     const { node, client, logger } = await start();
     const stream = client.connect();
     stream.on('error', () => {});
@@ -125,7 +125,7 @@ describe('a client made out of raft.proto', () => {
     stream.cancel();
   });
 
-  it('is told why it is refused on a stream', async () => {
+  it('gets the reason when its stream is rejected', async () => {
     const { client } = await start();
     const stream = client.connect();
     stream.on('error', () => {});
@@ -135,7 +135,7 @@ describe('a client made out of raft.proto', () => {
   });
 });
 
-it('the health service answers for what there is, and tells those who watch that the node stops', async () => {
+it('the health service reports known services, and notifies watchers when the node stops', async () => {
   const { node } = await start();
   const { address, port } = node.transport.address();
   const client = new Client(`${address}:${port}`, credentials.createInsecure());
@@ -168,7 +168,7 @@ it('the health service answers for what there is, and tells those who watch that
   client.close();
 });
 
-it('reflection names the service when it is asked for', async () => {
+it('reflection lists the service when it is enabled', async () => {
   const { node } = await start({ reflection: true });
   const { address, port } = node.transport.address();
   const client = new Client(`${address}:${port}`, credentials.createInsecure());

@@ -9,7 +9,7 @@ import { heartbeat, TcpProxy, TestNode } from '@raft/testing/transport';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { type GrpcTransportOptions, grpcTransport } from '../src/index.js';
 
-// Making keys takes as long as it takes.
+// Key generation can be slow.
 vi.setConfig({ hookTimeout: 120_000 });
 
 const http2 = { ALPNProtocols: ['h2'] };
@@ -38,7 +38,7 @@ async function startNode(options: GrpcTransportOptions = {}, nodeId = 'node'): P
   return node;
 }
 
-/** Has the node dial whoever listens at `port`, and gives the socket that it does so with. */
+/** Makes the node dial `port`, and returns its socket. */
 async function dial(node: TestNode, port: number): Promise<Socket> {
   const made = new Promise<Socket>((resolve) => {
     const onSocket = (message: unknown) => resolve((message as { readonly socket: Socket }).socket);
@@ -63,7 +63,7 @@ it.each([
   ['takes the connection', false, 'connection', () => createServer()],
   ['takes the connection, and is expected to encrypt it,', true, 'connection', () => createServer()],
   ['encrypts the connection', true, 'secureConnection', () => createTlsServer({ ...certificates.silent, ...http2 })],
-])('a peer that %s and says nothing is hung up on when it is given up', async (_what, isSecure, event, create) => {
+])('a silent peer that %s is disconnected after the timeout', async (_what, isSecure, event, create) => {
   const node = await startNode(isSecure ? { tls: { credentials: certificates.node! } } : {});
   const server = create();
   const taken = once(server, event) as Promise<[Socket]>;
@@ -74,11 +74,11 @@ it.each([
   await isDestroyed(socket);
 });
 
-it('a peer that does not even take the connection is not dialled any longer when it is given up', async () => {
+it('a pending connect is cancelled after the timeout', async () => {
   const worker = new Worker(haltedListener, { eval: true });
   onTestFinished(async () => void (await worker.terminate()));
   const [port] = (await once(worker, 'message')) as [number];
-  // The kernel takes as many on its own, and leaves the next one without an answer.
+  // The kernel accepts this many by itself, and leaves the next one unanswered.
   for (let i = 0; i < 2; i++) {
     const socket = connect(port, '127.0.0.1');
     onTestFinished(() => void socket.destroy());

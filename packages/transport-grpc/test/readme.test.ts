@@ -33,7 +33,7 @@ it('an empty RequestVote returns the term of a node, as the README says', async 
   await node.stop();
 });
 
-it('the README explains what both transports can be told in the same words', () => {
+it('the README describes the shared options as the TCP transport does', () => {
   const rows = (path: string) => read(path).match(/^\| `\w+` .*$/gm) ?? [];
   const [own, others] = [rows('../README.md'), rows('../../transport-tcp/README.md')].map((all) =>
     all.map((row) => row.replace(/ +/g, ' ')),

@@ -10,10 +10,10 @@ interface Header {
 }
 
 /**
- * Cuts a stream of bytes into frames. Frames are pulled, so that their reader can stop between any two of them.
+ * Splits a byte stream into frames. Frames are pulled, so the consumer can pause between any two.
  *
- * A frame that arrived in one piece is a view into that piece; one that did not is copied together once. Nothing is
- * allocated on the word of the other side before the limit was checked.
+ * A frame that arrived in one chunk is a view into that chunk; otherwise it is copied once. A length from the peer is
+ * checked against the limit before anything is allocated.
  */
 export class FrameReader implements FrameSource {
   private readonly chunks: Buffer[] = [];
@@ -21,11 +21,11 @@ export class FrameReader implements FrameSource {
   private offset = 0;
   private available = 0;
   private header: Header | undefined;
-  /** The payload while it is copied together, and how much of it is there. */
+  /** A payload being assembled from several chunks, and the bytes filled so far. */
   private partial: Buffer | undefined;
   private filled = 0;
 
-  /** @param maxPayloadBytes larger frames are refused; may change between frames */
+  /** @param maxPayloadBytes larger frames are rejected; may change between frames */
   constructor(public maxPayloadBytes: number) {}
 
   /** Takes bytes from the stream. They must not change afterwards. */
@@ -35,7 +35,7 @@ export class FrameReader implements FrameSource {
     this.available += chunk.length;
   }
 
-  /** The next frame; undefined until more bytes arrive. Throws `RAFT_CONNECTION_FAILED` when they are no frames. */
+  /** The next frame, or undefined if more bytes are needed. Throws `RAFT_CONNECTION_FAILED` on invalid framing. */
   next(): Frame | undefined {
     this.header ??= this.readHeader();
     if (this.header === undefined) return undefined;
@@ -86,7 +86,7 @@ export class FrameReader implements FrameSource {
     return view;
   }
 
-  /** Moves what there is into `target` from `at` on. */
+  /** Moves the available bytes into `target`, starting at `at`. */
   private copy(target: Buffer, at: number): Buffer {
     let position = at;
     while (position < target.length && this.available > 0) {

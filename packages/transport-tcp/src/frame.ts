@@ -18,7 +18,7 @@ export const deflatedFlag = 1;
 export const headerBytes = 12;
 export const checkedHeaderBytes = 8;
 
-/** Fills in the header of `frame`, whose payload stands from `headerBytes` on. */
+/** Fills in the header of `frame`, whose payload starts at `headerBytes`. */
 export function sealFrame(frame: Buffer, kind: FrameKind, deflated = false): void {
   frame.writeUInt32LE(frame.length - headerBytes, 0);
   frame.writeUInt32LE(kind | ((deflated ? deflatedFlag : 0) << 8), 4);

@@ -39,7 +39,7 @@ export class SocketConnection implements Connection {
     );
     socket.on('data', (chunk: Buffer) => {
       this.pump.push(chunk);
-      // Asks for more now. Left to itself, the stream does that in a tick of its own, before the frames can be answered.
+      // Request more data now. Otherwise the stream does so in a separate tick, which delays the responses.
       socket.read(0);
     });
     socket.on('error', (error) => {
@@ -60,7 +60,7 @@ export class SocketConnection implements Connection {
     return this.socket.bytesWritten - this.socket.writableLength;
   }
 
-  /** Whom to tell what happens. Called once, before anything can. */
+  /** Sets the event handlers. Called once, before any event. */
   report(events: ConnectionEvents): void {
     this.events = events;
   }

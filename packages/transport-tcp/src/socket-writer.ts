@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
 
 /**
- * What a socket is given at a time: it tells that bytes have left only when all of a write has. With more, a connection that
- * is slow would look like one that is dead.
+ * Maximum bytes per socket write. A socket reports progress only for complete writes, so larger ones would make a slow
+ * connection look dead.
  */
 const maxSocketBytes = 256 * 1024;
 
-/** Writes frames to a socket in order, and gives the kernel those that were written together in one system call. */
+/** Writes frames to a socket in order. Frames written together go out in one system call. */
 export class SocketWriter {
   private readonly maxSocketBytes: number;
   private readonly waiting: Buffer[] = [];
@@ -14,12 +14,12 @@ export class SocketWriter {
   private isGathering = false;
 
   constructor(private readonly socket: Socket) {
-    // A socket with less than its high water mark would never say that it has room again.
+    // A socket filled below its high water mark never emits `drain`.
     this.maxSocketBytes = Math.max(maxSocketBytes, socket.writableHighWaterMark);
     socket.on('drain', () => this.fill());
   }
 
-  /** Bytes that were written and that wait in this process. */
+  /** Bytes written but still buffered in this process. */
   get unsentBytes(): number {
     return this.waitingBytes + this.socket.writableLength;
   }
@@ -30,7 +30,7 @@ export class SocketWriter {
     this.waitingBytes += frame.length;
     if (this.isGathering) return;
     this.isGathering = true;
-    // Mostly the sender has flushed by then. A microtask costs less than a tick or `queueMicrotask`.
+    // The sender has usually flushed by then. A promise is cheaper than `nextTick` or `queueMicrotask`.
     void Promise.resolve().then(this.flush);
   }
 
@@ -47,7 +47,7 @@ export class SocketWriter {
     this.socket.end();
   }
 
-  /** Goes on for as long as the kernel takes everything at once. */
+  /** Keeps writing while the kernel accepts the data immediately. */
   private fill(maxBytes = this.maxSocketBytes): void {
     const { socket } = this;
     while (this.waitingBytes > 0 && socket.writable && socket.writableLength < maxBytes) {
@@ -63,7 +63,7 @@ export class SocketWriter {
     }
   }
 
-  /** Writes the next `maxBytes` of what waits: several frames, or a part of one. */
+  /** Writes the next `maxBytes` of the queue: several frames, or part of one. */
   private writeWaiting(maxBytes: number): void {
     const { waiting } = this;
     let bytes = 0;

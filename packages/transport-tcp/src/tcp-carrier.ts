@@ -52,7 +52,7 @@ export class TcpCarrier implements Carrier {
     await Promise.all([this.entrance?.close(), this.dialled.closed()]);
   }
 
-  /** Whatever goes wrong is an event of the socket. */
+  /** Every failure is reported as a socket event. */
   private open({ id, address, port }: PeerAddress, onReady: () => void): Socket {
     const { tls } = this.settings;
     const where = { host: address, port, noDelay: true };
@@ -61,7 +61,7 @@ export class TcpCarrier implements Carrier {
       if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);
       if (tls === undefined) return connect(where, onReady);
       const socket = connectTls({ ...where, ...clientOptions(tls, id) }, onReady);
-      // With TLS, Node does not look at the option.
+      // Node ignores the `noDelay` option with TLS.
       return socket.setNoDelay(true);
     } catch (error) {
       return new Socket().destroy(error as Error);

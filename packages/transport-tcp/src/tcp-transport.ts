@@ -10,8 +10,8 @@ import { TcpCarrier } from './tcp-carrier.js';
 export type TcpTransportOptions = TransportOptions;
 
 /**
- * Carries messages over TCP: a connection of its own for each peer and lane, dialled by the node that has something to
- * say. `docs/internals/protocol.md` of `@raft/wire` describes the bytes.
+ * A transport over TCP: one connection per peer and lane, dialled by the sender. `docs/internals/protocol.md` describes
+ * the wire format.
  *
  * Throws `RAFT_INVALID_CONFIG` when an option is out of range.
  */

@@ -58,7 +58,7 @@ describe('compression', () => {
     expect(rounds).toStrictEqual([...Array(count).keys()]);
   });
 
-  it('a message that inflates to more than the limit is refused', async () => {
+  it('a message that inflates beyond the limit is rejected', async () => {
     const { node, logger } = await startNode({ maxMessageBytes: 65_536 });
     const raw = await RawSocket.greet(node.transport.address());
     await raw.answer();
@@ -70,7 +70,7 @@ describe('compression', () => {
     expect(logger.at('warn')).toStrictEqual([expect.stringMatching(/a compressed message is malformed/)]);
   });
 
-  it('a message that was not compressed properly is refused', async () => {
+  it('a badly compressed message is rejected', async () => {
     const { node } = await startNode();
     const raw = await RawSocket.greet(node.transport.address());
     await raw.answer();

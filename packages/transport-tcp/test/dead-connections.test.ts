@@ -50,7 +50,7 @@ describe('when the control connection was lost and a new one is up', () => {
     expect((await (await next()).accept()).lane).toBe('log');
   });
 
-  it('a dial that hangs since before is repeated, and keeps the messages that wait for it', async () => {
+  it('an older hanging dial is repeated, and keeps its queued messages', async () => {
     const { clock, node, send, next, connect } = await bench();
     const control = await connect('control');
     send(messageIn.log);
@@ -84,7 +84,7 @@ describe('a dial for votes and heartbeats that hangs', () => {
     expect(losses()).toStrictEqual([]);
   });
 
-  it('is used if it is answered first, and hands over to the second one without a loss', async () => {
+  it('is used if it is answered first, and switches to the second one without a loss', async () => {
     const { first, second, send, losses } = await twoDials();
     await first.accept();
     await first.hears(3);
@@ -137,11 +137,11 @@ describe('a connection for entries or snapshots', () => {
     send(messageIn.log);
     clock.advance(2_000);
     await log.isClosed();
-    expect((await node.losesContact('raw')).reason).toMatch(/no sign of life/);
+    expect((await node.losesContact('raw')).reason).toMatch(/does not respond to pings/);
     expect(control.closed).toBe(false);
   });
 
-  it('is found dead as soon when the first message after a pause is large', async () => {
+  it('is found dead just as soon when the first message after a pause is large', async () => {
     const { clock, send, connect } = await bench();
     await connect('control');
     const snapshot = await connect('snapshot');

@@ -4,7 +4,7 @@ import type { TcpTransportOptions } from '../src/index.js';
 import { startListener, startNode } from './support/bench.js';
 import { ManualClock } from './support/manual-clock.js';
 
-it('a peer that is written to and says nothing is given up after timeoutMs', async () => {
+it('a connection to an unresponsive peer is dropped after timeoutMs', async () => {
   const clock = new ManualClock();
   const listener = await startListener();
   const { node } = await startNode({ timeoutMs: 1_000, keepAliveIntervalMs: 1e6 }, { clock, maxReconnectDelayMs: 250 });
@@ -19,7 +19,7 @@ it('a peer that is written to and says nothing is given up after timeoutMs', asy
   // Once for the bytes that were on their way, and once for the answer.
   clock.advance(500);
   clock.advance(500);
-  expect((await node.losesContact('raw')).reason).toMatch(/no sign of life/);
+  expect((await node.losesContact('raw')).reason).toMatch(/does not respond to pings/);
 });
 
 it('without multiplexing each type of message has a connection of its own', async () => {
@@ -40,7 +40,7 @@ it('without multiplexing each type of message has a connection of its own', asyn
   }
 });
 
-it('a peer that cannot be dialled is left alone for a while, unless that is turned off', async () => {
+it('the circuit opens for a peer that cannot be dialled, unless the breaker is off', async () => {
   const circuitAfterFailures = async (circuitBreakerThreshold: number): Promise<string | undefined> => {
     const gone = await startListener();
     const { address } = gone;
@@ -59,7 +59,7 @@ it('a peer that cannot be dialled is left alone for a while, unless that is turn
   expect(await circuitAfterFailures(0)).toBe('closed');
 });
 
-it('nodes with the same clusterSecret talk to each other, and to nobody else', async () => {
+it('nodes connect only to nodes with the same clusterSecret', async () => {
   const one: TcpTransportOptions = { clusterSecret: 'the one that all nodes know' };
   const other: TcpTransportOptions = { clusterSecret: 'another one, of a stranger' };
   const { node } = await startNode(one);

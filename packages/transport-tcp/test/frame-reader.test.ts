@@ -20,7 +20,7 @@ function pieces(bytes: Buffer, cuts: readonly number[]): Buffer[] {
 }
 
 describe('FrameReader', () => {
-  it('gives back every frame, however the stream is cut', () => {
+  it('returns every frame, however the stream is split', () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 200 }), { maxLength: 8 });
     fc.assert(
       fc.property(payloads, fc.array(fc.nat(2000), { maxLength: 30 }), (sent, cuts) => {
@@ -36,7 +36,7 @@ describe('FrameReader', () => {
     );
   });
 
-  it('also gives them back when nobody asked in between', () => {
+  it('also returns them when all chunks are pushed before the first read', () => {
     const stream = Buffer.concat([1, 50, 0, 3000].map((size) => encodeFrame(FrameKind.message, Buffer.alloc(size, 1))));
     const reader = new FrameReader(3000);
     for (const byte of stream) reader.push(Buffer.from([byte]));
@@ -88,7 +88,7 @@ describe('FrameReader', () => {
     ['a kind that there is not', (header) => header.writeUInt8(8, 4)],
     ['a flag that there is not', (header) => header.writeUInt8(2, 5)],
     ['reserved bytes in use', (header) => header.writeUInt16LE(1, 6)],
-  ])('refuses %s as soon as it has the header', (_what, damage) => {
+  ])('rejects %s as soon as it has the header', (_what, damage) => {
     const header = encodeFrame(FrameKind.message, new Uint8Array(100)).subarray(0, headerBytes);
     damage(header);
     const reader = new FrameReader(100);
@@ -96,7 +96,7 @@ describe('FrameReader', () => {
     expect(() => reader.next()).toThrow(malformed);
   });
 
-  it('refuses compression of anything but messages', () => {
+  it('rejects compression of anything but messages', () => {
     const reader = new FrameReader(100);
     reader.push(encodeFrame(FrameKind.handshake, Buffer.alloc(10), true));
     expect(() => reader.next()).toThrow(malformed);

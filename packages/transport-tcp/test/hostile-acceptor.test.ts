@@ -8,7 +8,7 @@ import type { RawListener, RawSocket } from './support/raw-socket.js';
 interface Dialled {
   readonly node: TestNode;
   readonly listener: RawListener;
-  /** The connection that the node has dialled to say something to `raw`. */
+  /** The connection that the node dialled to `raw`. */
   readonly raw: RawSocket;
   readonly warnings: () => string[];
 }
@@ -21,8 +21,8 @@ async function dialled(): Promise<Dialled> {
   return { node, listener, raw: await listener.connection(0), warnings: () => logger.at('warn') };
 }
 
-describe('an acceptor that is not what it seems', () => {
-  it('is told who dials, and why', async () => {
+describe('a misbehaving acceptor', () => {
+  it('receives the identity of the dialler and the purpose of the connection', async () => {
     const { node, raw } = await dialled();
     const { port } = node.transport.address();
     expect(await raw.accept()).toMatchObject({
@@ -60,7 +60,7 @@ describe('an acceptor that is not what it seems', () => {
     expect(raw.frames.map(({ kind }) => kind)).toStrictEqual([FrameKind.handshake]);
   });
 
-  it('is complained about once, however often it is dialled', async () => {
+  it('is logged once, however often it is dialled', async () => {
     const { node, listener, warnings } = await dialled();
     for (let attempt = 0; attempt < 5; attempt++) {
       const raw = await listener.connection(attempt);
@@ -72,7 +72,7 @@ describe('an acceptor that is not what it seems', () => {
     expect(warnings()).toHaveLength(1);
   });
 
-  it('is left when it says more than signs of life', async () => {
+  it('is disconnected when it sends anything but pongs', async () => {
     const { raw } = await dialled();
     await raw.accept();
     await raw.hears(2);
@@ -80,7 +80,7 @@ describe('an acceptor that is not what it seems', () => {
     await raw.isClosed();
   });
 
-  it('is left when it sends a sign of life with something in it', async () => {
+  it('is disconnected when it sends a pong with a payload', async () => {
     const { raw } = await dialled();
     await raw.accept();
     await raw.hears(2);

@@ -12,14 +12,14 @@ const greeting = encodeFrame(FrameKind.handshake, encodeHandshake(hello));
 const speech = encodeFrame(FrameKind.message, encodeMessage(heartbeat(1)));
 const valid = Buffer.concat([greeting, speech]);
 
-/** Says `bytes` on a connection of its own, says nothing more, and resolves when the node has hung up. */
+/** Sends `bytes` on a new connection, and resolves when the node has closed it. */
 async function sayAll({ node }: LoggedNode, bytes: Uint8Array): Promise<void> {
   const raw = await RawSocket.dial(node.transport.address());
   raw.socket.end(bytes);
   await raw.isClosed();
 }
 
-/** A peer is heard after all. */
+/** Checks that the node still receives from a valid peer. */
 async function stillWorks({ node }: LoggedNode): Promise<void> {
   const before = node.received.length;
   const raw = await RawSocket.greet(node.transport.address(), { nodeId: 'good' });
@@ -29,7 +29,7 @@ async function stillWorks({ node }: LoggedNode): Promise<void> {
   raw.destroy();
 }
 
-describe('malformed frames: a dialler that is not what it seems', () => {
+describe('malformed frames: a misbehaving dialler', () => {
   it('cannot harm the node with random bytes', async () => {
     const target = await startNode();
     const bytes = fc.uint8Array({ minLength: 1, maxLength: 3000 });
@@ -52,14 +52,14 @@ describe('malformed frames: a dialler that is not what it seems', () => {
     await stillWorks(target);
   });
 
-  it('is heard up to the frame that is cut off', async () => {
+  it('has its messages delivered up to the truncated frame', async () => {
     const target = await startNode();
     for (let length = 0; length < valid.length; length++) await sayAll(target, valid.subarray(0, length));
     expect(target.node.received).toStrictEqual([]);
     await stillWorks(target);
   });
 
-  it('is never heard when a byte was changed on the way', async () => {
+  it('has no message delivered in which a byte was changed', async () => {
     const target = await startNode();
     for (let at = 0; at < valid.length; at++) {
       const damaged = Buffer.from(valid);
@@ -72,7 +72,7 @@ describe('malformed frames: a dialler that is not what it seems', () => {
 
   it.each<[string, Buffer, RegExp]>([
     ['a message before the handshake', speech, /did not begin with a handshake/],
-    ['a second handshake', Buffer.concat([greeting, greeting]), /no frame of kind 1/],
+    ['a second handshake', Buffer.concat([greeting, greeting]), /unexpected frame of kind 1/],
     [
       'an answer to what it was not asked',
       Buffer.concat([greeting, encodeFrame(FrameKind.pong, Buffer.alloc(0))]),
@@ -90,21 +90,21 @@ describe('malformed frames: a dialler that is not what it seems', () => {
       Buffer.concat([greeting, Buffer.from([1, 0, 64, 0, 3, 0, 0, 0, 0, 0, 0, 0])]),
       /more than 4194304/,
     ],
-  ])('is hung up on for %s, with the reason logged once', async (_what, bytes, reason) => {
+  ])('is disconnected for %s, with the reason logged once', async (_what, bytes, reason) => {
     const target = await startNode();
     await sayAll(target, bytes);
     expect(target.logger.at('warn')).toStrictEqual([expect.stringMatching(reason)]);
     await stillWorks(target);
   });
 
-  it('is told why it is refused', async () => {
+  it('gets the reason for its rejection', async () => {
     const { node } = await startNode();
     const raw = await RawSocket.greet(node.transport.address(), { clusterId: 'another' });
     expect(await raw.answer()).toMatchObject({ clusterId: 'test', nodeId: 'node', refusal: { reason: 'cluster' } });
     await raw.isClosed();
   });
 
-  it('may say messages of a type that this version does not know', async () => {
+  it('may send messages of an unknown type', async () => {
     const { node, logger } = await startNode();
     const raw = await RawSocket.greet(node.transport.address());
     await raw.answer();
@@ -116,7 +116,7 @@ describe('malformed frames: a dialler that is not what it seems', () => {
     raw.destroy();
   });
 
-  it('gets signs of life, and not more of them than it reads', async () => {
+  it('gets pongs, but only as many as it reads', async () => {
     const { node, logger } = await startNode();
     const raw = await RawSocket.greet(node.transport.address());
     raw.say(FrameKind.ping);
@@ -131,7 +131,7 @@ describe('malformed frames: a dialler that is not what it seems', () => {
 });
 
 describe('two connections of one peer in one lane', () => {
-  it('the newer one takes the place of the older one, of which the rest is still read', async () => {
+  it('the newer one replaces the older one, whose remaining data is still read', async () => {
     const clock = new ManualClock();
     const { node } = await startNode({ connectionTimeoutMs: 5_000 }, { clock });
     const older = await RawSocket.greet(node.transport.address());

@@ -43,7 +43,7 @@ describe('multiplexing', () => {
 describe('the circuit to a peer', () => {
   const options = { circuitBreaker: { circuitBreakerThreshold: 2, circuitBreakerTimeoutMs: 3_600_000 } };
 
-  it('holds back entries and snapshots, never votes and heartbeats, closes when those get through, and says so', async () => {
+  it('pauses entries and snapshots but never votes and heartbeats, closes when those get through, and logs it', async () => {
     const { node, logger } = await startNode(options, { maxReconnectDelayMs: 1 });
     const listener = await startListener();
     const { port } = listener.address;
@@ -55,11 +55,11 @@ describe('the circuit to a peer', () => {
       node.transport.send('b', sampleMessages.appendResponse);
       await node.until(() => node.reachability.length > known, 'the loss');
     }
-    expect(logger.at('warn').join()).toMatch(/held back/);
+    expect(logger.at('warn').join()).toMatch(/are paused/);
     const peer = await startNode({ port }, { nodeId: 'b' });
     await node.sendUntilReceived(peer.node, heartbeat(1));
     expect(circuit()).toBe('closed');
-    expect(logger.at('info').join()).toMatch(/sent again/);
+    expect(logger.at('info').join()).toMatch(/circuit closed/);
     await node.sendUntilReceived(peer.node, sampleMessages.appendResponse);
   });
 });
@@ -81,7 +81,7 @@ it('the circuit to a peer holds nothing back while heartbeats get through', asyn
   }
 });
 
-describe('figures', () => {
+describe('statistics', () => {
   it('count messages and bytes by type, and connections by peer', async () => {
     const listener = await startListener();
     const { node } = await startNode();

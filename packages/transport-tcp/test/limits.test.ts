@@ -9,7 +9,7 @@ import { ManualClock } from './support/manual-clock.js';
 import { RawSocket } from './support/raw-socket.js';
 
 describe('maxConnections', () => {
-  it('200 connections of strangers keep no peer out, and are logged once', async () => {
+  it('200 unidentified connections keep no peer out, and are logged once', async () => {
     const { node, logger } = await startNode({ maxConnections: 100 });
     const strangers = await Promise.all(Array.from({ length: 200 }, () => RawSocket.dial(node.transport.address())));
     const peer = await RawSocket.greet(node.transport.address(), { nodeId: 'good' });
@@ -18,11 +18,11 @@ describe('maxConnections', () => {
     await node.receives(1);
     await Promise.all(strangers.slice(0, 100).map((stranger) => stranger.isClosed()));
     expect(strangers.filter(({ closed }) => !closed).length).toBeLessThanOrEqual(100);
-    expect(logger.at('warn')).toStrictEqual([expect.stringMatching(/have not said who they are/)]);
+    expect(logger.at('warn')).toStrictEqual([expect.stringMatching(/have not completed a handshake/)]);
     for (const raw of [...strangers, peer]) raw.destroy();
   });
 
-  it('peers over the limit are refused and told so, those within it are kept', async () => {
+  it('peers over the limit are rejected with the reason, and the others are kept', async () => {
     const { node, logger } = await startNode({ maxConnections: 3 });
     const peers: RawSocket[] = [];
     for (let i = 0; i < 3; i++) {
@@ -53,8 +53,8 @@ describe('maxConnections', () => {
   });
 });
 
-describe('the bytes of strangers', () => {
-  it('are few at a time, and as many as somebody likes over the days', async () => {
+describe('the bytes of unidentified connections', () => {
+  it('are limited in rate, not in total', async () => {
     const clock = new ManualClock();
     const context = { clock, logger: new RecordingLogger() } as unknown as TransportContext;
     const settings = { host: '127.0.0.1', port: 0, maxConnections: 9 } as TransportSettings;
@@ -122,7 +122,7 @@ describe('maxQueueBytes', () => {
     const { node } = await startNode({ maxMessageBytes: 65_536, maxQueueBytes: 65_536 });
     node.transport.addPeer({ id: 'raw', ...listener.address });
     for (let round = 1; round <= 10; round++) node.transport.send('raw', snapshotChunk(round, 30_000));
-    expect((await node.losesContact('raw')).reason).toMatch(/bytes wait for it already/);
+    expect((await node.losesContact('raw')).reason).toMatch(/send queue is full/);
     const connections = [await listener.connection(0), await listener.connection(1)];
     const hellos = await Promise.all(connections.map((raw) => raw.accept()));
     const bulk = connections[hellos.findIndex(({ lane }) => lane === 'snapshot')]!;

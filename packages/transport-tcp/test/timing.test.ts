@@ -31,7 +31,7 @@ async function connected({ node, listener }: Bench, index = 0): Promise<RawSocke
 }
 
 describe('handshakes', () => {
-  it('a dialler that says nothing is hung up on after connectionTimeoutMs', async () => {
+  it('a silent dialler is disconnected after connectionTimeoutMs', async () => {
     const { clock, node } = await bench({ connectionTimeoutMs: 5_000 });
     const raw = await RawSocket.dial(node.transport.address());
     // Connections are accepted in order: once the second one is answered, the first one is known.
@@ -43,7 +43,7 @@ describe('handshakes', () => {
     second.destroy();
   });
 
-  it('an acceptor that says nothing is given up after connectionTimeoutMs, and sooner for votes and heartbeats', async () => {
+  it('a dial to a silent acceptor fails after connectionTimeoutMs, and sooner for votes and heartbeats', async () => {
     for (const [limitMs, message] of [
       [5_000, sampleMessages.snapshotRequest],
       [2_000, heartbeat(1)],
@@ -62,7 +62,7 @@ describe('handshakes', () => {
 });
 
 describe('idle connections', () => {
-  it('an outgoing one is closed without a loss, and opened again when there is something to say', async () => {
+  it('an outgoing one is closed without a loss, and reopened for the next message', async () => {
     const both = await bench({ idleTimeoutMs: 60_000, keepAlive: false });
     const raw = await connected(both);
     both.clock.advance(40_000);
@@ -84,7 +84,7 @@ describe('idle connections', () => {
     await raw.isClosed();
   });
 
-  it('signs of life keep an incoming one open', async () => {
+  it('pings keep an incoming one open', async () => {
     const { clock, node } = await bench({ idleTimeoutMs: 60_000 });
     const raw = await RawSocket.greet(node.transport.address());
     await raw.answer();
@@ -105,8 +105,8 @@ describe('idle connections', () => {
   });
 });
 
-describe('signs of life', () => {
-  it('are asked for again and again', async () => {
+describe('pongs', () => {
+  it('are requested periodically', async () => {
     const both = await bench({ keepAliveIntervalMs: 30_000, keepAliveTimeoutMs: 10_000, idleTimeoutMs: 0 });
     const raw = await connected(both);
     for (let i = 0; i < 3; i++) {
@@ -127,10 +127,10 @@ describe('signs of life', () => {
     await raw.hears(3);
     both.clock.advance(10_000);
     await raw.isClosed();
-    expect((await both.node.losesContact('raw')).reason).toMatch(/no sign of life/);
+    expect((await both.node.losesContact('raw')).reason).toMatch(/does not respond to pings/);
   });
 
-  it('are awaited as long as while messages are sent, once one is', async () => {
+  it('get the shorter timeout once a message is sent', async () => {
     const both = await bench({ keepAliveIntervalMs: 30_000, keepAliveTimeoutMs: 10_000 });
     const raw = await connected(both);
     both.clock.advance(30_000);
@@ -159,7 +159,7 @@ describe('signs of life', () => {
     await raw.hears(2 + 24);
   });
 
-  it('are not asked for without keepAlive', async () => {
+  it('are not requested without keepAlive', async () => {
     const both = await bench({ keepAlive: false, idleTimeoutMs: 0 });
     const raw = await connected(both);
     both.clock.advance(1e6);
@@ -169,8 +169,8 @@ describe('signs of life', () => {
   });
 });
 
-describe('a connection that takes the place of another', () => {
-  it('carries on once everything on the old one was read', async () => {
+describe('a replacement connection', () => {
+  it('takes over once everything on the old one was read', async () => {
     const both = await bench();
     const raw = await connected(both);
     raw.say(FrameKind.renew);
@@ -185,7 +185,7 @@ describe('a connection that takes the place of another', () => {
     expect(both.node.reachability.every(({ reachable }) => reachable)).toBe(true);
   });
 
-  it('carries on after a loss that is reported when the old one ends before', async () => {
+  it('takes over and reports a loss when the old one ends early', async () => {
     const both = await bench();
     const raw = await connected(both);
     raw.say(FrameKind.renew);
@@ -198,7 +198,7 @@ describe('a connection that takes the place of another', () => {
     await heir.hears(2);
   });
 
-  it('does not wait long for an old one that is dead where votes and heartbeats are concerned', async () => {
+  it('does not wait long for a dead old one in the control lane', async () => {
     const both = await bench({ timeoutMs: 10_000 });
     const raw = await connected(both);
     raw.say(FrameKind.renew);
@@ -225,7 +225,7 @@ describe('a connection that takes the place of another', () => {
 });
 
 describe('dialling again', () => {
-  it('follows a failure within maxReconnectDelayMs when there is something to say', async () => {
+  it('follows a failure within maxReconnectDelayMs when there are messages to send', async () => {
     const { clock, node, listener } = await bench();
     for (let attempt = 0; attempt < 8; attempt++) {
       node.transport.send('raw', heartbeat(attempt));
@@ -239,7 +239,7 @@ describe('dialling again', () => {
     await listener.connection(8);
   });
 
-  it('does not happen for a peer that there is nothing to say to', async () => {
+  it('does not happen for a peer without messages to send', async () => {
     const { clock, node, listener } = await bench();
     node.transport.send('raw', heartbeat(1));
     const raw = await listener.connection(0);
@@ -260,7 +260,7 @@ describe('dialling again', () => {
     await both.listener.connection(1);
   });
 
-  it('follows at once when the peer dials out of another process', async () => {
+  it('follows at once when the restarted peer dials', async () => {
     const both = await bench();
     const old = await connected(both);
     const dialler = await RawSocket.greet(both.node.transport.address(), { session: 'another' });

@@ -30,12 +30,12 @@ describe('options', () => {
     [{ port: 70_000 }, /port = 70000/],
     [{ advertisePort: 0 }, /advertisePort = 0/],
     [{ maxMessageBytes: 10 }, /maxMessageBytes = 10/],
-    [{ maxQueueBytes: 1_000_000 }, /maxQueueBytes = 1000000, which is no integer from 4194304/],
+    [{ maxQueueBytes: 1_000_000 }, /maxQueueBytes = 1000000, which is not an integer from 4194304/],
     [{ keepAliveTimeoutMs: 0 }, /keepAliveTimeoutMs = 0/],
     [{ compression: { level: 10 } }, /compression.level = 10/],
     [{ host: '' }, /an empty host/],
     [{ port: 1.5, maxConnections: 0 }, /port = 1.5.*maxConnections = 0/],
-  ])('%j are refused', (options, message) => {
+  ])('%j are rejected', (options, message) => {
     expect(() => tcpTransport(options)).toThrow(coded('RAFT_INVALID_CONFIG', message));
   });
 
@@ -66,7 +66,7 @@ describe('start', () => {
     await transport.stop();
   });
 
-  it('is refused a second time, and after a stop', async () => {
+  it('is rejected a second time, and after a stop', async () => {
     const transport = tcpTransport({ host: '127.0.0.1', port: 0 });
     await transport.start(context);
     await expect(transport.start(context)).rejects.toThrow(coded('RAFT_ALREADY_STARTED'));
@@ -96,7 +96,7 @@ describe('the address', () => {
     (await RawSocket.dial(node.transport.address())).destroy();
   });
 
-  it('that a node states, listening everywhere, is the one that its connections come from', async () => {
+  it('that a node on a wildcard advertises is the source address of its connections', async () => {
     const listener = await startListener();
     const { node } = await startNode({ host: '0.0.0.0' });
     node.transport.addPeer({ id: 'raw', ...listener.address });
@@ -152,7 +152,7 @@ describe('a peer that cannot be dialled', () => {
 });
 
 describe('a peer without a configured address', () => {
-  it('is reported when it hangs up while it is being talked to', async () => {
+  it('is reported when it disconnects while messages are sent to it', async () => {
     const a = await startNode({}, { nodeId: 'a' });
     const b = await startNode({}, { nodeId: 'b' });
     b.node.knows(a.node);
@@ -163,7 +163,7 @@ describe('a peer without a configured address', () => {
     a.node.transport.send('b', heartbeat(3));
   });
 
-  it('is followed to the address that it states last', async () => {
+  it('is dialled at the address that it advertised last', async () => {
     const { node } = await startNode();
     const [before, after] = [await startListener(), await startListener()];
     const first = await RawSocket.greet(node.transport.address(), before.address);
@@ -215,7 +215,7 @@ function handles(): number {
   return process.getActiveResourcesInfo().filter((name) => /TCP|Server/i.test(name)).length;
 }
 
-it('tells which certificate the node shows now, for the check of its expiry', () => {
+it('reports the current certificate, for the expiry check', () => {
   let current = { cert: 'first', key: 'key' };
   const credentials = {
     get current() {

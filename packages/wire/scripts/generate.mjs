@@ -27,8 +27,8 @@ export async function generate() {
 }
 
 /**
- * protobufjs keeps generated classes in a registry of the process, where two versions of this package would overwrite
- * each other, and makes absent 64-bit fields `Long` objects, where this package reads and writes numbers.
+ * Removes global state. protobufjs keeps generated classes in a process-wide table, where two versions of this package
+ * would overwrite each other. It also defaults 64-bit fields to `Long` objects, but this package uses numbers.
  * @param {string} code
  */
 function withoutGlobals(code) {

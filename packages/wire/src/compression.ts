@@ -2,7 +2,7 @@ import { promisify } from 'node:util';
 import { deflate, inflate } from 'node:zlib';
 import { malformed } from './malformed.js';
 
-/** What a node states in its handshake when it can read compressed messages. */
+/** The handshake feature of a node that can read compressed messages. */
 export const deflateFeature = 'deflate';
 
 const deflateInPool = promisify<Uint8Array, { level: number }, Buffer>(deflate);
@@ -18,8 +18,8 @@ export function compressMessage(bytes: Uint8Array, level: number): Promise<Buffe
 }
 
 /**
- * The reverse. Rejects with `RAFT_CONNECTION_FAILED` when the bytes are damaged or would become more than `maxBytes`,
- * without ever holding more than that.
+ * Decompresses a message. Rejects with `RAFT_CONNECTION_FAILED` if the bytes are corrupt or would exceed `maxBytes`.
+ * Never buffers more than `maxBytes`.
  */
 export async function decompressMessage(bytes: Uint8Array, maxBytes: number): Promise<Buffer> {
   try {

@@ -9,8 +9,8 @@ export interface MessageEncoderOptions {
 }
 
 /**
- * An `encodeMessage` that remembers the last message: a leader hands the same object to each of its followers in turn,
- * and it is encoded once. Messages are immutable, and so is what is returned. One for each transport.
+ * An `encodeMessage` that caches the last message, so a message that a leader sends to every follower is encoded once.
+ * Messages and the returned buffers are immutable. Create one per transport.
  */
 export function messageEncoder(options: MessageEncoderOptions = {}): (message: Message) => Buffer {
   const { headroom = 0, seal } = options;

@@ -5,7 +5,7 @@ import { codecs } from './messages/codecs.js';
 import { WireReader } from './reader.js';
 import { WireWriter } from './writer.js';
 
-/** Each codec is handed only messages of its own type: looked up by that type, or read by itself. */
+/** Safe because each codec only receives messages of its own type. */
 type AnyCodec = MessageCodec<Message>;
 
 const codecsByField: readonly (AnyCodec | undefined)[] = byField();
@@ -23,7 +23,7 @@ export function encodeMessage(message: Message, headroom = 0): Buffer {
   try {
     codec.check(message);
   } catch (error) {
-    throw RaftError.internal(`a ${message.type} that no node would accept: ${(error as Error).message}`);
+    throw RaftError.internal(`cannot encode an invalid ${message.type}: ${(error as Error).message}`);
   }
   const writer = new WireWriter(headroom, codec.sizeHint(message));
   codec.write(message, writer);
@@ -31,10 +31,11 @@ export function encodeMessage(message: Message, headroom = 0): Buffer {
 }
 
 /**
- * Decodes an `Envelope` of raft.proto. Bytes of the message are views into `bytes`, which must not change afterwards.
+ * Decodes an `Envelope` of raft.proto. Byte fields of the message are views into `bytes`, which must not change
+ * afterwards.
  *
- * Undefined when the envelope holds a type of message that this version does not know: to be ignored. Throws
- * `RAFT_CONNECTION_FAILED`, and nothing else, when the bytes are not what a correct node sends.
+ * Returns undefined for a message type unknown to this version; ignore such a message. Throws only
+ * `RAFT_CONNECTION_FAILED`, if the bytes are malformed.
  */
 export function decodeMessage(bytes: Uint8Array): Message | undefined {
   try {
@@ -54,7 +55,7 @@ function readEnvelope(reader: WireReader): Message | undefined {
       reader.skipType(tag & 7, 0, tag >>> 3);
       continue;
     }
-    if ((tag & 7) !== lengthDelimited || message !== undefined) throw new Error('its envelope is damaged');
+    if ((tag & 7) !== lengthDelimited || message !== undefined) throw new Error('its envelope is corrupt');
     message = codec.read(reader, reader.size());
     codec.check(message);
   }

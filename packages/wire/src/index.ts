@@ -16,6 +16,13 @@ export {
   supportedVersions,
   type VersionRange,
 } from './handshake/handshake.js';
-export { checkHandshake, checkReply, type LocalNode, refusalError, type Verdict } from './handshake/rules.js';
+export {
+  checkHandshake,
+  checkReply,
+  type HandshakeResult,
+  type LocalNode,
+  refusalError,
+  type Verdict,
+} from './handshake/rules.js';
 export { wireLimits } from './limits.js';
 export { protoFile } from './proto-file.js';

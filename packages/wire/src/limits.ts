@@ -1,6 +1,6 @@
 /**
- * What a receiver accepts at most, besides the size of the whole message. A sender that stays within its own options
- * never comes near; encoding refuses more as well, so that a node cannot say what its peers would hang up on.
+ * The receiver's limits, in addition to the message size. A sender within its own options stays far below them. The
+ * encoder enforces them too, so a node never sends a message that makes its peer disconnect.
  */
 export const wireLimits = Object.freeze({
   /** Characters of a node id; the characters are `A-Z a-z 0-9 . _ -`. */
@@ -26,7 +26,7 @@ export const wireLimits = Object.freeze({
   featureLength: 64,
   /** Characters of the channel of a handshake. */
   channelLength: 64,
-  /** Bytes of an encoded handshake or of its answer. */
+  /** Bytes of an encoded handshake or handshake reply. */
   handshakeBytes: 16_384,
 });
 

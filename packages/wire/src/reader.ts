@@ -5,10 +5,10 @@ import { maxFields } from './limits.js';
 type Reader = InstanceType<typeof protobuf.BufferReader>;
 
 /**
- * Reads what may be hostile, without copying: byte fields are views into the buffer.
+ * Reads untrusted input without copying: byte fields are views into the buffer.
  *
- * protobufjs would make every 64-bit number an object; here it is a plain number, and one that is not a safe integer is
- * refused. The number of fields is bounded.
+ * Unlike protobufjs, it returns 64-bit integers as plain numbers and rejects unsafe integers. The number of fields is
+ * bounded.
  */
 export class WireReader extends protobuf.BufferReader {
   private fieldsLeft = maxFields;
@@ -33,7 +33,7 @@ export class WireReader extends protobuf.BufferReader {
     let value = 0;
     // A safe integer has 53 bits, so at most eight groups of seven.
     for (let scale = 1; scale < 2 ** 56; scale *= 128) {
-      if (pos >= len) throw new Error('a number ends past it');
+      if (pos >= len) throw new Error('a number is truncated');
       const byte = buf[pos++]!;
       value += (byte & 127) * scale;
       if (byte < 128) {

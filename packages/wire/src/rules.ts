@@ -1,8 +1,8 @@
 import { wireLimits } from './limits.js';
 
 /*
- * What every value must be, on its way out as on its way in. Each throws a plain error that names the field; the codec
- * knows whose fault it was.
+ * Field validators, used for both encoding and decoding. Each throws a plain error that names the field; the codec
+ * wraps it in the right error code.
  */
 
 const nodeIdPattern = /^[A-Za-z0-9._-]+$/;
@@ -19,7 +19,7 @@ export function requireFinite(value: number, field: string): void {
   if (!Number.isFinite(value)) throw new Error(`${field} is ${value}`);
 }
 
-/** A length of time in milliseconds. */
+/** A duration in milliseconds. */
 export function requireDuration(value: number, field: string): void {
   if (!Number.isFinite(value) || value < 0) throw new Error(`${field} is ${value}`);
 }
@@ -36,7 +36,8 @@ export function requireText(value: string, field: string, max = Number.MAX_SAFE_
 }
 
 export function requireTrace(value: string, field: string): void {
-  if (value.length > wireLimits.traceLength || !printable.test(value)) throw new Error(`${field} is no trace context`);
+  if (value.length > wireLimits.traceLength || !printable.test(value))
+    throw new Error(`${field} is not a valid trace context`);
 }
 
 export function requireCount(count: number, field: string, max: number): void {

@@ -9,11 +9,9 @@ import {
 } from '@raft/core';
 import fc, { type Arbitrary } from 'fast-check';
 
-/*
- * Every value that a correct node may say, with the edges favoured as fast-check does.
- */
+/* Generators of valid messages, biased towards edge values. */
 
-/** Objects as code writes them. */
+/** Plain objects with the default prototype. */
 const record = <T>(model: { [K in keyof T]: Arbitrary<T[K]> }) => fc.record<T>(model, { noNullPrototype: true });
 
 const integer = fc.maxSafeNat();

@@ -5,7 +5,7 @@ import { compressMessage, decompressMessage } from '../src/index.js';
 const refused = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED' });
 
 describe('compression', () => {
-  it('gives back what was compressed', async () => {
+  it('round-trips a message', async () => {
     const bytes = Buffer.from('raft '.repeat(10_000));
     const small = await compressMessage(bytes, 6);
     expect(small.length).toBeLessThan(bytes.length / 20);
@@ -17,7 +17,7 @@ describe('compression', () => {
     await expect(decompressMessage(bomb, 1024 * 1024)).rejects.toThrow(refused);
   });
 
-  it('refuses damaged bytes', async () => {
+  it('rejects corrupt bytes', async () => {
     await expect(decompressMessage(Buffer.from('not compressed'), 100)).rejects.toThrow(refused);
   });
 });

@@ -55,7 +55,7 @@ const identity = { features, clusterId: name, nodeId, incarnation: name, session
 const u32 = fc.nat(0xffff_ffff);
 
 describe('the codec of handshakes', () => {
-  it('gives back every handshake as it was', () => {
+  it('round-trips every handshake', () => {
     const handshakes = record({
       ...identity,
       versions: record({ min: u32, max: u32 }),
@@ -72,7 +72,7 @@ describe('the codec of handshakes', () => {
     );
   });
 
-  it('gives back every answer as it was', () => {
+  it('round-trips every reply', () => {
     const reason = fc.constantFrom('version', 'cluster', 'target', 'identity', 'limit', 'authentication', 'other');
     const refusal = fc.option(record({ reason, message: name }));
     const replies = record({ ...identity, version: u32, refusal });
@@ -83,7 +83,7 @@ describe('the codec of handshakes', () => {
     );
   });
 
-  it('takes a reason that a newer node made up for a refusal all the same', () => {
+  it('treats an unknown reason from a newer node as a rejection', () => {
     const wire = { clusterId: 'orders', nodeId: 'node-2', refusal: { reason: 77 as never, message: 'full moon' } };
     const bytes = raft.v1.HandshakeReply.encode(wire).finish();
     expect(decodeHandshakeReply(bytes).refusal).toStrictEqual({ reason: 'other', message: 'full moon' });
@@ -97,7 +97,7 @@ describe('the codec of handshakes', () => {
     ['an impossible port', { clusterId: 'c', nodeId: 'a', targetId: 'b', lane: 1, port: 65_536 }],
     ['too many features', { clusterId: 'c', nodeId: 'a', targetId: 'b', lane: 1, features: Array(65).fill('f') }],
     ['too many bytes', { clusterId: 'c', nodeId: 'a', targetId: 'b', lane: 1, session: 's'.repeat(20_000) }],
-  ])('refuses a handshake with %s', (_what, wire) => {
+  ])('rejects a handshake with %s', (_what, wire) => {
     const bytes = raft.v1.Handshake.encode(wire).finish();
     expect(() => decodeHandshake(bytes)).toThrow(expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED' }));
   });
@@ -108,7 +108,7 @@ describe('checkHandshake', () => {
     expect(checkHandshake(hello, local)).toStrictEqual({ accepted: true, version: 2 });
   });
 
-  it('speaks the version of this package when nothing else is said', () => {
+  it('uses the version of this package by default', () => {
     const { clusterId, nodeId } = local;
     expect(checkHandshake(hello, { clusterId, nodeId })).toStrictEqual({ accepted: true, version: 1 });
   });
@@ -119,13 +119,13 @@ describe('checkHandshake', () => {
     ['another cluster', { clusterId: 'payments' }, 'cluster'],
     ['one that looks for another node', { targetId: 'node-3' }, 'target'],
     ['one that bears our own id', { nodeId: 'node-2' }, 'identity'],
-  ])('refuses %s', (_what, change, reason) => {
+  ])('rejects %s', (_what, change, reason) => {
     expect(checkHandshake({ ...hello, ...change }, local)).toMatchObject({ accepted: false, refusal: { reason } });
   });
 });
 
 describe('checkReply', () => {
-  it('accepts the node that was meant', () => {
+  it('accepts the expected node', () => {
     expect(checkReply(reply, hello)).toStrictEqual({ accepted: true, version: 2 });
   });
 
@@ -134,7 +134,7 @@ describe('checkReply', () => {
     ['another cluster', { clusterId: 'payments' }, 'cluster'],
     ['another node', { nodeId: 'node-3' }, 'target'],
     ['what the other side refused', { refusal: { reason: 'limit', message: 'full' } }, 'limit'],
-  ])('refuses %s', (_what, change, reason) => {
+  ])('rejects %s', (_what, change, reason) => {
     expect(checkReply({ ...reply, ...change }, hello)).toMatchObject({ accepted: false, refusal: { reason } });
   });
 });
@@ -150,7 +150,7 @@ describe('refusalError', () => {
     ['other', 'RAFT_CONNECTION_FAILED', false],
   ])('%s is %s', (reason, code, fatal) => {
     const error = refusalError({ reason, message: 'why' });
-    expect(error).toMatchObject({ code, message: 'the handshake was refused: why' });
+    expect(error).toMatchObject({ code, message: 'the handshake was rejected: why' });
     expect(isFatal(error)).toBe(fatal);
   });
 });

@@ -7,7 +7,7 @@ import { anyMessage } from './arbitraries.js';
 
 const decoders = { decodeMessage, decodeHandshake, decodeHandshakeReply };
 
-/** Whatever the bytes are: a value, or the one error that says that they are bad. */
+/** Decoding any bytes must return a value or throw `RAFT_CONNECTION_FAILED`. */
 function expectOrderly(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array): void {
   try {
     decode(bytes);
@@ -25,14 +25,14 @@ function envelope(body: Parameters<typeof raft.v1.Envelope.encode>[0]): Uint8Arr
 const malformed = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED', details: { malformed: true } });
 
 describe('hostile bytes', () => {
-  it.each(Object.entries(decoders))('%s throws nothing but the one error on random bytes', (_name, decode) => {
+  it.each(Object.entries(decoders))('%s throws only RAFT_CONNECTION_FAILED on random bytes', (_name, decode) => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => expectOrderly(decode, bytes)),
       { numRuns: 2000 },
     );
   });
 
-  it('a valid message with some bytes changed is another message or the one error', () => {
+  it('a message with changed bytes decodes to another message or throws RAFT_CONNECTION_FAILED', () => {
     const change = fc.record({ at: fc.nat(), to: fc.nat(255) });
     fc.assert(
       fc.property(anyMessage, fc.array(change, { minLength: 1, maxLength: 5 }), (message, changes) => {
@@ -44,7 +44,7 @@ describe('hostile bytes', () => {
     );
   });
 
-  it('a truncated message is a shorter message or the one error', () => {
+  it('a truncated message decodes to a shorter message or throws RAFT_CONNECTION_FAILED', () => {
     fc.assert(
       fc.property(anyMessage, fc.nat(), (message, cut) => {
         const bytes = encodeMessage(message);
@@ -81,11 +81,11 @@ describe('hostile bytes', () => {
     ['a command with a trace of control characters', envelope({ proposeRequest: { commands: [{ trace: '\n' }] } })],
     ['a method that is too long', envelope({ callRequest: { method: 'm'.repeat(wireLimits.methodLength + 1) } })],
     ['an empty entry block', envelope({ appendRequest: { blocks: [new Uint8Array()] } })],
-  ])('%s is refused', (_what, bytes) => {
+  ])('%s is rejected', (_what, bytes) => {
     expect(() => decodeMessage(bytes)).toThrow(malformed);
   });
 
-  it('text that is not UTF-8 is refused', () => {
+  it('text that is not UTF-8 is rejected', () => {
     const body = Buffer.from([0x1a, 2, 0xc3, 0x28]);
     const bytes = Buffer.concat([Buffer.from([(14 << 3) | 2, body.length]), body]);
     expect(() => decodeMessage(bytes)).toThrow(malformed);
@@ -99,7 +99,7 @@ describe('hostile bytes', () => {
     expect(() => decodeMessage(bytes)).toThrow(/more than \d+ fields/);
   });
 
-  it('groups nested without end are refused, not followed', () => {
+  it('endlessly nested groups are rejected', () => {
     expect(() => decodeMessage(Buffer.alloc(1_000_000, (20 << 3) | 3))).toThrow(malformed);
   });
 });

@@ -17,7 +17,7 @@ function append(blocks: readonly EntryBlock[], term = 5): Message {
 }
 
 describe('every type of message', () => {
-  it.each(Object.entries(messages))('%s comes back as it was', (_type, arbitrary) => {
+  it.each(Object.entries(messages))('%s round-trips', (_type, arbitrary) => {
     fc.assert(
       fc.property(arbitrary, (message: Message) => {
         expect(decodeMessage(encodeMessage(message))).toStrictEqual(message);
@@ -74,7 +74,7 @@ describe('encodeMessage', () => {
         commands: Array(wireLimits.commands + 1).fill({ data: [], trace: '' }),
       },
     ],
-  ])('refuses %s', (_what, message) => {
+  ])('rejects %s', (_what, message) => {
     expect(() => encodeMessage(message)).toThrow(expect.objectContaining({ code: 'RAFT_INTERNAL' }));
   });
 });
@@ -104,7 +104,7 @@ describe('decodeMessage', () => {
     expect(decodeMessage(Uint8Array.from(encodeMessage(heartbeat)))).toStrictEqual(heartbeat);
   });
 
-  it('mixed versions: answers undefined for a type of message that this version does not know', () => {
+  it('mixed versions: returns undefined for an unknown message type', () => {
     const unknownField = Buffer.from([((99 << 3) & 0x7f) | 2 | 0x80, 99 >> 4, 3, 1, 2, 3]);
     expect(decodeMessage(unknownField)).toBeUndefined();
   });

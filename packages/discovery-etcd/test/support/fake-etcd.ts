@@ -1,7 +1,7 @@
 import { createServer, type Http2Session, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 
-/** Answers to the question who is registered; everything else is left without one. */
+/** Responds to a range request. Other requests get no response. */
 export type Answer = (stream: ServerHttp2Stream) => void;
 
 /** A field of a protobuf message that holds bytes; up to 127 of them. */
@@ -28,7 +28,7 @@ export const sense = message(
   Buffer.concat([field(1, revision), field(2, Buffer.concat([field(1, Buffer.from('/a')), field(5, value)]))]),
 );
 
-/** Something that speaks gRPC, and says what a test wants. */
+/** A gRPC server with scripted responses. */
 export async function fakeEtcd(answer: Answer) {
   const server = createServer();
   const sessions = new Set<Http2Session>();

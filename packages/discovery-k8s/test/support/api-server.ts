@@ -33,8 +33,8 @@ export interface Pod {
 }
 
 /**
- * As much of a Kubernetes API server as lists and watches of EndpointSlices need, over HTTPS and with a token: resource
- * versions, chunked watches, bookmarks, and 410 for versions that it has forgotten.
+ * A fake Kubernetes API server for listing and watching EndpointSlices over HTTPS with a token. Supports resource
+ * versions, chunked watches, bookmarks, and 410 for expired versions.
  */
 export class ApiServer {
   readonly folder = mkdtempSync(join(tmpdir(), 'raft-k8s-'));
@@ -73,7 +73,7 @@ export class ApiServer {
     writeFileSync(this.kubeconfig, JSON.stringify(config));
   }
 
-  /** The pods behind the service, as the endpoint controller would write them down. */
+  /** Sets the service's pods, as the endpoint controller would. */
   serve(service: string, pods: readonly Pod[], port = 7_000): void {
     const name = `${service}-abc`;
     const type = this.slices.has(name) ? 'MODIFIED' : 'ADDED';
@@ -95,14 +95,14 @@ export class ApiServer {
         return { addresses: [ip], conditions: { ready: false }, targetRef: { kind: 'Pod', name: pod } };
       }),
     };
-    // As a real one says it, whatever the types promise.
+    // A real server sends null here, despite the types.
     if (pods.length === 0) Object.assign(object, { endpoints: null, ports: null });
     this.slices.set(name, object);
     this.changes.push({ version: ++this.version, type, object });
     for (const wake of [...this.watches]) wake();
   }
 
-  /** From now on watches from before are refused, as after a compaction. */
+  /** Rejects watches from earlier versions, as after a compaction. */
   forget(): void {
     this.forgotten = ++this.version;
   }

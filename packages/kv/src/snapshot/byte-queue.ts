@@ -1,4 +1,4 @@
-/** Bytes that arrive in pieces and are taken in other pieces. Each is copied at most once. */
+/** A queue of bytes that can be read in different sizes than it was written. Each byte is copied at most once. */
 export class ByteQueue {
   #chunks: Uint8Array[] = [];
   #length = 0;
@@ -23,7 +23,7 @@ export class ByteQueue {
     return all.subarray(0, count);
   }
 
-  /** The next four bytes as an integer; there must be as many. */
+  /** The next four bytes as an integer. Four bytes must be available. */
   peekU32(): number {
     const first = this.#chunks[0];
     if (first !== undefined && first.length >= 4) return asBuffer(first).readUInt32LE(0);
@@ -39,7 +39,7 @@ export class ByteQueue {
   }
 }
 
-/** The same memory. */
+/** Wraps without copying. */
 function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

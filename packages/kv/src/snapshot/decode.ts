@@ -12,7 +12,7 @@ export interface KvContent {
   readonly fingerprint: Fingerprint;
 }
 
-/** The state whose bytes these are, however they are cut. Rejects bytes that are not exactly a whole snapshot. */
+/** Decodes a snapshot from chunks of any size. Rejects unless the bytes are exactly one complete snapshot. */
 export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<KvContent> {
   const decoder = new SnapshotDecoder();
   for await (const chunk of chunks) decoder.push(chunk);
@@ -30,17 +30,17 @@ class SnapshotDecoder {
   push(chunk: Uint8Array): void {
     this.#input.push(chunk);
     while (this.#takeOne()) {
-      // Everything that is whole is taken before more is asked for.
+      // Consumes every complete block before reading more input.
     }
   }
 
   finish(): KvContent {
-    if (!this.#isComplete) throw damaged('it ends too early');
+    if (!this.#isComplete) throw damaged('it is truncated');
     if (this.#input.length > 0) throw damaged('there are bytes after its end');
     return { tree: this.#builder.build(), fingerprint: this.#fingerprint };
   }
 
-  /** Takes the magic, a block or the end; `false` when it is not all there yet. */
+  /** Consumes the magic, a block or the trailer. Returns `false` if more bytes are needed. */
   #takeOne(): boolean {
     if (this.#isComplete) return false;
     if (this.#checksum === undefined) return this.#takeMagic();
@@ -61,7 +61,7 @@ class SnapshotDecoder {
     if (start === undefined) return false;
     const version = magic.length - 1;
     if (magic.compare(start, 0, version, 0, version) !== 0) throw damaged('it is not a snapshot of @raft/kv');
-    if (start[version] !== magic[version]) throw damaged(`its format ${start[version]} is not known here`);
+    if (start[version] !== magic[version]) throw damaged(`its format version ${start[version]} is not supported`);
     this.#checksum = crc32(magic);
     return true;
   }
@@ -70,10 +70,10 @@ class SnapshotDecoder {
     let at = blockHeaderBytes;
     while (at < block.length) {
       const start = at + recordHeaderBytes;
-      if (start > block.length) throw damaged('a record is cut off');
+      if (start > block.length) throw damaged('a record is truncated');
       const keyEnd = start + block.readUInt32LE(at);
       const end = keyEnd + block.readUInt32LE(at + 4);
-      if (end > block.length) throw damaged('a record is cut off');
+      if (end > block.length) throw damaged('a record is truncated');
       const record = { json: block.toString('utf8', keyEnd, end), version: readU64(block, at + 8) };
       const key = block.toString('utf8', start, keyEnd);
       if (!this.#builder.add(key, record)) throw damaged('its keys are not in order');
@@ -91,6 +91,6 @@ class SnapshotDecoder {
 }
 
 function damaged(how: string): RaftError {
-  const message = `the snapshot of the key-value map is damaged: ${how}. Nothing was changed; restore another snapshot`;
+  const message = `the snapshot of the key-value map is corrupt: ${how}. Nothing was changed; restore another snapshot`;
   return new RaftError('RAFT_SNAPSHOT_FAILED', message, { retryable: false });
 }

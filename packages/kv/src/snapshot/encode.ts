@@ -10,7 +10,7 @@ import {
   writeU64,
 } from './format.js';
 
-/** The bytes of a state, one block at a time; what is not asked for is not made. */
+/** Encodes a state lazily, one block at a time. */
 export function* encodeSnapshot(view: TreeView<KvRecord>): Generator<Uint8Array> {
   yield Buffer.from(magic);
   let checksum = crc32(magic);
@@ -78,7 +78,7 @@ function sealBlock(block: Buffer, length: number, previousChecksum: number): num
   return checksum;
 }
 
-/** The checksum of a whole block: everything but the checksum's own place. */
+/** The checksum of a block, excluding its checksum field. */
 export function checksumOf(block: Buffer, previousChecksum: number): number {
   return crc32(block.subarray(blockHeaderBytes), crc32(block.subarray(0, 4), previousChecksum));
 }

@@ -13,7 +13,7 @@
  *     key, value      UTF-8; the value is JSON text
  *
  * A checksum is the CRC-32 of the length and the payload (at the end: of the length and the count) that continues the
- * one before it: a block that is damaged, missing, repeated or out of place breaks the chain.
+ * one before it: a block that is corrupt, missing, repeated or out of place breaks the chain.
  */
 export const magic = Buffer.from([0x52, 0x41, 0x46, 0x54, 0x4b, 0x56, 0x00, 0x01]);
 export const blockBytes = 64 * 1024;
@@ -24,7 +24,7 @@ export const recordHeaderBytes = 16;
 /** The number of records. */
 export const trailerBytes = 8;
 
-/** What a key holds: the value as JSON text, which nobody can change from outside and which needs no copying. */
+/** A stored value. It is kept as JSON text, which is immutable and needs no defensive copy. */
 export interface KvRecord {
   readonly json: string;
   readonly version: number;
@@ -37,7 +37,7 @@ export function writeU64(buffer: Buffer, value: number, offset: number): void {
   buffer.writeUInt32LE(Math.floor(value / twoTo32), offset + 4);
 }
 
-/** May exceed the safe integers when the bytes are damaged. */
+/** May exceed the safe integer range if the bytes are corrupt. */
 export function readU64(buffer: Buffer, offset: number): number {
   return buffer.readUInt32LE(offset + 4) * twoTo32 + buffer.readUInt32LE(offset);
 }

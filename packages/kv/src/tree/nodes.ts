@@ -1,6 +1,6 @@
-/** Most keys of a leaf, and most children of a branch. Wider copies more after a capture, narrower descends further. */
+/** Maximum keys per leaf and children per branch. Wider nodes cost more to copy; narrower ones make the tree deeper. */
 export const maxWidth = 64;
-/** A node narrower than this is merged with its neighbour, or takes from it. */
+/** A narrower node merges with its sibling or borrows from it. */
 export const minWidth = maxWidth / 4;
 
 /** Holds the pairs: `values[i]` belongs to `keys[i]`, keys ascending. */
@@ -18,7 +18,7 @@ export interface Branch<V> {
   readonly epoch: number;
   readonly keys: string[];
   readonly children: Node<V>[];
-  /** Pairs below. */
+  /** Number of pairs in this subtree. */
   size: number;
 }
 
@@ -62,7 +62,7 @@ export function lowerBound(keys: readonly string[], key: string): number {
   return low;
 }
 
-/** Under which child of a branch with these separators `key` belongs. */
+/** Index of the child that covers `key`, given a branch's separators. */
 export function childIndex(keys: readonly string[], key: string): number {
   let low = 0;
   let high = keys.length;

@@ -1,6 +1,6 @@
 import { type Branch, branchOf, leafOf, maxWidth, minWidth, type Node, sizeOf, widthOf } from './nodes.js';
 
-/** A node that became too wide keeps its left part; what goes to its right. */
+/** The right part of a split node. The node itself keeps the left part. */
 export interface Split<V> {
   readonly separator: string;
   readonly right: Node<V>;
@@ -47,12 +47,12 @@ function splitInHalf<V>(node: Node<V>): Split<V> | undefined {
   return split(node, false);
 }
 
-/** One node of this epoch with the content of two neighbours, however wide. */
+/** Merges two siblings into one node of this epoch, which may be too wide. */
 function join<V>(epoch: number, left: Node<V>, separator: string, right: Node<V>): Node<V> {
   if (left.isLeaf && right.isLeaf) {
     return leafOf(epoch, left.keys.concat(right.keys), left.values.concat(right.values));
   }
-  if (left.isLeaf || right.isLeaf) throw new Error('a bug in @raft/kv: neighbours at different depths');
+  if (left.isLeaf || right.isLeaf) throw new Error('a bug in @raft/kv: siblings at different depths');
   const keys = [...left.keys, separator, ...right.keys];
   const children = left.children.concat(right.children);
   return { isLeaf: false, epoch, keys, children, size: sizeOf(left) + sizeOf(right) };

@@ -3,17 +3,17 @@ import { rebalance, type Split, split } from './rebalance.js';
 import { TreeView } from './view.js';
 
 /**
- * An ordered map from strings to values: a B+ tree that is copied where it is written. Keys are ordered by UTF-16 code
- * units, as JavaScript compares strings.
+ * An ordered map from strings to values: a copy-on-write B+ tree. Keys are ordered by UTF-16 code units, as JavaScript
+ * compares strings.
  *
- * `view` costs the same for any size: it hands out the root and starts a new epoch. From then on, the first change
- * below a node of an older epoch copies that node, one leaf and the few branches above it, so that views keep what
- * they saw and nothing is ever copied whole. What no view holds any more is garbage.
+ * `view` is O(1): it returns the root and starts a new epoch. The first change to a node of an older epoch copies that
+ * leaf and the branches above it, so views never change and the tree is never copied in full. Nodes that no view
+ * references are garbage-collected.
  */
 export class Tree<V> {
   #root: Node<V>;
   #epoch: number;
-  /** What `get` and the reading methods see: made once per change of the root. */
+  /** The view used by `get` and the other readers. Recreated when the root changes. */
   #now: TreeView<V>;
 
   constructor(root: Node<V> = leafOf<V>(0, [], [])) {
@@ -30,18 +30,18 @@ export class Tree<V> {
     return this.#now.get(key);
   }
 
-  /** What is in the tree now and stays in the view. */
+  /** An immutable view of the current content. */
   view(): TreeView<V> {
     this.#epoch += 1;
     return this.#now;
   }
 
-  /** What is in the tree, for reading before the next change: cheaper than `view`, for nothing is copied after it. */
+  /** A view that is valid only until the next change. Cheaper than `view`, because later writes copy nothing. */
   peek(): TreeView<V> {
     return this.#now;
   }
 
-  /** Puts `value` at `key`; returns what was there. */
+  /** Sets `key` and returns its previous value. */
   set(key: string, value: V): V | undefined {
     const previous = this.get(key);
     const root = ownedBy(this.#epoch, this.#root);
@@ -52,7 +52,7 @@ export class Tree<V> {
     return previous;
   }
 
-  /** Removes `key`; returns what was there. */
+  /** Removes `key` and returns its previous value. */
   delete(key: string): V | undefined {
     const previous = this.get(key);
     if (previous === undefined) return undefined;
@@ -95,7 +95,7 @@ function insert<V>(node: Node<V>, key: string, value: V): Split<V> | undefined {
   return split(node, at === node.children.length - 2);
 }
 
-/** Removes a key that is there from under an owned node. */
+/** Removes an existing key from an owned node's subtree. */
 function remove<V>(node: Node<V>, key: string): void {
   if (node.isLeaf) {
     const at = lowerBound(node.keys, key);

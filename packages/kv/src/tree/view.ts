@@ -1,6 +1,6 @@
 import { childIndex, type Leaf, lowerBound, type Node, sizeOf } from './nodes.js';
 
-/** The pairs of one moment. A view of a tree never changes, whatever happens to the tree. */
+/** An immutable point-in-time view of a tree. */
 export class TreeView<V> {
   readonly #root: Node<V>;
 
@@ -27,15 +27,12 @@ export class TreeView<V> {
     }
   }
 
-  /** All leaves in order: what walks everything needs no object per pair. */
+  /** All leaves in order. Lets a full scan avoid allocating an object per pair. */
   leaves(): Generator<Leaf<V>> {
     return leavesFrom(this.#root, '');
   }
 
-  /**
-   * How many keys come before a border. `isBefore` must hold for no key after one that it does not hold for; it is
-   * asked O(log n) times.
-   */
+  /** Counts the keys before a bound. `isBefore` must be monotonic (true, then false) and is called O(log n) times. */
   rank(isBefore: (key: string) => boolean): number {
     let rank = 0;
     let node = this.#root;

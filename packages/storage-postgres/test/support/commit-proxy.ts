@@ -17,7 +17,7 @@ export const serverError =
 /** The message CommandComplete for COMMIT. */
 const committed = Buffer.from('C\0\0\0\x0bCOMMIT\0');
 
-/** Stands between a store and its server, and replaces the confirmation of one commit. */
+/** A proxy between a store and its server that replaces the confirmation of one commit. */
 export async function commitProxy(serverPort: number) {
   let fault: CommitFault | undefined;
   const sockets: Socket[] = [];

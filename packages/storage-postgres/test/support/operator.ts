@@ -6,7 +6,7 @@ import type { Service } from '../../../../tooling/services/index.mjs';
 
 export const text = (content: string): Uint8Array => new TextEncoder().encode(content);
 
-/** What a test does with a server, as its operator and as its user. */
+/** Helpers that administer and query a test server. */
 export function operatorOf(server: () => Service) {
   /** Runs statements as the superuser, and returns the first value of the last result. */
   async function ask(...queries: string[]): Promise<unknown> {

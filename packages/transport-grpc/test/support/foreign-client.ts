@@ -14,7 +14,7 @@ import { protoFile } from '@raft/wire';
 
 type Plain = Readonly<Record<string, unknown>>;
 
-/** What any gRPC client sees that was made out of raft.proto alone. */
+/** A generic gRPC client, generated from raft.proto alone. */
 export class ForeignClient {
   private readonly client: InstanceType<ServiceClientConstructor>;
 
@@ -53,7 +53,7 @@ export class ForeignClient {
   }
 }
 
-/** A handshake as a stranger writes it. */
+/** The handshake of an external client. */
 export const caller = {
   min_version: 1,
   max_version: 1,
@@ -65,7 +65,7 @@ export const caller = {
   lane: 'LANE_CONTROL',
 };
 
-/** What single calls have asked the node: each is introduced by a message that means nothing. */
+/** The requests that unary calls delivered to the node, without the no-op message that precedes each. */
 export async function questions(node: TestNode, count: number): Promise<readonly Received[]> {
   return (await node.receives(2 * count)).filter((_, index) => index % 2 === 1);
 }

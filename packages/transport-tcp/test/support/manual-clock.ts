@@ -5,7 +5,7 @@ interface Armed {
   readonly callback: () => void;
 }
 
-/** A clock that stands still until a test moves it. */
+/** A clock that advances only when a test moves it. */
 export class ManualClock implements Clock {
   private time = 0;
   private readonly armed = new Set<Armed>();

@@ -41,7 +41,7 @@ export const reply: HandshakeReply = {
   refusal: null,
 };
 
-/** One end of a connection that says exactly what a test wants it to say, and remembers the frames it was told. */
+/** A scripted end of a connection that records the frames it receives. */
 export class RawSocket {
   readonly frames: Frame[] = [];
   private readonly reader = new FrameReader(1024 * 1024 * 1024);
@@ -49,7 +49,7 @@ export class RawSocket {
   private ended = false;
 
   constructor(readonly socket: Socket) {
-    // The node may hang up at any time: that is what tests are about.
+    // The node may close the connection at any time.
     socket.on('error', () => socket.destroy());
     socket.on('data', (chunk: Buffer) => {
       this.reader.push(chunk);
@@ -69,7 +69,7 @@ export class RawSocket {
     return raw;
   }
 
-  /** Dials and says hello. */
+  /** Dials and sends a handshake. */
   static async greet(to: { address: string; port: number }, change: Partial<Handshake> = {}): Promise<RawSocket> {
     const raw = await RawSocket.dial(to);
     raw.say(FrameKind.handshake, encodeHandshake({ ...hello, ...change }));
@@ -93,7 +93,7 @@ export class RawSocket {
     return this.frames;
   }
 
-  /** The answer to a handshake. */
+  /** Waits for the handshake reply. */
   async answer(): Promise<HandshakeReply> {
     const [first] = await this.hears(1);
     return decodeHandshakeReply(first!.payload);
@@ -110,7 +110,7 @@ export class RawSocket {
     await this.changed.until(() => this.ended, 'the node hangs up');
   }
 
-  /** Reads so many more bytes, or a few more, and then nothing until it is asked again. */
+  /** Reads at least this many more bytes, then pauses until the next call. */
   async takes(bytes: number): Promise<void> {
     const { socket } = this;
     const enough = socket.bytesRead + bytes;

@@ -30,7 +30,7 @@ export function encodeHandshake({ versions, lane, features, ...rest }: Handshake
   return raft.v1.Handshake.encode(wire).finish();
 }
 
-/** Decodes a `Handshake`. Throws `RAFT_CONNECTION_FAILED`, and nothing else, when it is none. */
+/** Decodes a `Handshake`. Throws only `RAFT_CONNECTION_FAILED`, if it is malformed. */
 export function decodeHandshake(bytes: Uint8Array): Handshake {
   try {
     requireCount(bytes.length, 'it', wireLimits.handshakeBytes);
@@ -67,7 +67,7 @@ export function encodeHandshakeReply({ features, refusal, ...rest }: HandshakeRe
   return raft.v1.HandshakeReply.encode({ ...rest, features: [...features], refusal: wireRefusal }).finish();
 }
 
-/** Decodes a `HandshakeReply`. Throws `RAFT_CONNECTION_FAILED`, and nothing else, when it is none. */
+/** Decodes a `HandshakeReply`. Throws only `RAFT_CONNECTION_FAILED`, if it is malformed. */
 export function decodeHandshakeReply(bytes: Uint8Array): HandshakeReply {
   try {
     requireCount(bytes.length, 'it', wireLimits.handshakeBytes);
@@ -86,7 +86,7 @@ export function decodeHandshakeReply(bytes: Uint8Array): HandshakeReply {
       refusal: refusalFromWire(wire.refusal),
     };
   } catch (error) {
-    throw malformed('the answer to a handshake', error);
+    throw malformed('a handshake reply', error);
   }
 }
 
@@ -106,7 +106,7 @@ function limitsFromWire(wire: raft.v1.Limits.$Properties | null | undefined): Li
   return { maxMessageBytes: wire?.maxMessageBytes ?? 0, maxCommandBytes: wire?.maxCommandBytes ?? 0 };
 }
 
-/** A reason that a newer node made up is a refusal all the same. */
+/** An unknown reason from a newer node is still a rejection. */
 function refusalFromWire(wire: raft.v1.Refusal.$Properties | null | undefined): Refusal | null {
   if (!wire) return null;
   return { reason: reasons.find(wire.reason) ?? 'other', message: wire.message ?? '' };

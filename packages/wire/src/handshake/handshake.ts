@@ -1,6 +1,6 @@
 import type { Lane } from '@raft/core';
 
-/** The largest things that a node accepts; 0 states nothing. */
+/** A node's size limits; 0 means unspecified. */
 export interface Limits {
   /** Bytes of an encoded, uncompressed message. */
   readonly maxMessageBytes: number;
@@ -8,7 +8,7 @@ export interface Limits {
   readonly maxCommandBytes: number;
 }
 
-/** Protocol versions that a node speaks, both ends included. */
+/** The protocol versions that a node supports, inclusive. */
 export interface VersionRange {
   readonly min: number;
   readonly max: number;
@@ -17,19 +17,19 @@ export interface VersionRange {
 /** The protocol versions of this package. */
 export const supportedVersions: VersionRange = Object.freeze({ min: 1, max: 1 });
 
-/** The first thing that a dialling node says on a connection. */
+/** The dialler's first frame on a connection. */
 export interface Handshake {
   readonly versions: VersionRange;
-  /** Optional abilities. One is in use when both sides state it; unknown ones are ignored. */
+  /** Optional features. A feature is used if both sides advertise it; unknown ones are ignored. */
   readonly features: readonly string[];
   readonly clusterId: string;
   readonly nodeId: string;
-  /** The node that is meant to be at the other end. */
+  /** The expected id of the acceptor. */
   readonly targetId: string;
   readonly incarnation: string;
-  /** Drawn at every start of a transport: another one means another process. */
+  /** Random per transport start. A new value means that the peer restarted. */
   readonly session: string;
-  /** Where the dialling node can be dialled. An empty address: where this connection comes from. */
+  /** The dialler's advertised address. Empty: the source address of this connection. */
   readonly address: string;
   readonly port: number;
   /** What the connection is for. */
@@ -41,9 +41,9 @@ export interface Handshake {
   readonly nonce: Uint8Array;
 }
 
-/** The answer to a handshake. */
+/** The acceptor's reply to a handshake. */
 export interface HandshakeReply {
-  /** The version spoken from now on; 0 in a refusal. */
+  /** The negotiated version; 0 in a rejection. */
   readonly version: number;
   readonly features: readonly string[];
   readonly clusterId: string;
@@ -53,14 +53,14 @@ export interface HandshakeReply {
   readonly limits: Limits;
   /** As in the handshake. */
   readonly nonce: Uint8Array;
-  /** Why no messages may follow; null when they may. */
+  /** Why the handshake was rejected; null if it was accepted. */
   readonly refusal: Refusal | null;
 }
 
 /**
- * `version`: none in common. `cluster`: another cluster. `target`: not the node that was meant. `identity`: both ends
- * have the same node id. `limit`: too many connections. `authentication`: the other side did not prove who it is.
- * `other`: a reason that only the other side knows.
+ * `version`: no common version. `cluster`: another cluster. `target`: not the expected node. `identity`: both ends have
+ * the same node id. `limit`: too many connections. `authentication`: the other side failed to authenticate. `other`: a
+ * reason unknown to this version.
  */
 export type RefusalReason = 'version' | 'cluster' | 'target' | 'identity' | 'limit' | 'authentication' | 'other';
 

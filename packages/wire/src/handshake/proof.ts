@@ -1,13 +1,13 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 
-/** The two ends of a connection. Each proves itself in its own words, so that no proof can be sent back to its author. */
+/** The two ends of a connection. Each proof includes its role, which prevents reflection attacks. */
 export type Prover = 'dialler' | 'acceptor';
 
 const nonceBytes = 32;
-/** Fewer random bytes could be met again. */
+/** Shorter nonces could repeat. */
 const minNonceBytes = 16;
 
-/** Random bytes for one handshake: a proof is worth nothing on any other connection. */
+/** Random bytes for one handshake, so that a proof cannot be replayed on another connection. */
 export function newNonce(): Uint8Array {
   return randomBytes(nonceBytes);
 }
@@ -17,9 +17,8 @@ export function isNonce(nonce: Uint8Array): boolean {
 }
 
 /**
- * What `prover` sends to show that it knows the cluster's secret, without saying it: an HMAC-SHA256 over the two
- * handshakes as they were sent. So it is bound to the cluster, both node ids, both nonces and everything that was agreed.
- *
+ * Proves that `prover` knows the cluster secret without revealing it: an HMAC-SHA256 over both handshakes as sent. The
+ * proof is thus bound to the cluster, both node ids, both nonces and all negotiated values.
  * @param hello the bytes of the dialler's `Handshake`
  * @param reply the bytes of the acceptor's `HandshakeReply`
  */
@@ -34,7 +33,7 @@ export function proofOf(secret: string, prover: Prover, hello: Uint8Array, reply
     .digest();
 }
 
-/** Whether `proof` is the one that is expected, in constant time. */
+/** Compares a proof with the expected one in constant time. */
 export function isProof(proof: Uint8Array, expected: Uint8Array): boolean {
   return proof.length === expected.length && timingSafeEqual(proof, expected);
 }

@@ -8,12 +8,15 @@ import {
   type VersionRange,
 } from './handshake.js';
 
-/** Whether two nodes may talk: with which version, or why not. */
-export type Verdict =
+/** The result of a handshake check: the negotiated version, or the reason for rejection. */
+export type HandshakeResult =
   | { readonly accepted: true; readonly version: number }
   | { readonly accepted: false; readonly refusal: Refusal };
 
-/** Who judges. */
+/** @deprecated Use `HandshakeResult`. */
+export type Verdict = HandshakeResult;
+
+/** The node that checks the handshake. */
 export interface LocalNode {
   readonly clusterId: string;
   readonly nodeId: string;
@@ -22,16 +25,19 @@ export interface LocalNode {
 }
 
 /**
- * The rules by which a dialled node judges the node that dials. Pure.
+ * Checks a dialler's handshake on the acceptor. Pure.
  *
- * The newest version in common is chosen. A node of another cluster, one that looks for another node at this address,
- * and one that bears this node's own id are refused: an address is reused, a configuration was copied.
+ * Chooses the newest common version. Rejects a node of another cluster, a node that expects another node at this
+ * address, and a node with this node's id. Typical causes are a reused address or a copied configuration.
  */
-export function checkHandshake(hello: Handshake, local: LocalNode): Verdict {
+export function checkHandshake(hello: Handshake, local: LocalNode): HandshakeResult {
   const { min, max } = local.versions ?? supportedVersions;
   const version = Math.min(max, hello.versions.max);
   if (version < min || version < hello.versions.min) {
-    return refuse('version', `${range(hello.versions)} is spoken there, ${range({ min, max })} by ${local.nodeId}`);
+    return refuse(
+      'version',
+      `no common protocol version: the dialler supports ${range(hello.versions)}, ${local.nodeId} supports ${range({ min, max })}`,
+    );
   }
   if (hello.clusterId !== local.clusterId) {
     return refuse('cluster', `${local.nodeId} is in cluster ${local.clusterId}, not in ${hello.clusterId}`);
@@ -43,8 +49,8 @@ export function checkHandshake(hello: Handshake, local: LocalNode): Verdict {
   return { accepted: true, version };
 }
 
-/** The rules by which the dialling node judges the answer to `hello`. Pure. */
-export function checkReply(reply: HandshakeReply, hello: Handshake): Verdict {
+/** Checks the acceptor's reply to `hello` on the dialler. Pure. */
+export function checkReply(reply: HandshakeReply, hello: Handshake): HandshakeResult {
   if (reply.refusal !== null) return { accepted: false, refusal: reply.refusal };
   const { min, max } = hello.versions;
   if (reply.version < min || reply.version > max) {
@@ -65,12 +71,12 @@ const codes: Readonly<Record<RefusalReason, RaftErrorCode>> = {
   other: 'RAFT_CONNECTION_FAILED',
 };
 
-/** The refusal of a handshake as an error. */
+/** Converts a handshake rejection to an error. */
 export function refusalError({ reason, message }: Refusal): RaftError {
-  return new RaftError(codes[reason], `the handshake was refused: ${message}`, { details: { reason } });
+  return new RaftError(codes[reason], `the handshake was rejected: ${message}`, { details: { reason } });
 }
 
-function refuse(reason: RefusalReason, message: string): Verdict {
+function refuse(reason: RefusalReason, message: string): HandshakeResult {
   return { accepted: false, refusal: { reason, message } };
 }
 

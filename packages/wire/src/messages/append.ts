@@ -39,7 +39,7 @@ export const appendRequest: MessageCodec<AppendRequest> = {
   },
 };
 
-/** They follow each other and the previous entry; terms never fall along a log and never pass the leader's. */
+/** Blocks must be consecutive from the previous entry. Terms never decrease and never exceed the leader's term. */
 function checkBlocks({ term, prevIndex, prevTerm, blocks }: AppendRequest): void {
   let index = prevIndex;
   let previousTerm = prevTerm;

@@ -8,10 +8,10 @@ export interface MessageCodec<M> {
   readonly field: number;
   /** About how many bytes the message takes: an upper bound saves a copy. */
   sizeHint(message: M): number;
-  /** Throws a plain error when the message is not one that a correct node sends. */
+  /** Throws a plain error if the message is invalid. */
   check(message: M): void;
   write(message: M, writer: WireWriter): void;
-  /** Reads the `length` bytes that are next. Throws a plain error when they are not such a message. */
+  /** Reads a message from the next `length` bytes. Throws a plain error if they are malformed. */
   read(reader: WireReader, length: number): M;
 }
 

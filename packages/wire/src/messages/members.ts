@@ -6,9 +6,7 @@ import { requireCount, requireInteger, requireNodeId, requireText } from '../rul
 type WireMember = raft.v1.Member.$Properties;
 type WireConfiguration = raft.v1.Configuration.$Properties;
 
-/*
- * Members and configurations, as they occur inside of messages.
- */
+/* Codecs for the members and configurations inside messages. */
 
 export function checkConfiguration(configuration: Configuration): void {
   const { members, voters, oldVoters, learners, removed = [], origin = '' } = configuration;

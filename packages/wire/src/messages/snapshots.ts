@@ -6,7 +6,7 @@ import { checkConfiguration, configurationFromWire, configurationToWire } from '
 
 type WireMetadata = raft.v1.SnapshotMetadata.$Properties;
 
-/** What a member's addresses and names commonly take. */
+/** Typical size of a member's addresses and names, in bytes. */
 const memberHint = 256;
 
 export const snapshotRequest: MessageCodec<SnapshotRequest> = {

@@ -1,16 +1,16 @@
 import type { Lane, Message, PeerAddress, Sender } from '@raft/core';
 import type { Handshake } from '../handshake/handshake.js';
-import { checkHandshake, type Verdict } from '../handshake/rules.js';
+import { checkHandshake, type HandshakeResult } from '../handshake/rules.js';
 import type { Connection, ConnectionEvents } from './carrier.js';
 import type { Environment } from './environment.js';
-import type { Purpose } from './greeting.js';
+import type { Purpose } from './handshakes.js';
 import { Inbound } from './inbound.js';
 
 export interface AcceptorEvents {
   onMessage(from: Sender, message: Message): void;
-  /** A peer's handshake was accepted; `address` is where it states that it can be dialled. */
+  /** A peer's handshake was accepted. `address` is its advertised address. */
   onPeer(session: string, address: PeerAddress): void;
-  /** The peer has made a connection in place of one that is still open here: it found that one dead, or renews it. */
+  /** The peer replaced a connection that is still open here, because it found it dead or is renewing it. */
   onReplaced(peerId: string): void;
   /** The last connection from the peer was closed. */
   onGone(peerId: string): void;
@@ -20,13 +20,13 @@ export interface AcceptorEvents {
 interface Accepted extends Purpose {
   readonly connection: Inbound;
   readonly session: string;
-  /** Where its node states that it can be dialled. */
+  /** The peer's advertised address. */
   readonly address: PeerAddress;
-  /** The connection that it took the place of, which may have something left to read. */
+  /** The connection that this one replaced, which may still have unread data. */
   readonly predecessor: Inbound | undefined;
 }
 
-/** The inbound connections: who may speak, how many of them there are, and which one of a peer counts. */
+/** Manages inbound connections: authentication, the connection limit, and each peer's current connection. */
 export class Acceptor {
   private readonly connections = new Set<Inbound>();
   private readonly accepted = new Map<Inbound, Accepted>();
@@ -42,41 +42,41 @@ export class Acceptor {
   /** Handles one connection that was made to this node. */
   accept(connection: Connection): ConnectionEvents {
     const inbound: Inbound = new Inbound(connection, this.environment, {
-      judge: (hello) => this.judge(connection, hello),
+      check: (hello) => this.check(connection, hello),
       onAccepted: (hello) => this.admit(inbound, connection, hello),
-      // The dialler has given the predecessor up, and what is left on that one would be out of order.
-      onFirstMessage: () => this.accepted.get(inbound)?.predecessor?.close('a newer one took its place'),
+      // The dialler has abandoned the predecessor, so its remaining messages would arrive out of order.
+      onFirstMessage: () => this.accepted.get(inbound)?.predecessor?.close('a newer connection replaced it'),
       onMessage: this.events.onMessage,
       onClosed: () => this.forget(inbound),
     });
     this.connections.add(inbound);
-    if (this.closed) inbound.close('this node stops');
+    if (this.closed) inbound.close('this node is stopping');
     return inbound;
   }
 
-  /** Where a connected peer states that it can be dialled. */
-  statedAddress(peerId: string): PeerAddress | undefined {
+  /** The advertised address of a connected peer. */
+  advertisedAddress(peerId: string): PeerAddress | undefined {
     const connections = [...(this.peers.get(peerId)?.values() ?? [])];
     return (connections.find(({ lane }) => lane === 'control') ?? connections[0])?.address;
   }
 
-  /** Has the peers make new connections in `lane`. */
+  /** Asks the peers to renew their connections in `lane`. */
   renew(lane: Lane): void {
     for (const entry of this.accepted.values()) if (entry.lane === lane) entry.connection.renew();
   }
 
   close(): void {
     this.closed = true;
-    for (const connection of this.connections) connection.close('this node stops');
+    for (const connection of this.connections) connection.close('this node is stopping');
   }
 
-  private judge(connection: Connection, hello: Handshake): Verdict {
+  private check(connection: Connection, hello: Handshake): HandshakeResult {
     const { context, settings } = this.environment;
     const { nodeId } = context.identity;
-    const verdict = checkHandshake(hello, context.identity);
-    if (!verdict.accepted) return verdict;
+    const handshakeResult = checkHandshake(hello, context.identity);
+    if (!handshakeResult.accepted) return handshakeResult;
     if (!connection.vouchesFor(hello.nodeId)) {
-      const message = `its certificate is not the one of a node named ${hello.nodeId}`;
+      const message = `its certificate is not valid for node ${hello.nodeId}`;
       return { accepted: false, refusal: { reason: 'authentication', message } };
     }
     const others = this.accepted.size - (this.current(hello) === undefined ? 0 : 1);
@@ -84,21 +84,21 @@ export class Acceptor {
       const message = `${nodeId} has ${settings.maxConnections} connections already (maxConnections)`;
       return { accepted: false, refusal: { reason: 'limit', message } };
     }
-    return verdict;
+    return handshakeResult;
   }
 
-  /** The newest connection of a peer for a purpose is the one that it uses. */
+  /** A peer's newest connection for a purpose replaces the older one. */
   private admit(inbound: Inbound, connection: Connection, hello: Handshake): void {
     const { nodeId, lane, channel, address, port, session } = hello;
     const previous = this.current(hello);
-    const stated = { id: nodeId, address: address === '' ? connection.remoteAddress : address, port };
+    const advertised = { id: nodeId, address: address === '' ? connection.remoteAddress : address, port };
     const predecessor = previous?.connection;
-    const accepted: Accepted = { connection: inbound, lane, channel, session, address: stated, predecessor };
+    const accepted: Accepted = { connection: inbound, lane, channel, session, address: advertised, predecessor };
     const connections = this.peers.get(nodeId) ?? new Map<string, Accepted>();
     this.peers.set(nodeId, connections.set(keyOf(hello), accepted));
     this.accepted.set(inbound, accepted);
     if (previous !== undefined) this.supersede(previous, session);
-    this.events.onPeer(session, stated);
+    this.events.onPeer(session, advertised);
     if (previous !== undefined) this.events.onReplaced(nodeId);
   }
 
@@ -106,7 +106,7 @@ export class Acceptor {
     this.accepted.delete(connection);
     predecessor?.close('it was replaced twice');
     if (session === newSession) connection.supersede();
-    else connection.close('its process was replaced');
+    else connection.close('the peer restarted');
   }
 
   private current(hello: Handshake): Accepted | undefined {

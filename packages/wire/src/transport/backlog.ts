@@ -7,7 +7,7 @@ const leastBytesPerMs = 16;
  */
 export class Backlog {
   private bytesPerMs = leastBytesPerMs;
-  /** The latest ping that was answered, and the latest that was sent: when, and after how many bytes. */
+  /** The last ping answered and the last ping sent: the time, and the bytes sent before it. */
   private answered: { readonly at: number; readonly bytes: number };
   private asked: { readonly at: number; readonly bytes: number };
 
@@ -16,7 +16,7 @@ export class Backlog {
     this.asked = this.answered;
   }
 
-  /** For the latest ping, at half the rate that the one before it measured. */
+  /** Expected delay of the last ping, at half the rate measured by the previous one. */
   get delayMs(): number {
     return (this.asked.bytes - this.answered.bytes) / this.bytesPerMs;
   }

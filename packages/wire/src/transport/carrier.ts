@@ -1,20 +1,20 @@
 import type { PeerAddress } from '@raft/core';
 
-/** What a frame is for. Messages flow from the dialler to the acceptor; only answers to frames flow back. */
+/** Frame types. Messages flow from the dialler to the acceptor; only control frames flow back. */
 export const FrameKind = Object.freeze({
-  /** The dialler's `Handshake`: its first frame, and only that. */
+  /** The dialler's `Handshake`. Always and only its first frame. */
   handshake: 1,
-  /** The acceptor's `HandshakeReply`: its first frame, and only that. */
+  /** The acceptor's `HandshakeReply`. Always and only its first frame. */
   handshakeReply: 2,
   /** An `Envelope`, from the dialler. */
   message: 3,
-  /** Asks the acceptor for a sign of life. Empty. */
+  /** Keep-alive request to the acceptor. Empty. */
   ping: 4,
-  /** The sign of life. Empty. */
+  /** Keep-alive response. Empty. */
   pong: 5,
-  /** Shows that its sender knows the cluster's secret: follows the handshakes, from the acceptor first. */
+  /** Proves that the sender knows the cluster secret. Follows the handshakes; the acceptor sends it first. */
   proof: 6,
-  /** Asks the dialler to come again over a new connection, and then to give up this one. Empty. */
+  /** Asks the dialler to open a new connection and then close this one. Empty. */
   renew: 7,
 } as const);
 
@@ -24,14 +24,17 @@ export interface Frame {
   readonly kind: FrameKind;
   /** The payload is compressed; only messages are. */
   readonly deflated: boolean;
-  /** Never written to again: what is decoded from it may keep views into it. */
+  /** Never modified, so decoded messages may keep views into it. */
   readonly payload: Buffer;
 }
 
-/** What happens on a connection. Nothing is called from within a call to it or its carrier, but frames from `resume`. */
+/**
+ * Events of a connection. None fires synchronously inside a call to the connection or its carrier, except frames from
+ * `resume`.
+ */
 export interface ConnectionEvents {
   onFrame(frame: Frame): void;
-  /** Once, and nothing follows. */
+  /** Called once, as the last event. */
   onClosed(cause: Error | undefined): void;
 }
 
@@ -42,49 +45,49 @@ export interface DialEvents extends ConnectionEvents {
 
 /** Frames in both directions, in order. */
 export interface Connection {
-  /** IP address of the other side; empty when it has gone already. */
+  /** The remote IP address; empty if the socket is already closed. */
   readonly remoteAddress: string;
-  /** The same and the port, for logs. */
+  /** The remote address and port, for logs. */
   readonly remote: string;
-  /** Bytes that were written and that wait in this process. */
+  /** Bytes written but still buffered in this process. */
   readonly unsentBytes: number;
   /** Bytes that have left this process since the connection was made. */
   readonly sentBytes: number;
-  /** The largest payload to accept. Whatever is larger closes the connection. */
+  /** The largest payload to accept. A larger one closes the connection. */
   maxPayloadBytes: number;
-  /** Whether the certificate of the other side lets it speak as this node. True when none was asked for. */
+  /** Whether the remote certificate is valid for this node id. True if no certificate was requested. */
   vouchesFor(nodeId: string): boolean;
-  /** Whoever is there has proved or stated who it is, and no longer counts as a stranger. */
+  /** Marks the connection as identified, which exempts it from the limits on unidentified connections. */
   admit(): void;
-  /** Sends what `Carrier.seal` has made. Does nothing on a closed connection. */
+  /** Sends a frame made by `Carrier.seal`. Does nothing on a closed connection. */
   write(frame: Buffer): void;
-  /** What was written is on its way once the carrier has called `afterFlush` back. */
+  /** Starts sending the written frames. They have been sent when the `afterFlush` callback runs. */
   flush(): void;
   /** No frame is read until `resume`. */
   pause(): void;
   resume(): void;
-  /** Closes after what the other side takes without waiting. */
+  /** Sends what can be sent without blocking, then closes. */
   end(): void;
   /** Closes now. */
   destroy(): void;
 }
 
-/** How frames travel: the part in which transports differ. */
+/** The transport-specific part: moves frames between nodes. */
 export interface Carrier {
   /** Bytes to leave free in front of a payload. */
   readonly headerBytes: number;
-  /** Turns a buffer into a frame, whose payload stands from `headerBytes` on. */
+  /** Turns a buffer into a frame. The payload starts at `headerBytes`. */
   seal(frame: Buffer, kind: FrameKind, deflated?: boolean): void;
-  /** Opens a connection. Whatever goes wrong is told to `events`. */
+  /** Opens a connection. Failures are reported to `events`. */
   dial(peer: PeerAddress, events: DialEvents): Connection;
   /**
-   * Listens, and gives the port. `accept` is called for every connection. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it
-   * cannot, and leaves nothing open then.
+   * Listens and returns the port. Calls `accept` for every connection. On failure, rejects with
+   * `RAFT_TRANSPORT_UNAVAILABLE` and leaves nothing open.
    */
   listen(accept: (connection: Connection) => ConnectionEvents): Promise<number>;
-  /** Calls `done`, at once or later, when whatever connections have flushed is in the hands of the kernel. */
+  /** Calls `done`, possibly synchronously, once all flushed data has been passed to the kernel. */
   afterFlush(done: () => void): void;
-  /** Accepts nobody any more, and resolves once every connection is closed: closing those is for their users. */
+  /** Stops accepting and resolves once every connection is closed. The connections' users must close them. */
   close(): Promise<void>;
 }
 

@@ -2,7 +2,7 @@ import { compressMessage } from '../compression.js';
 import { type Carrier, FrameKind, frameOf } from './carrier.js';
 import type { TransportSettings } from './options.js';
 
-/** Makes frames smaller. One for the whole transport: what goes to several followers is compressed once. */
+/** Compresses frames. Shared by the whole transport, so a message to several followers is compressed once. */
 export class Compressor {
   private readonly results = new WeakMap<Buffer, Promise<Buffer>>();
 
@@ -11,12 +11,12 @@ export class Compressor {
     private readonly settings: TransportSettings['compression'],
   ) {}
 
-  /** Whether it is worth trying. */
+  /** Whether the frame is worth compressing. */
   suits(frame: Buffer): boolean {
     return this.settings.enabled && frame.length - this.carrier.headerBytes >= this.settings.thresholdBytes;
   }
 
-  /** The frame with its payload compressed, or as it was when that is not smaller or fails. */
+  /** Returns the compressed frame, or the original if compression fails or saves nothing. */
   compress(frame: Buffer): Promise<Buffer> {
     const known = this.results.get(frame);
     if (known !== undefined) return known;
@@ -32,7 +32,7 @@ export class Compressor {
       if (payload.length + headerBytes >= frame.length) return frame;
       return frameOf(this.carrier, FrameKind.message, payload, true);
     } catch {
-      // Out of memory for the compressor: the plain frame says the same.
+      // The compressor ran out of memory: send the frame uncompressed.
       return frame;
     }
   }

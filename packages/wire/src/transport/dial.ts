@@ -1,13 +1,13 @@
 import type { PeerAddress, RaftError } from '@raft/core';
 import type { CircuitBreaker } from '@raft/resilience';
 import type { Environment } from './environment.js';
-import type { Purpose } from './greeting.js';
+import type { Purpose } from './handshakes.js';
 import { Outbound, type OutboundEvents } from './outbound.js';
 
-/** A connection that is being made, or was. */
-export type Dialled = Pick<Outbound, 'session' | 'lastSign' | 'probe' | 'touch' | 'drain' | 'close'>;
+/** An outbound connection, pending or established. */
+export type Dialled = Pick<Outbound, 'session' | 'lastResponseAt' | 'probe' | 'touch' | 'drain' | 'close'>;
 
-/** Dials unless `circuit` is open: then `onDown` follows at once. The circuit counts how handshakes end. */
+/** Dials, or calls `onDown` at once if `circuit` is open. The circuit records the handshake's result. */
 export function dialThrough(
   circuit: CircuitBreaker,
   peer: PeerAddress,
@@ -34,15 +34,15 @@ export function dialThrough(
       outbound = new Outbound(peer, purpose, environment, { ...events, onUp, onDown });
     });
   circuit.run(attempt).catch((reason: RaftError) => {
-    // Otherwise the connection itself has told why.
+    // Otherwise the connection has already reported the failure.
     if (outbound === undefined && !closed) events.onDown(reason);
   });
   return {
     get session() {
       return outbound?.session;
     },
-    get lastSign() {
-      return outbound?.lastSign ?? dialledAt;
+    get lastResponseAt() {
+      return outbound?.lastResponseAt ?? dialledAt;
     },
     probe: () => outbound?.probe(),
     touch: () => outbound?.touch(),

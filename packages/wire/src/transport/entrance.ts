@@ -7,28 +7,28 @@ import type { TransportSettings } from './options.js';
 import { acceptorContextOptions, onCredentialsChange, serverOptions } from './tls.js';
 
 export interface EntranceOptions {
-  /** What is negotiated over TLS. Default: nothing. */
+  /** ALPN protocols to offer over TLS. Default: none. */
   readonly alpnProtocols?: string[];
   /**
-   * Bytes that somebody may send in about ten seconds before saying who it is, for carriers that cannot count them. Looked at
-   * ten times a second. Default: any number.
+   * Bytes that an unidentified connection may send in about ten seconds, for carriers that cannot count them. Checked
+   * ten times a second. Default: unlimited.
    */
   readonly maxStrangerBytes?: number;
 }
 
-/** How often strangers are looked at. */
-const watchMs = 100;
-/** In so many looks, as many bytes as a stranger may send are forgiven: who asks for the health now and then may stay. */
-const looksToForgive = 100;
+/** How often unidentified connections are checked. */
+const checkIntervalMs = 100;
+/** The byte allowance refills over this many checks, so an occasional health check can keep its connection. */
+const checksPerRefill = 100;
 
 /**
- * Where connections to this node arrive: plain or encrypted. Those that have not said who they are are limited in number
- * apart from those of peers, so that strangers keep nobody out: the oldest of them makes room for a new one.
+ * Listens for plain or TLS connections. Unidentified connections have their own limit, so they cannot lock peers out:
+ * the oldest is closed to make room for a new one.
  */
 export class Entrance {
-  /** The sockets as the kernel gave them, by the address that they come from. */
-  private readonly strangers = new Map<string, Socket>();
-  private readonly forgiven = new WeakMap<Socket, number>();
+  /** The raw sockets of unidentified connections, by remote address. */
+  private readonly unidentified = new Map<string, Socket>();
+  private readonly forgivenBytes = new WeakMap<Socket, number>();
   private readonly sockets = new OpenSockets();
   private readonly server: Server;
   private readonly stopListening: () => void;
@@ -52,7 +52,7 @@ export class Entrance {
     if (tls === undefined) {
       this.server = createServer({ noDelay });
       this.server.on('connection', (socket) => {
-        this.onStranger(socket);
+        this.onUnidentified(socket);
         onSocket(socket);
       });
       this.stopListening = () => {};
@@ -62,17 +62,17 @@ export class Entrance {
     const alpn = alpnProtocols === undefined ? {} : { ALPNProtocols: alpnProtocols };
     const server = createTlsServer({ noDelay, ...alpn, ...serverOptions(tls, connectionTimeoutMs) });
     server.on('secureConnection', (socket) => {
-      // Whoever shows a certificate of the authority belongs to the cluster.
+      // A certificate signed by the CA identifies the connection as part of the cluster.
       if (socket.authorized) this.admit(socket);
       onSocket(socket);
     });
-    server.on('connection', (socket) => this.onStranger(socket));
+    server.on('connection', (socket) => this.onUnidentified(socket));
     server.on('tlsClientError', (error, socket) => this.onRefused(error, socket));
     this.server = server;
     this.stopListening = onCredentialsChange(tls, () => this.reload(server));
   }
 
-  /** Gives the port. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it cannot listen, and leaves nothing open then. */
+  /** Returns the port. On failure, rejects with `RAFT_TRANSPORT_UNAVAILABLE` and leaves nothing open. */
   listen(): Promise<number> {
     const { host, port } = this.settings;
     const { server } = this;
@@ -90,64 +90,64 @@ export class Entrance {
     });
   }
 
-  /** Whoever is at the other end of the socket is known now. */
+  /** Marks the socket as identified. */
   admit(socket: Socket): void {
-    this.strangers.delete(remoteOf(socket));
+    this.unidentified.delete(remoteOf(socket));
   }
 
-  /** Accepts nobody any more, and resolves once every connection is closed. */
+  /** Stops accepting and resolves once every connection is closed. */
   async close(): Promise<void> {
     this.stopListening();
     this.watch?.cancel();
-    for (const socket of this.strangers.values()) socket.destroySoon();
+    for (const socket of this.unidentified.values()) socket.destroySoon();
     const stopped = new Promise<void>((resolve) => this.server.close(() => resolve()));
     await Promise.all([stopped, this.sockets.closed()]);
   }
 
-  private onStranger(socket: Socket): void {
+  private onUnidentified(socket: Socket): void {
     this.sockets.add(socket);
     this.makeRoom();
     const remote = remoteOf(socket);
-    this.strangers.set(remote, socket);
-    if (this.options.maxStrangerBytes !== undefined) this.watchStrangers(this.options.maxStrangerBytes);
+    this.unidentified.set(remote, socket);
+    if (this.options.maxStrangerBytes !== undefined) this.checkUnidentified(this.options.maxStrangerBytes);
     socket.once('close', () => {
-      if (this.strangers.get(remote) === socket) this.strangers.delete(remote);
+      if (this.unidentified.get(remote) === socket) this.unidentified.delete(remote);
     });
   }
 
-  private watchStrangers(maxBytes: number): void {
+  private checkUnidentified(maxBytes: number): void {
     this.watch ??= this.context.clock.setTimer(() => {
       this.watch = undefined;
-      for (const [remote, socket] of this.strangers) {
-        const forgiven = this.forgiven.get(socket) ?? 0;
-        const bytes = socket.bytesRead - forgiven;
+      for (const [remote, socket] of this.unidentified) {
+        const forgivenBytes = this.forgivenBytes.get(socket) ?? 0;
+        const bytes = socket.bytesRead - forgivenBytes;
         if (bytes <= maxBytes) {
-          this.forgiven.set(socket, forgiven + Math.min(bytes, maxBytes / looksToForgive));
+          this.forgivenBytes.set(socket, forgivenBytes + Math.min(bytes, maxBytes / checksPerRefill));
           continue;
         }
-        this.log('warn', `a connection was refused: ${Math.round(bytes)} bytes, and nobody has said who it is`, remote);
+        this.log('warn', `a connection was rejected: it sent ${Math.round(bytes)} bytes without a handshake`, remote);
         socket.destroy();
       }
-      if (this.strangers.size > 0) this.watchStrangers(maxBytes);
-    }, watchMs);
+      if (this.unidentified.size > 0) this.checkUnidentified(maxBytes);
+    }, checkIntervalMs);
   }
 
   private makeRoom(): void {
     const limit = this.settings.maxConnections;
-    const isCrowded = this.strangers.size >= limit;
-    if (isCrowded && !this.crowded) this.log('warn', `more than ${limit} connections have not said who they are`);
+    const isCrowded = this.unidentified.size >= limit;
+    if (isCrowded && !this.crowded) this.log('warn', `more than ${limit} connections have not completed a handshake`);
     this.crowded = isCrowded;
     if (!isCrowded) return;
-    const [oldest] = this.strangers;
+    const [oldest] = this.unidentified;
     if (oldest === undefined) return;
-    this.strangers.delete(oldest[0]);
+    this.unidentified.delete(oldest[0]);
     oldest[1].destroy();
   }
 
-  /** Node closes what it refuses, but not a connection that says nothing. */
+  /** Node closes a connection that fails TLS, but not one that stays silent. */
   private onRefused(error: Error & { readonly reason?: string }, socket: TLSSocket): void {
     const reason = socket.authorizationError ?? error.reason ?? error.message;
-    this.log('warn', `a connection was refused: TLS: ${String(reason)}`, remoteOf(socket));
+    this.log('warn', `a connection was rejected: TLS: ${String(reason)}`, remoteOf(socket));
     socket.destroy();
   }
 

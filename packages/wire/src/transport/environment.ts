@@ -7,7 +7,7 @@ import type { TransportSettings } from './options.js';
 import type { PeerLimitsTable } from './peer-limits.js';
 import type { TrafficCounter } from './traffic.js';
 
-/** What the parts of one started transport share. */
+/** State shared by the parts of one started transport. */
 export interface Environment {
   readonly context: TransportContext;
   readonly settings: TransportSettings;
@@ -17,10 +17,10 @@ export interface Environment {
   readonly traffic: TrafficCounter;
   readonly peerLimits: PeerLimitsTable;
   readonly throttle: LogThrottle;
-  /** Drawn at this start: tells peers that connections to an earlier process are dead. */
+  /** Random per start. Tells peers that connections to an earlier process are dead. */
   readonly session: string;
-  /** A message as a frame. What goes to several peers is encoded once. Throws `RAFT_INTERNAL`. */
+  /** Encodes a message as a frame, once for all peers. Throws `RAFT_INTERNAL`. */
   encode(message: Message): Buffer;
-  /** Where this node states that it can be dialled. */
-  stated(): Omit<PeerAddress, 'id'>;
+  /** This node's advertised address. */
+  advertised(): Omit<PeerAddress, 'id'>;
 }

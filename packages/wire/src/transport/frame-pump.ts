@@ -1,21 +1,21 @@
 import type { Frame } from './carrier.js';
 
-/** Cuts what arrives into frames. */
+/** Splits a byte stream into frames. */
 export interface FrameSource {
   /** The largest payload to accept. */
   maxPayloadBytes: number;
   /** Takes bytes as they arrive. They must not change afterwards. */
   push(bytes: Buffer): void;
-  /** The next frame; undefined until more bytes arrive. Throws when they are no frames. */
+  /** The next frame, or undefined if more bytes are needed. Throws on invalid framing. */
   next(): Frame | undefined;
 }
 
-/** Hands out frames one by one, and none while it is paused. */
+/** Delivers frames one by one. Can be paused. */
 export class FramePump {
   private paused = false;
   private stopped = false;
 
-  /** @param onBroken called once when the bytes are no frames; nothing follows */
+  /** @param onBroken called once on invalid framing; no frames follow */
   constructor(
     readonly source: FrameSource,
     private readonly onFrame: (frame: Frame) => void,
@@ -36,7 +36,7 @@ export class FramePump {
     this.run();
   }
 
-  /** Whatever is left is not handed out any more. */
+  /** Discards the remaining frames. */
   stop(): void {
     this.stopped = true;
   }

@@ -4,17 +4,17 @@ import { decodeMessage } from '../envelope.js';
 import { decodeHandshake, encodeHandshakeReply } from '../handshake/codec.js';
 import type { Handshake } from '../handshake/handshake.js';
 import { isNonce, isProof, proofOf } from '../handshake/proof.js';
-import type { Verdict } from '../handshake/rules.js';
+import type { HandshakeResult } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
 import { type Connection, type ConnectionEvents, type Frame, FrameKind, frameOf } from './carrier.js';
 import type { Environment } from './environment.js';
-import { replyWith } from './greeting.js';
-import { IdleWatch } from './idle-watch.js';
+import { replyWith } from './handshakes.js';
+import { IdleTimer } from './idle-timer.js';
 
 export interface InboundEvents {
-  /** Decides whether the dialler may speak. */
-  judge(hello: Handshake): Verdict;
-  /** The dialler may speak, and has proved whatever it had to. */
+  /** Accepts or rejects the dialler's handshake. */
+  check(hello: Handshake): HandshakeResult;
+  /** The handshake and any authentication have succeeded. */
   onAccepted(hello: Handshake): void;
   /** Precedes the first `onMessage`. */
   onFirstMessage(): void;
@@ -22,20 +22,20 @@ export interface InboundEvents {
   onClosed(): void;
 }
 
-/** Answers that may wait for a dialler that does not read them. */
+/** Bytes of replies to buffer for a dialler that does not read them. */
 const maxUnreadBytes = 16_384;
 
-/** One connection that another node, or somebody, has dialled. Nothing that it says is trusted. */
+/** One inbound connection. All its input is untrusted. */
 export class Inbound implements ConnectionEvents {
-  private readonly idle: IdleWatch;
-  /** Closes the connection when what is awaited of the other side does not come. */
+  private readonly idle: IdleTimer;
+  /** Closes the connection if the next expected frame does not arrive. */
   private deadline: Timer;
   private unproved: { readonly hello: Handshake; readonly expected: Uint8Array } | undefined;
   private sender: Sender | undefined;
   private closed = false;
   /** A message is being inflated, and nothing else is read. */
   private inflating = false;
-  /** The dialler has closed the connection, after what is still to be read. */
+  /** The dialler has closed the connection, but unread data remains. */
   private hasEnded = false;
   private isSuperseded = false;
   private hasDelivered = false;
@@ -50,36 +50,36 @@ export class Inbound implements ConnectionEvents {
     connection.maxPayloadBytes = wireLimits.handshakeBytes;
     const late = `no handshake within ${connectionTimeoutMs} ms`;
     this.deadline = this.after(connectionTimeoutMs, () => this.refuse(late));
-    this.idle = new IdleWatch(environment.context.clock, idleTimeoutMs, () => this.close('it is idle'));
+    this.idle = new IdleTimer(environment.context.clock, idleTimeoutMs, () => this.close('it is idle'));
   }
 
-  /** Closes the connection for a reason that is nobody's fault. */
+  /** Closes the connection normally. */
   close(reason: string): void {
     if (!this.release()) return;
     this.connection.end();
     this.log('debug', `a connection was closed: ${reason}`);
   }
 
-  /** Closes the connection because of what the other side does, and says so once. */
+  /** Closes the connection because the remote side misbehaved, and logs it once. */
   refuse(reason: string): void {
     if (!this.release()) return;
-    // Whoever is refused at the handshake is to read why.
+    // Close gracefully during the handshake, so that the dialler can read the reason.
     if (this.sender === undefined) this.connection.end();
     else this.connection.destroy();
-    const message = `a connection was refused: ${reason}`;
+    const message = `a connection was rejected: ${reason}`;
     const peer = this.sender?.id;
-    // A peer sends a message that is rejected again and again, each time on a new connection.
+    // Throttled: a peer resends a rejected message on every new connection.
     if (peer === undefined) this.log('warn', message);
     else this.environment.throttle.log('warn', `${peer} ${reason.replace(/\d+/g, '')}`, this.fields, message);
   }
 
-  /** A newer connection has taken its place. What was sent on this one is still read, for as long as something comes. */
+  /** A newer connection replaced this one. Keeps reading as long as data arrives. */
   supersede(): void {
     this.isSuperseded = true;
-    this.closeWithin(this.environment.settings.connectionTimeoutMs, 'a newer one took its place');
+    this.closeWithin(this.environment.settings.connectionTimeoutMs, 'a newer connection replaced it');
   }
 
-  /** Has the dialler make another connection, with the certificates that are valid now. */
+  /** Asks the dialler to reconnect with the current certificates. */
   renew(): void {
     if (this.closed) return;
     this.write(FrameKind.renew);
@@ -94,16 +94,16 @@ export class Inbound implements ConnectionEvents {
   }
 
   onClosed(cause: Error | undefined): void {
-    // Other errors are those of the network.
+    // Any other error is a network error.
     if (cause instanceof RaftError) this.refuse(cause.message);
     else if (cause === undefined && this.inflating) this.hasEnded = true;
-    else this.close(cause?.message ?? 'it was closed there');
+    else this.close(cause?.message ?? 'the peer closed the connection');
   }
 
   private read({ kind, deflated, payload }: Frame): void {
     if (this.sender === undefined) this.onGreeting(kind, payload);
     else if (kind === FrameKind.ping) this.onPing();
-    else if (kind !== FrameKind.message) this.refuse(`a dialler sends no frame of kind ${kind}`);
+    else if (kind !== FrameKind.message) this.refuse(`unexpected frame of kind ${kind} from a dialler`);
     else if (deflated) this.inflate(payload, this.sender);
     else this.deliver(payload, this.sender);
   }
@@ -117,11 +117,12 @@ export class Inbound implements ConnectionEvents {
   private onHandshake(payload: Buffer): void {
     const { clusterSecret } = this.environment.settings;
     const hello = decodeHandshake(payload);
-    const verdict = clusterSecret === undefined || isNonce(hello.nonce) ? this.events.judge(hello) : secretMissing;
-    const reply = encodeHandshakeReply(replyWith(verdict, this.environment));
+    const handshakeResult =
+      clusterSecret === undefined || isNonce(hello.nonce) ? this.events.check(hello) : secretMissing;
+    const reply = encodeHandshakeReply(replyWith(handshakeResult, this.environment));
     this.write(FrameKind.handshakeReply, reply);
-    if (!verdict.accepted) {
-      this.refuse(verdict.refusal.message);
+    if (!handshakeResult.accepted) {
+      this.refuse(handshakeResult.refusal.message);
     } else if (clusterSecret === undefined) {
       this.accept(hello);
     } else {
@@ -132,7 +133,7 @@ export class Inbound implements ConnectionEvents {
 
   private onProof(kind: FrameKind, payload: Buffer, { hello, expected }: NonNullable<typeof this.unproved>): void {
     if (kind === FrameKind.proof && isProof(payload, expected)) this.accept(hello);
-    else this.refuse(`whoever claims to be ${hello.nodeId} knows another cluster secret (clusterSecret)`);
+    else this.refuse(`a peer claiming to be ${hello.nodeId} has a different cluster secret (clusterSecret)`);
   }
 
   private accept(hello: Handshake): void {
@@ -145,11 +146,11 @@ export class Inbound implements ConnectionEvents {
   }
 
   private onPing(): void {
-    if (this.connection.unsentBytes > maxUnreadBytes) this.refuse('it does not read what it asks for');
+    if (this.connection.unsentBytes > maxUnreadBytes) this.refuse('it does not read the replies to its pings');
     else this.write(FrameKind.pong);
   }
 
-  /** Nothing else is read from the connection until the bytes are there: messages stay in order, memory in bounds. */
+  /** Pauses reading during decompression, which keeps messages in order and memory bounded. */
   private inflate(payload: Buffer, sender: Sender): void {
     this.inflating = true;
     this.connection.pause();
@@ -159,7 +160,7 @@ export class Inbound implements ConnectionEvents {
         if (this.closed) return;
         this.guard(() => this.deliver(inflated, sender));
         this.connection.resume();
-        if (this.hasEnded && !this.inflating) this.close('it was closed there');
+        if (this.hasEnded && !this.inflating) this.close('the peer closed the connection');
       },
       (error: Error) => this.refuse(error.message),
     );
@@ -177,7 +178,7 @@ export class Inbound implements ConnectionEvents {
     this.events.onMessage(sender, message);
   }
 
-  /** Whatever does not decode ends the connection. */
+  /** A decoding error closes the connection. */
   private guard(work: () => void): void {
     try {
       work();
@@ -223,7 +224,7 @@ export class Inbound implements ConnectionEvents {
   }
 }
 
-const secretMissing: Verdict = {
+const secretMissing: HandshakeResult = {
   accepted: false,
-  refusal: { reason: 'authentication', message: 'the dialler knows no cluster secret (clusterSecret)' },
+  refusal: { reason: 'authentication', message: 'the dialler has no cluster secret (clusterSecret)' },
 };

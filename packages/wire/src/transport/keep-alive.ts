@@ -1,33 +1,33 @@
 import type { Clock, Timer } from '@raft/core';
 
 export interface KeepAliveTimes {
-  /** How often a connection without messages is pinged. */
+  /** Ping interval of an idle connection. */
   readonly intervalMs: number;
-  /** How long the pong may take then. */
+  /** Pong timeout of an idle connection. */
   readonly timeoutMs: number;
-  /** How often a connection with messages is pinged. */
+  /** Ping interval of a busy connection. */
   readonly busyIntervalMs: number;
-  /** How long the pong to the latest ping may take then. */
+  /** Pong timeout of a busy connection, for the latest ping. */
   busyTimeoutMs(): number;
 }
 
 export interface KeepAliveEvents {
   ping(): void;
-  /** Whether the other side has taken bytes since the last ping while more were waiting: a sign of life as well. */
-  isTaking(): boolean;
+  /** Whether a backlog has drained since the last ping, which also shows that the peer is alive. */
+  isBacklogDraining(): boolean;
   onSilence(): void;
 }
 
 /**
- * Pings, and notices when no pong comes: TCP by itself does so only after minutes. While messages are sent it pings more
- * often, because they would be lost.
+ * Detects dead connections with pings; TCP alone takes minutes. Pings more often while messages are being sent, because
+ * they would be lost.
  */
 export class KeepAlive {
   private timer: Timer | undefined;
-  private lastSign: number;
+  private lastResponseAt: number;
   private asked = false;
-  /** The pong is awaited as while messages are sent. */
-  private hurried = false;
+  /** The busy timeout applies to the pending ping. */
+  private usesBusyTimeout = false;
   /** A message was sent after the latest ping. */
   private unconfirmed = false;
 
@@ -36,44 +36,44 @@ export class KeepAlive {
     private readonly times: KeepAliveTimes,
     private readonly events: KeepAliveEvents,
   ) {
-    this.lastSign = clock.now();
+    this.lastResponseAt = clock.now();
     this.wait();
   }
 
-  /** A message is sent at `now` of the clock. */
+  /** Records a message sent at clock time `now`. */
   touch(now: number): void {
-    if (now - this.lastSign >= this.times.busyIntervalMs) this.probe();
+    if (now - this.lastResponseAt >= this.times.busyIntervalMs) this.probe();
     if (this.unconfirmed) return;
     this.unconfirmed = true;
     if (!this.asked) this.wait();
   }
 
-  /** Finds out soon whether the connection is alive. A ping that is on its way serves for that. */
+  /** Checks soon whether the connection is alive. Reuses a pending ping. */
   probe(): void {
-    if (!this.asked) this.hurry();
-    else if (!this.hurried) {
-      // It was pinged while nothing was sent, and would have had longer.
-      this.hurried = true;
+    if (!this.asked) this.pingNow();
+    else if (!this.usesBusyTimeout) {
+      // The pending ping has the longer idle timeout: shorten it.
+      this.usesBusyTimeout = true;
       this.await(this.times.busyTimeoutMs());
     }
   }
 
-  /** Pings now, and waits for the pong as while messages are sent. */
-  hurry(): void {
-    this.hurried = true;
+  /** Pings now, with the busy timeout. */
+  pingNow(): void {
+    this.usesBusyTimeout = true;
     this.ping();
     this.await(this.times.busyTimeoutMs());
   }
 
-  /** The pong to an earlier ping has come: the latest one gets its time again. */
+  /** An earlier ping was answered: restarts the latest ping's timeout. */
   extend(): void {
     this.await(this.times.busyTimeoutMs());
   }
 
   onPong(): void {
     this.asked = false;
-    this.hurried = false;
-    this.lastSign = this.clock.now();
+    this.usesBusyTimeout = false;
+    this.lastResponseAt = this.clock.now();
     this.wait();
   }
 
@@ -86,8 +86,8 @@ export class KeepAlive {
     this.timer?.cancel();
     const { intervalMs, timeoutMs, busyIntervalMs } = this.times;
     if (this.unconfirmed) {
-      const dueMs = this.lastSign + Math.min(busyIntervalMs, intervalMs) - this.clock.now();
-      this.timer = this.clock.setTimer(() => this.hurry(), Math.max(0, dueMs));
+      const dueMs = this.lastResponseAt + Math.min(busyIntervalMs, intervalMs) - this.clock.now();
+      this.timer = this.clock.setTimer(() => this.pingNow(), Math.max(0, dueMs));
       return;
     }
     this.timer = this.clock.setTimer(() => {
@@ -105,7 +105,7 @@ export class KeepAlive {
   private await(answerMs: number): void {
     this.timer?.cancel();
     this.timer = this.clock.setTimer(() => {
-      if (this.events.isTaking()) this.await(answerMs);
+      if (this.events.isBacklogDraining()) this.await(answerMs);
       else this.events.onSilence();
     }, answerMs);
   }

@@ -3,64 +3,66 @@ import { Backoff, type CircuitBreaker } from '@raft/resilience';
 import type { Connection } from './carrier.js';
 import { type Dialled, dialThrough } from './dial.js';
 import type { Environment } from './environment.js';
-import type { Agreement, Purpose } from './greeting.js';
+import type { Agreement, Purpose } from './handshakes.js';
 import { Outbound, type OutboundEvents } from './outbound.js';
 import { Outbox } from './outbox.js';
 
 export interface LinkEvents {
   /** A connection was established. */
   onUp(): void;
-  /** Follows `onUp` when the connection before it was lost or could not be made. The new one was dialled at `dialledAt`. */
+  /** Follows `onUp` if the previous connection was lost or failed. The new one was dialled at `dialledAt`. */
   onRecovered(dialledAt: number): void;
   /** Messages were or may have been dropped. */
   onLoss(reason: string): void;
 }
 
 /**
- * `idle`: nothing to send. `dialling`: messages wait for the connection. `up`. In both, an heir is a newer dial that is to take its place.
- * `resting`: dialling failed and is not tried again yet; messages are dropped, and if there was one, dialling follows the
- * rest. `closed`: for ever.
+ * - `idle`: nothing to send.
+ * - `dialling`: messages wait for the connection.
+ * - `up`: connected. Here and in `dialling`, `replacement` is a newer dial that will take over.
+ * - `backoff`: a dial failed. Messages are dropped; if there were any, the link dials again after the delay.
+ * - `closed`: final.
  */
 type State =
   | { readonly name: 'idle' }
-  | { readonly name: 'dialling'; readonly connection: Dialled; heir?: Dialled | undefined }
-  | { readonly name: 'up'; readonly connection: Dialled; readonly since: number; heir: Dialled | undefined }
-  | { readonly name: 'resting'; readonly timer: Timer; wanted: boolean }
+  | { readonly name: 'dialling'; readonly connection: Dialled; replacement?: Dialled | undefined }
+  | { readonly name: 'up'; readonly connection: Dialled; readonly since: number; replacement: Dialled | undefined }
+  | { readonly name: 'backoff'; readonly timer: Timer; wanted: boolean }
   | { readonly name: 'closed' };
 
-/** A connection that lasted this long was a good one: the next attempt follows at once. */
+/** A connection that lasted this long was stable, so the next dial needs no backoff. */
 const stableMs = 1_000;
 /** The first attempt after a failure waits no longer than this. */
 const firstDelayMs = 50;
 
-/** No second dial is begun beside one that is younger than this. */
+/** Minimum age of a pending dial before a second one is started. */
 const leastHedgeMs = 500;
-/** After so many connections in a row that did not last, further ones are logged at debug level. */
+/** After this many short-lived connections in a row, further ones are logged at debug level. */
 const loggedFlaps = 3;
 const startGraceMs = 10_000;
 
-/** Nodes never start at the same moment: at first, a peer that does not listen yet is no cause for a warning. */
+/** Nodes never start at the same moment, so a peer that is not listening yet causes no warning at first. */
 function isStillStarting(reason: string, waitedMs: number): boolean {
   return waitedMs < startGraceMs && /ECONNREFUSED|ENOTFOUND/.test(reason);
 }
 
-/** The way to one peer for one purpose: a connection while there is something to say, and another when it is lost. */
+/** The link to one peer for one purpose. Connects on demand and reconnects after a loss. */
 export class Link {
   private state: State = { name: 'idle' };
   private connections = 0;
-  /** Attempts since there was a connection. */
+  /** Failed dials since the last connection. */
   private failures = 0;
   /** Connections in a row that were lost before they were stable. */
   private flaps = 0;
   private dialledAt = 0;
-  /** A connection whose place another one takes, until everything on it was read. */
-  private former: Dialled | undefined;
-  private lastComplaint: string | undefined;
+  /** A replaced connection, kept until the peer has read all of it. */
+  private draining: Dialled | undefined;
+  private lastFailure: string | undefined;
   private firstFailedAt: number | undefined;
   private readonly outbox: Outbox;
   private readonly backoff: Backoff;
 
-  /** @param circuit what dialling goes through at the moment, if anything: nothing may hold back votes and heartbeats */
+  /** @param circuit returns the current circuit breaker, if any; votes and heartbeats never have one */
   constructor(
     private peer: PeerAddress,
     private readonly purpose: Purpose,
@@ -89,7 +91,7 @@ export class Link {
   /** Sends the message if it has a chance to arrive. Throws `RAFT_INTERNAL` when it cannot be encoded. */
   send(message: Message): void {
     this.open();
-    if (this.state.name === 'resting') {
+    if (this.state.name === 'backoff') {
       this.state.wanted = true;
       this.events.onLoss('it is not connected');
     } else if (this.state.name !== 'closed') {
@@ -104,7 +106,7 @@ export class Link {
     else this.hedge();
   }
 
-  /** A ping that is due goes first: behind a large message it would have to be given time for that message. */
+  /** A due ping goes first: behind a large message it would need a longer timeout. */
   private sendBulk(message: Message): void {
     if (this.state.name === 'up') this.state.connection.touch();
     this.push(message);
@@ -118,9 +120,9 @@ export class Link {
     const { state, peer, purpose, environment } = this;
     const afterMs = Math.max(leastHedgeMs, 2 * environment.context.maxReconnectDelayMs);
     if (state.name !== 'dialling' || this.now() - this.dialledAt < afterMs) return;
-    state.heir?.close();
+    state.replacement?.close();
     this.dialledAt = this.now();
-    state.heir = this.connect((events) => new Outbound(peer, purpose, environment, events, this.failures));
+    state.replacement = this.connect((events) => new Outbound(peer, purpose, environment, events, this.failures));
   }
 
   flush(): void {
@@ -133,15 +135,15 @@ export class Link {
     const bytes = frame.length - carrier.headerBytes;
     if (bytes > settings.maxMessageBytes) this.onOversize(bytes);
     else if (this.outbox.push(frame)) traffic.countSent(message.type, bytes);
-    else this.events.onLoss(`${this.outbox.bytes} bytes wait for it already`);
+    else this.events.onLoss(`its send queue is full (${this.outbox.bytes} bytes)`);
   }
 
-  /** Dials if there is no connection and none is to be awaited. */
+  /** Dials unless a connection exists or is pending. */
   open(): void {
     if (this.state.name === 'idle') this.dial();
   }
 
-  /** The peer is to be found elsewhere now. */
+  /** Changes the peer's address. */
   redirect(peer: PeerAddress): void {
     this.peer = peer;
     if (this.state.name === 'idle' || this.state.name === 'closed') return;
@@ -151,7 +153,7 @@ export class Link {
     this.events.onLoss('its address has changed');
   }
 
-  /** The peer's process is the one of `session`: a connection to an earlier one is dead, whatever TCP says. */
+  /** Records the peer's current session. A connection to an earlier one is dead even if TCP has not noticed. */
   expect(session: string): void {
     if (this.state.name !== 'up' || this.state.connection.session === session) return;
     this.leave();
@@ -160,27 +162,27 @@ export class Link {
   }
 
   /**
-   * Puts a new connection in the place of the present one, because certificates have changed. Nothing is lost: the old one
-   * is used until the new one is there.
+   * Replaces the connection after a certificate change. No message is lost: the old connection is used until the new
+   * one is up.
    */
   renew(): void {
-    if (this.state.name !== 'up' || this.state.heir !== undefined) return;
-    this.state.heir = this.connect((events) => new Outbound(this.peer, this.purpose, this.environment, events));
+    if (this.state.name !== 'up' || this.state.replacement !== undefined) return;
+    this.state.replacement = this.connect((events) => new Outbound(this.peer, this.purpose, this.environment, events));
   }
 
-  /** Finds out soon whether the connection is alive. Nothing is lost if it is. */
+  /** Checks soon whether the connection is alive. Loses nothing if it is. */
   probe(): void {
     if (this.state.name === 'up') this.state.connection.probe();
   }
 
   /**
-   * The network failed before `time` and works now. A connection or a dial without a sign of life since then is probably
-   * dead, and is replaced without waiting for its timeout.
+   * The network failed before `time` and has recovered. A connection or dial that has been silent since then is
+   * probably dead, so it is replaced without waiting for its timeout.
    */
   replaceIfSilentSince(time: number): void {
     const { state } = this;
     if (state.name !== 'up' && state.name !== 'dialling') return;
-    if ((this.former ?? state.connection).lastSign >= time) return;
+    if ((this.draining ?? state.connection).lastResponseAt >= time) return;
     // Messages that wait for a dial can wait for the next one.
     if (state.name === 'dialling') this.closeDials();
     else this.leave();
@@ -205,21 +207,21 @@ export class Link {
     this.state = { name: 'dialling', connection };
   }
 
-  /** What happens to a connection concerns the link unless it is only an heir. */
+  /** Routes a connection's events to the link, unless it is only a pending replacement. */
   private connect(dial: (events: OutboundEvents) => Dialled): Dialled {
-    const isHeir = () => this.heir === dialled;
+    const isReplacement = () => this.replacement === dialled;
     const dialled = dial({
       onUp: (connection, agreement) => {
-        if (isHeir() && this.state.name === 'up') this.succeed(dialled, connection, agreement);
+        if (isReplacement() && this.state.name === 'up') this.switchTo(dialled, connection, agreement);
         else this.onUp(dialled, connection, agreement);
       },
       onDown: (reason) => {
-        if (isHeir()) this.disinherit(reason);
+        if (isReplacement()) this.dropReplacement(reason);
         else this.onDown(reason);
       },
       onIdle: () => {
-        // Who would have taken its place is not needed either.
-        if (this.state.name === 'up') this.state.heir?.close();
+        // Its replacement is not needed either.
+        if (this.state.name === 'up') this.state.replacement?.close();
         this.outbox.clear();
         this.state = { name: 'idle' };
       },
@@ -229,93 +231,93 @@ export class Link {
   }
 
   private onUp(dialled: Dialled, connection: Connection, agreement: Agreement): void {
-    const { state, heir } = this;
-    const hasOvertaken = heir === dialled;
+    const { state, replacement } = this;
+    const hasOvertaken = replacement === dialled;
     const hadFailed = this.failures > 0 || hasOvertaken;
     if (hasOvertaken && state.name === 'dialling') state.connection.close();
-    // A second dial that is still under way stays the heir: the peer takes the newer connection for the current one.
-    this.enter(dialled, hasOvertaken ? undefined : heir);
-    this.lastComplaint = undefined;
+    // A pending second dial stays the replacement, because the peer treats the newer connection as current.
+    this.enter(dialled, hasOvertaken ? undefined : replacement);
+    this.lastFailure = undefined;
     this.log(this.flaps > loggedFlaps ? 'debug' : 'info', 'connected');
     this.outbox.attach(connection, agreement);
     this.events.onUp();
     if (hadFailed) this.events.onRecovered(this.dialledAt);
   }
 
-  /** Once everything on the old connection was read, the new one carries on. */
-  private succeed(heir: Dialled, connection: Connection, agreement: Agreement): void {
+  /** Switches to the new connection once the peer has read everything on the old one. */
+  private switchTo(replacement: Dialled, connection: Connection, agreement: Agreement): void {
     const { state } = this;
     this.outbox.finish();
     this.outbox.detach();
-    this.enter(heir);
+    this.enter(replacement);
     if (state.name !== 'up') return;
-    this.former = state.connection;
-    this.former.drain((isRead) => {
-      this.former = undefined;
+    this.draining = state.connection;
+    this.draining.drain((isRead) => {
+      this.draining = undefined;
       if (!isRead) this.events.onLoss('its old connection ended before everything was read');
-      if (this.state.name === 'up' && this.state.connection === heir) this.outbox.attach(connection, agreement);
+      if (this.state.name === 'up' && this.state.connection === replacement) this.outbox.attach(connection, agreement);
     });
     this.log('info', 'renewed its connection');
   }
 
-  private disinherit(reason: RaftError): void {
+  private dropReplacement(reason: RaftError): void {
     const { state } = this;
-    if (state.name === 'up' || state.name === 'dialling') state.heir = undefined;
+    if (state.name === 'up' || state.name === 'dialling') state.replacement = undefined;
     if (state.name === 'up')
       this.log('warn', `a new connection is not accepted, the old one stays in use: ${reason.message}`);
   }
 
-  private get heir(): Dialled | undefined {
-    return this.state.name === 'up' || this.state.name === 'dialling' ? this.state.heir : undefined;
+  private get replacement(): Dialled | undefined {
+    return this.state.name === 'up' || this.state.name === 'dialling' ? this.state.replacement : undefined;
   }
 
-  private enter(connection: Dialled, heir?: Dialled): void {
+  private enter(connection: Dialled, replacement?: Dialled): void {
     this.connections++;
     this.failures = 0;
-    this.state = { name: 'up', connection, since: this.now(), heir };
+    this.state = { name: 'up', connection, since: this.now(), replacement };
   }
 
   private onDown(reason: RaftError): void {
-    const { state, heir } = this;
+    const { state, replacement } = this;
     this.failures++;
     this.outbox.clear();
     const wasStable = state.name === 'up' && this.now() - state.since >= stableMs;
     if (state.name === 'up') this.flaps = wasStable ? 0 : this.flaps + 1;
     if (state.name === 'up' && this.flaps > loggedFlaps) this.log('debug', reason.message);
-    else this.complain(reason);
-    if (heir !== undefined) {
-      this.state = { name: 'dialling', connection: heir };
+    else this.logFailure(reason);
+    if (replacement !== undefined) {
+      this.state = { name: 'dialling', connection: replacement };
     } else if (wasStable) {
       this.backoff.reset();
       this.state = { name: 'idle' };
     } else {
-      this.rest();
+      this.backOff();
     }
     this.events.onLoss(reason.message);
   }
 
-  private rest(): void {
+  private backOff(): void {
     const timer = this.environment.context.clock.setTimer(() => {
-      const wanted = this.state.name === 'resting' && this.state.wanted;
+      const wanted = this.state.name === 'backoff' && this.state.wanted;
       this.state = { name: 'idle' };
       if (wanted) this.dial();
     }, this.backoff.next());
-    this.state = { name: 'resting', timer, wanted: false };
+    this.state = { name: 'backoff', timer, wanted: false };
   }
 
-  /** Leaves the present state without a word to anybody. */
+  /** Leaves the current state without reporting anything. */
   private leave(): void {
     const { state } = this;
-    this.former?.close();
-    this.former = undefined;
+    this.draining?.close();
+    this.draining = undefined;
     if (state.name === 'up') this.outbox.finish();
     this.closeDials();
-    if (state.name === 'resting') state.timer.cancel();
+    if (state.name === 'backoff') state.timer.cancel();
     this.outbox.clear();
   }
 
   private closeDials(): void {
-    this.heir?.close();
+    this.replacement?.close();
     if (this.state.name === 'up' || this.state.name === 'dialling') this.state.connection.close();
   }
 
@@ -326,15 +328,15 @@ export class Link {
     this.events.onLoss(`it does not accept a message of ${bytes} bytes`);
   }
 
-  /** A peer that is down is complained about once, not at every attempt. */
-  private complain(reason: RaftError): void {
+  /** Logs a peer that is down once, not at every attempt. */
+  private logFailure(reason: RaftError): void {
     this.firstFailedAt ??= this.now();
     if (this.connections === 0 && isStillStarting(reason.message, this.now() - this.firstFailedAt)) {
       this.log(this.failures === 1 ? 'info' : 'debug', reason.message);
       return;
     }
-    const isNews = reason.message !== this.lastComplaint && reason.details.retryAfterMs === undefined;
-    if (isNews) this.lastComplaint = reason.message;
+    const isNews = reason.message !== this.lastFailure && reason.details.retryAfterMs === undefined;
+    if (isNews) this.lastFailure = reason.message;
     this.log(isNews ? 'warn' : 'debug', reason.message);
   }
 

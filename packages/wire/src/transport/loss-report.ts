@@ -4,8 +4,8 @@ import type { Clock, Timer } from '@raft/core';
 const windowMs = 100;
 
 /**
- * Reports losses: the first at the end of this turn, later ones together once per window, and every one is followed by
- * a report. Never from within the call that lost something: the caller is in the middle of its work.
+ * Reports lost messages: the first loss at the end of this event-loop iteration, later ones once per window. Every loss
+ * is followed by a report. Reports are never synchronous, because the sender is not re-entrant.
  */
 export class LossReport {
   private reason: string | undefined;
@@ -18,7 +18,7 @@ export class LossReport {
     private readonly report: (reason: string) => void,
   ) {}
 
-  /** Something was or may have been lost. */
+  /** Records that a message was or may have been lost. */
   add(reason: string): void {
     this.reason ??= reason;
     if (this.timer !== undefined || this.scheduled) return;
@@ -29,7 +29,7 @@ export class LossReport {
     });
   }
 
-  /** A new connection: the next loss is news again. */
+  /** Called for a new connection: the next loss is reported without delay. */
   reset(): void {
     this.timer?.cancel();
     this.timer = undefined;

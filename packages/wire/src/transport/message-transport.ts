@@ -22,7 +22,7 @@ import { Rotation } from './rotation.js';
 import { currentCredentials } from './tls.js';
 import { TrafficCounter } from './traffic.js';
 
-/** What exists between start and stop. */
+/** State that exists between start and stop. */
 interface Running {
   readonly environment: Environment;
   readonly acceptor: Acceptor;
@@ -34,10 +34,7 @@ export interface AdjustableTransport extends Transport {
   changeCircuitBreaker(limits: CircuitLimits): void;
 }
 
-/**
- * A transport between processes, apart from how frames travel: a connection of its own for each peer and lane, dialled by
- * the node that has something to say.
- */
+/** The carrier-independent part of a network transport: one connection per peer and lane, dialled by the sender. */
 export class MessageTransport implements AdjustableTransport {
   readonly copiesMessages: boolean = true;
   /** Peers with a configured address. */
@@ -47,8 +44,8 @@ export class MessageTransport implements AdjustableTransport {
   private readonly traffic = new TrafficCounter();
   private readonly limits = new PeerLimitsTable((peerId) => this.configured.has(peerId));
   private readonly circuits: Circuits;
-  /** Peers that are left alone: said once, however often a probe fails. */
-  private readonly spared = new Set<string>();
+  /** Peers whose circuit is open. Logged once, however often a probe fails. */
+  private readonly openCircuits = new Set<string>();
   private running: Running | undefined;
   private starting: Promise<unknown> | undefined;
   private stopping: Promise<void> | undefined;
@@ -69,7 +66,7 @@ export class MessageTransport implements AdjustableTransport {
 
   async start(context: TransportContext): Promise<void> {
     if (this.stopping !== undefined)
-      throw new RaftError('RAFT_STOPPED', 'this transport was stopped; make another one');
+      throw new RaftError('RAFT_STOPPED', 'this transport was stopped; create a new one');
     if (this.starting !== undefined) throw new RaftError('RAFT_ALREADY_STARTED', 'this transport was started already');
     const environment = this.environmentFor(context);
     const acceptor = this.acceptorFor(environment);
@@ -90,7 +87,7 @@ export class MessageTransport implements AdjustableTransport {
     const { host: address } = this.settings;
     context.logger.info({ address, port: this.boundPort }, 'listening for peers');
     if (this.settings.tls?.skipVerify === true)
-      context.logger.warn({}, 'skipVerify is on: anybody can pose as a node of this cluster');
+      context.logger.warn({}, 'skipVerify is on: any client can impersonate a node of this cluster');
   }
 
   stop(): Promise<void> {
@@ -123,7 +120,7 @@ export class MessageTransport implements AdjustableTransport {
 
   address(): { readonly address: string; readonly port: number } {
     if (this.boundPort === undefined) {
-      throw new RaftError('RAFT_NOT_STARTED', 'the address of a transport is known once it was started');
+      throw new RaftError('RAFT_NOT_STARTED', 'a transport has no address before it is started');
     }
     const { host, advertiseAddress, advertisePort } = this.settings;
     return { address: advertiseAddress ?? loopbackFor(host), port: advertisePort ?? this.boundPort };
@@ -133,7 +130,7 @@ export class MessageTransport implements AdjustableTransport {
     return this.limits.get(peerId);
   }
 
-  /** Takes over other limits for when a peer that fails is left alone. */
+  /** Changes the limits of the per-peer circuit breakers. */
   changeCircuitBreaker(limits: CircuitLimits): void {
     this.circuits.change(limits);
   }
@@ -155,10 +152,11 @@ export class MessageTransport implements AdjustableTransport {
 
   private onCircuit({ target: peer, state, reason }: CircuitStatus): void {
     const logger = this.running?.environment.context.logger;
-    if (state === 'closed' && this.spared.delete(peer)) logger?.info({ peer }, 'entries and snapshots are sent again');
-    if (state !== 'open' || this.spared.has(peer)) return;
-    this.spared.add(peer);
-    logger?.warn({ peer, reason }, 'entries and snapshots are held back for a while: connections fail again and again');
+    if (state === 'closed' && this.openCircuits.delete(peer))
+      logger?.info({ peer }, 'circuit closed: sending entries and snapshots again');
+    if (state !== 'open' || this.openCircuits.has(peer)) return;
+    this.openCircuits.add(peer);
+    logger?.warn({ peer, reason }, 'circuit open after repeated connection failures: entries and snapshots are paused');
   }
 
   private sendTo(peer: Peer, to: string, message: Message, { throttle }: Environment): void {
@@ -175,7 +173,7 @@ export class MessageTransport implements AdjustableTransport {
     const { running, starting } = this;
     this.running = undefined;
     if (running === undefined) {
-      // A start that is under way notices and closes what it has opened.
+      // A pending start sees the stop and closes what it has opened.
       await starting?.catch(() => undefined);
       return;
     }
@@ -202,7 +200,7 @@ export class MessageTransport implements AdjustableTransport {
       compressor: new Compressor(carrier, settings.compression),
       session: `${context.clock.wallNow().toString(36)}-${context.random().toString(36).slice(2)}`,
       encode: messageEncoder({ headroom: carrier.headerBytes, seal }),
-      stated: () => ({ address, port: advertisePort ?? this.boundPort ?? 0 }),
+      advertised: () => ({ address, port: advertisePort ?? this.boundPort ?? 0 }),
     };
   }
 
@@ -225,16 +223,16 @@ export class MessageTransport implements AdjustableTransport {
       onReplaced: (peerId) => this.peers.get(peerId)?.probe(),
       onGone: (peerId) => {
         if (this.configured.has(peerId) || !this.drop(peerId)) return;
-        context.onUnreachable(peerId, 'it has hung up, and no address of it is configured');
+        context.onUnreachable(peerId, 'it disconnected and has no configured address');
       },
     });
   }
 
-  /** Undefined when nobody knows where the peer is. */
+  /** Undefined if the peer's address is unknown. */
   private peerFor(id: string, { environment, acceptor }: Running): Peer | undefined {
     const existing = this.peers.get(id);
     if (existing !== undefined) return existing;
-    const address = this.configured.get(id) ?? acceptor.statedAddress(id);
+    const address = this.configured.get(id) ?? acceptor.advertisedAddress(id);
     if (address === undefined) return undefined;
     const peer = new Peer(address, environment);
     this.peers.set(id, peer);
@@ -245,12 +243,12 @@ export class MessageTransport implements AdjustableTransport {
   private drop(peerId: string): boolean {
     this.peers.get(peerId)?.close();
     this.circuits.forget(peerId);
-    this.spared.delete(peerId);
+    this.openCircuits.delete(peerId);
     return this.peers.delete(peerId);
   }
 
-  /** Later, as every loss: the caller is in the middle of its work. */
+  /** Asynchronous, like every loss report: the sender is not re-entrant. */
   private reportUnknown(peerId: string): void {
-    process.nextTick(() => this.running?.environment.context.onUnreachable(peerId, 'no address of it is known'));
+    process.nextTick(() => this.running?.environment.context.onUnreachable(peerId, 'its address is unknown'));
   }
 }

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-/** The sockets that are not closed yet: what a stop waits for. */
+/** Tracks open sockets, so that a stop can wait for them. */
 export class OpenSockets {
   private readonly sockets = new Set<Socket>();
 
@@ -9,7 +9,7 @@ export class OpenSockets {
     socket.once('close', () => this.sockets.delete(socket));
   }
 
-  /** Resolves once all that are here now are closed. */
+  /** Resolves once all currently open sockets are closed. */
   async closed(): Promise<void> {
     await Promise.all([...this.sockets].map((socket) => new Promise((resolve) => socket.once('close', resolve))));
   }

@@ -7,19 +7,19 @@ export interface CompressionOptions {
   readonly enabled?: boolean;
   /** 1 (fastest) to 9 (smallest). Default 6. */
   readonly level?: number;
-  /** Messages of fewer bytes go as they are. Default 1024. */
+  /** Smaller messages are not compressed. Default 1024. */
   readonly thresholdBytes?: number;
 }
 
-/** What every transport between processes can be told. */
+/** Options common to all network transports. */
 export interface TransportOptions {
   /** Host name or address to listen on. Default `0.0.0.0`: every IPv4 address; `::` is every address. */
   readonly host?: string;
   /** Port to listen on, 0–65535. Default 7000. 0: any free one, see `Transport.address()`. */
   readonly port?: number;
   /**
-   * What peers dial when no configuration tells them better. Default `host`; where that is a wildcard, the address that
-   * this node's connections come from.
+   * The address that peers dial unless their configuration gives one. Default `host`; if that is a wildcard, the source
+   * address of this node's connections.
    */
   readonly advertiseAddress?: string;
   /** The port that goes with `advertiseAddress`, 1–65535. Default: the port listened on. */
@@ -30,15 +30,15 @@ export interface TransportOptions {
    */
   readonly maxMessageBytes?: number;
   /**
-   * How long a peer that is being written to may give no sign of life, in milliseconds, before the connection counts as
-   * lost. Default 10,000. For votes and heartbeats it is at most eight times `TransportContext.maxReconnectDelayMs`, so
-   * that they soon find another way after a partition. For entries and snapshots it is about as short, plus the time that the
-   * bytes in flight need at the rate measured on the connection.
+   * How long a peer may stay unresponsive while messages are sent to it, in milliseconds, before the connection counts
+   * as lost. Default 10,000. For votes and heartbeats it is at most eight times `TransportContext.maxReconnectDelayMs`,
+   * so that they reconnect soon after a partition. For entries and snapshots it is about as short, plus the time that
+   * the bytes in flight need at the connection's measured rate.
    */
   readonly timeoutMs?: number;
   /**
-   * How long a connection may take until its handshake is done, in milliseconds. Default 5000. For votes and heartbeats it
-   * is less at first, as with `timeoutMs`, and twice as long after each failure.
+   * Timeout for connecting and the handshake, in milliseconds. Default 5000. For votes and heartbeats it starts lower,
+   * as with `timeoutMs`, and doubles after each failure.
    */
   readonly connectionTimeoutMs?: number;
   /**
@@ -46,13 +46,13 @@ export interface TransportOptions {
    * minutes. 0: never.
    */
   readonly idleTimeoutMs?: number;
-  /** Whether connections are asked for signs of life. False: a peer that vanishes is noticed after minutes. Default true. */
+  /** Whether to ping connections. If false, a vanished peer is detected only after minutes. Default true. */
   readonly keepAlive?: boolean;
-  /** How often a connection without messages is asked, in milliseconds. Default 30,000. */
+  /** Ping interval of an idle connection, in milliseconds. Default 30,000. */
   readonly keepAliveIntervalMs?: number;
-  /** How long the sign of life may take then, in milliseconds, before the connection counts as lost. Default 10,000. */
+  /** How long to wait for the pong, in milliseconds, before the connection counts as lost. Default 10,000. */
   readonly keepAliveTimeoutMs?: number;
-  /** Inbound connections at a time; a peer uses up to three. Default 100. More are refused and logged. */
+  /** Maximum inbound connections; a peer uses up to three. Default 100. Further ones are rejected and logged. */
   readonly maxConnections?: number;
   /**
    * Bytes that may wait for one peer in one lane, at least `maxMessageBytes`. Default five times `maxMessageBytes`, and no
@@ -66,17 +66,17 @@ export interface TransportOptions {
    */
   readonly multiplexing?: boolean;
   readonly compression?: CompressionOptions;
-  /** Encrypts, and tells by certificates who is there. Default: plain connections. */
+  /** Encrypts connections and authenticates peers by certificate. Default: plain connections. */
   readonly tls?: TlsOptions;
   /**
-   * Known to every node of the cluster. Whoever does not prove to know it is refused. For networks without TLS: it keeps
-   * strangers out, and hides nothing. Fewer than 16 characters can be found by trying them all on one recorded handshake.
-   * Default: none.
+   * A secret shared by all nodes. A peer that cannot prove that it knows the secret is rejected. Meant for networks
+   * without TLS: it authenticates but does not encrypt. A secret of fewer than 16 characters can be brute-forced from
+   * one recorded handshake. Default: none.
    */
   readonly clusterSecret?: string;
   /**
-   * When connections to a peer for entries and snapshots are no longer tried for a while. Votes and heartbeats always
-   * are, and close the circuit as soon as they get through.
+   * When to pause dialling a failing peer for entries and snapshots. Votes and heartbeats are never paused, and close
+   * the circuit as soon as they get through.
    */
   readonly circuitBreaker?: CircuitLimits;
 }
@@ -147,7 +147,7 @@ function problemsOf(settings: TransportSettings): string[] {
   ];
   const problems = ranges
     .filter(([, value, min, max]) => !(Number.isInteger(value) && value >= min && value <= max))
-    .map(([name, value, min, max]) => `${name} = ${value}, which is no integer from ${min} to ${max}`);
+    .map(([name, value, min, max]) => `${name} = ${value}, which is not an integer from ${min} to ${max}`);
   if (settings.host === '') problems.push('an empty host');
   if (settings.advertiseAddress === '') problems.push('an empty advertiseAddress');
   if (settings.clusterSecret === '') problems.push('an empty clusterSecret');

@@ -8,8 +8,8 @@ import { hostAndPort } from './address.js';
 import { Backlog } from './backlog.js';
 import { type Connection, type DialEvents, type Frame, FrameKind, frameOf } from './carrier.js';
 import type { Environment } from './environment.js';
-import { type Agreement, agreementFrom, helloTo, type Purpose } from './greeting.js';
-import { IdleWatch } from './idle-watch.js';
+import { type Agreement, agreementFrom, helloTo, type Purpose } from './handshakes.js';
+import { IdleTimer } from './idle-timer.js';
 import { KeepAlive, type KeepAliveTimes } from './keep-alive.js';
 
 export interface OutboundEvents {
@@ -19,17 +19,17 @@ export interface OutboundEvents {
   onDown(reason: RaftError): void;
   /** Nothing was sent for a while, and the connection was closed. Called once, instead of `onDown`. */
   onIdle(): void;
-  /** The peer wants another connection in place of this one. */
+  /** The peer asks for this connection to be replaced. */
   onRenew(): void;
 }
 
-/** Votes and heartbeats are not to wait for a dead connection longer than this many reconnect delays: two elections. */
+/** Votes and heartbeats wait for a dead connection at most this many reconnect delays: two elections. */
 const silentReconnects = 8;
 
 /** A handshake takes several round trips, and both ends may be busy. */
 const leastHandshakeMs = 1_000;
 
-/** Dropping a connection for entries or snapshots loses more than dropping one for heartbeats: its pong has at least this long. */
+/** Minimum pong timeout for entries and snapshots: dropping their connection loses more than dropping a heartbeat's. */
 const leastBulkAnswerMs = 1_000;
 
 /** One connection that this node has dialled. */
@@ -38,15 +38,15 @@ export class Outbound implements DialEvents {
   private readonly hello: Handshake;
   private readonly helloBytes: Uint8Array;
   private readonly handshakeTimer: Timer;
-  /** The answer, while the proof that belongs to it is awaited. */
+  /** The handshake reply, held until its proof arrives. */
   private unproved: { readonly reply: HandshakeReply; readonly bytes: Uint8Array } | undefined;
   private agreement: Agreement | undefined;
-  private idle: IdleWatch | undefined;
+  private idle: IdleTimer | undefined;
   private keepAlive: KeepAlive | undefined;
   private readonly backlog: Backlog;
-  private signAt: number;
+  private respondedAt: number;
   private closed = false;
-  /** Signs of life that were asked for and have not come. */
+  /** Unanswered pings. */
   private pings = 0;
   private onDrained: ((isRead: boolean) => void) | undefined;
 
@@ -55,16 +55,16 @@ export class Outbound implements DialEvents {
     private readonly purpose: Purpose,
     private readonly environment: Environment,
     private readonly events: OutboundEvents,
-    /** How many before it have failed in a row. */
+    /** Consecutive failed dials before this one. */
     failures = 0,
   ) {
     const { context, settings, carrier } = environment;
-    this.signAt = context.clock.now();
-    this.backlog = new Backlog(this.signAt, 0);
+    this.respondedAt = context.clock.now();
+    this.backlog = new Backlog(this.respondedAt, 0);
     this.hello = helloTo(peer.id, purpose, environment);
     this.helloBytes = encodeHandshake(this.hello);
-    // The network may have swallowed the first word of a dialler whose messages are urgent. Where that is not the reason, the
-    // next one has longer.
+    // The first packet may have been lost, so an urgent lane retries early. In case the peer is only slow, each retry
+    // waits longer.
     const urgentMs = Math.max(leastHandshakeMs, silentReconnects * context.maxReconnectDelayMs) * 2 ** failures;
     const patienceMs = purpose.lane === 'control' ? urgentMs : Number.POSITIVE_INFINITY;
     const handshakeMs = Math.min(settings.connectionTimeoutMs, patienceMs);
@@ -78,37 +78,37 @@ export class Outbound implements DialEvents {
     return this.agreement?.session;
   }
 
-  /** When the peer last answered on this connection; before its first answer, when it was dialled. */
-  get lastSign(): number {
-    return this.signAt;
+  /** When the peer last responded on this connection, or the dial time if it has not yet. */
+  get lastResponseAt(): number {
+    return this.respondedAt;
   }
 
-  /** Finds out soon whether the connection is alive. Nothing is lost if it is. */
+  /** Checks soon whether the connection is alive. Loses nothing if it is. */
   probe(): void {
     this.keepAlive?.probe();
   }
 
-  /** A message is written. */
+  /** Records that a message was written. */
   touch(): void {
     const now = this.environment.context.clock.now();
     this.idle?.touch(now);
     this.keepAlive?.touch(now);
   }
 
-  /** Closes the connection after what the peer takes without waiting. */
+  /** Sends what can be sent without blocking, then closes. */
   close(): void {
     if (!this.release()) return;
     if (this.agreement === undefined) this.connection.destroy();
     else this.connection.end();
   }
 
-  /** Closes the connection once the peer has read everything, or is lost before that: `onDone` hears which. */
+  /** Closes the connection once the peer has read everything. `onDone` gets false if the connection is lost first. */
   drain(onDone: (isRead: boolean) => void): void {
     this.onDrained = onDone;
     this.idle?.stop();
     this.keepAlive ??= this.startKeepAlive();
-    // It answers in the order in which it reads.
-    this.keepAlive.hurry();
+    // The peer responds in order, so the pong confirms all earlier messages.
+    this.keepAlive.pingNow();
   }
 
   onOpen(): void {
@@ -140,10 +140,10 @@ export class Outbound implements DialEvents {
       return;
     }
     const reply = decodeHandshakeReply(payload);
-    const verdict = checkReply(reply, this.hello);
-    if (!verdict.accepted) this.down(refusalError(verdict.refusal));
+    const handshakeResult = checkReply(reply, this.hello);
+    if (!handshakeResult.accepted) this.down(refusalError(handshakeResult.refusal));
     else if (this.environment.settings.clusterSecret === undefined) this.up(reply);
-    else if (reply.nonce.length === 0) this.fail('RAFT_UNAUTHENTICATED', 'it knows no cluster secret (clusterSecret)');
+    else if (reply.nonce.length === 0) this.fail('RAFT_UNAUTHENTICATED', 'it has no cluster secret (clusterSecret)');
     else this.unproved = { reply, bytes: payload };
   }
 
@@ -151,7 +151,7 @@ export class Outbound implements DialEvents {
     const { clusterSecret = '' } = this.environment.settings;
     const expected = proofOf(clusterSecret, 'acceptor', this.helloBytes, bytes);
     if (kind !== FrameKind.proof || !isProof(payload, expected)) {
-      this.fail('RAFT_UNAUTHENTICATED', 'it knows another cluster secret (clusterSecret)');
+      this.fail('RAFT_UNAUTHENTICATED', 'it has a different cluster secret (clusterSecret)');
       return;
     }
     this.write(FrameKind.proof, proofOf(clusterSecret, 'dialler', this.helloBytes, bytes));
@@ -166,8 +166,8 @@ export class Outbound implements DialEvents {
 
   private onPong(): void {
     this.pings--;
-    this.signAt = this.environment.context.clock.now();
-    this.backlog.onPong(this.signAt);
+    this.respondedAt = this.environment.context.clock.now();
+    this.backlog.onPong(this.respondedAt);
     // While draining, only the last pong counts: the deadline stays armed for it.
     if (this.onDrained !== undefined && this.pings > 0) this.keepAlive?.extend();
     else this.keepAlive?.onPong();
@@ -179,12 +179,12 @@ export class Outbound implements DialEvents {
   private up(reply: HandshakeReply): void {
     const { context, settings } = this.environment;
     this.handshakeTimer.cancel();
-    this.signAt = context.clock.now();
+    this.respondedAt = context.clock.now();
     this.agreement = agreementFrom(reply, this.environment);
     this.environment.peerLimits.record(this.peer.id, reply.limits);
     // Only empty frames may follow.
     this.connection.maxPayloadBytes = 0;
-    this.idle = new IdleWatch(context.clock, settings.idleTimeoutMs, () => this.onIdle());
+    this.idle = new IdleTimer(context.clock, settings.idleTimeoutMs, () => this.onIdle());
     if (settings.keepAlive) this.keepAlive = this.startKeepAlive();
     this.events.onUp(this.connection, this.agreement);
   }
@@ -203,12 +203,12 @@ export class Outbound implements DialEvents {
         this.pings++;
         this.write(FrameKind.ping);
       },
-      isTaking: () => {
+      isBacklogDraining: () => {
         const { sentBytes, unsentBytes } = atPing;
         look();
         return unsentBytes > 0 && atPing.sentBytes > sentBytes;
       },
-      onSilence: () => this.fail('RAFT_CONNECTION_TIMEOUT', 'it gives no sign of life'),
+      onSilence: () => this.fail('RAFT_CONNECTION_TIMEOUT', 'it does not respond to pings'),
     });
   }
 
@@ -219,7 +219,7 @@ export class Outbound implements DialEvents {
     const urgentMs = Math.min(longestMs, (silentReconnects * context.maxReconnectDelayMs) / 2);
     if (this.purpose.lane === 'control') return { ...idle, busyIntervalMs: urgentMs, busyTimeoutMs: () => urgentMs };
     const busyTimeoutMs = () => {
-      // A rotation of certificates is to lose nothing, also on a connection that has just become slow.
+      // Certificate rotation must lose nothing, even on a connection that has just become slow.
       if (this.onDrained !== undefined) return longestMs;
       return Math.min(longestMs, Math.max(urgentMs, leastBulkAnswerMs) + this.backlog.delayMs);
     };
@@ -235,10 +235,10 @@ export class Outbound implements DialEvents {
     this.events.onIdle();
   }
 
-  /** A certificate that is not accepted cannot be answered: the connection just ends. */
+  /** A peer that rejects the certificate sends no reason: the connection just closes. */
   private hangUp(): string {
     const isRefused = this.agreement === undefined && this.environment.settings.tls !== undefined;
-    return isRefused ? 'it was closed there; its log says whether it accepts the certificate' : 'it was closed there';
+    return `the peer closed the connection${isRefused ? '; check its log for a rejected certificate' : ''}`;
   }
 
   private fail(code: RaftErrorCode, what: string, cause?: Error): void {

@@ -1,10 +1,10 @@
 import type { Connection } from './carrier.js';
 import type { Environment } from './environment.js';
-import type { Agreement } from './greeting.js';
+import type { Agreement } from './handshakes.js';
 
 /**
- * Frames on their way into a connection, in order and bounded in bytes. They wait here while the connection is being
- * opened and while one of them is being compressed, and in the connection after that.
+ * The send queue of a connection: ordered and bounded in bytes. Frames wait here while the connection opens or a frame
+ * is being compressed, and in the connection afterwards.
  */
 export class Outbox {
   private waiting: Buffer[] = [];
@@ -18,12 +18,12 @@ export class Outbox {
     private readonly onOversize: (bytes: number) => void,
   ) {}
 
-  /** Bytes that were pushed and that wait in this process. */
+  /** Bytes pushed but still buffered in this process. */
   get bytes(): number {
     return this.waitingBytes + (this.way?.connection.unsentBytes ?? 0);
   }
 
-  /** Takes a frame, or answers false when there is no room for it. */
+  /** Queues a frame. Returns false if the queue is full. */
   push(frame: Buffer): boolean {
     if (this.bytes + frame.length > this.environment.settings.maxQueueBytes) return false;
     this.waiting.push(frame);
@@ -32,31 +32,31 @@ export class Outbox {
     return true;
   }
 
-  /** What was pushed leaves now, as far as it is ready. */
+  /** Flushes the frames that are ready. */
   release(): void {
     this.way?.connection.flush();
   }
 
-  /** From now on frames flow into `connection`. */
+  /** Starts writing frames to `connection`. */
   attach(connection: Connection, agreement: Agreement): void {
     this.way = { connection, agreement };
     this.flush();
   }
 
-  /** From now on frames wait. One that is being compressed waits as it was. */
+  /** Stops writing frames. A frame that is being compressed stays queued uncompressed. */
   detach(): void {
     this.way = undefined;
     this.compressing = false;
   }
 
-  /** Forgets the connection and every frame that still waits. */
+  /** Drops the connection and all queued frames. */
   clear(): void {
     this.detach();
     this.waiting = [];
     this.waitingBytes = 0;
   }
 
-  /** Writes what still waits, without waiting for anything: nothing will be pushed any more. */
+  /** Writes the remaining frames immediately. No more will be pushed. */
   finish(): void {
     const { way, waiting } = this;
     if (way === undefined) return;
@@ -91,7 +91,7 @@ export class Outbox {
     this.waitingBytes -= frame.length;
   }
 
-  /** One at a time: several large ones at once would keep the disk from its share of the thread pool. */
+  /** One at a time: concurrent compression would starve disk I/O of the thread pool. */
   private compressFirst(frame: Buffer): void {
     const { way } = this;
     this.compressing = true;

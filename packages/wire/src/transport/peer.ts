@@ -1,17 +1,17 @@
 import { type Lane, laneOf, type Message, type PeerAddress, type PeerTransportStats } from '@raft/core';
 import type { CircuitBreaker } from '@raft/resilience';
 import type { Environment } from './environment.js';
-import type { Purpose } from './greeting.js';
+import type { Purpose } from './handshakes.js';
 import { Link } from './link.js';
 import { LossReport } from './loss-report.js';
 
-/** Another node as seen from this one: where it is, the links to it, and whether it can be reached. */
+/** A remote node: its address, its links and its reachability. */
 export class Peer {
   /** By lane, or by type of message. */
   private readonly links = new Map<string, { readonly lane: Lane; readonly link: Link }>();
   private readonly losses: LossReport;
   private readonly circuit: CircuitBreaker;
-  /** What the node was told last: false after a loss, also on a connection that stays. */
+  /** The reachability last reported to the node. False after a loss, even if the connection survives. */
   private reachable = false;
 
   constructor(
@@ -44,17 +44,17 @@ export class Peer {
       this.link(lane, message.type).send(message);
       return;
     }
-    // Heartbeats are to find their way before bulk does.
+    // Open the control lane first, so that heartbeats connect before bulk traffic.
     if (lane !== 'control') this.link('control').open();
     this.link(lane).send(message);
   }
 
-  /** What was sent so far leaves now. */
+  /** Flushes the messages sent so far. */
   flush(): void {
     for (const { link } of this.links.values()) link.flush();
   }
 
-  /** Something for the peer was lost before it came near a link. */
+  /** Reports a message that was lost before it reached a link. */
   lose(reason: string): void {
     this.losses.add(reason);
   }
@@ -67,7 +67,7 @@ export class Peer {
     for (const { link } of this.links.values()) link.redirect(address);
   }
 
-  /** The peer has dialled this node out of the process of `session`. */
+  /** The peer dialled this node with `session`. */
   expect(session: string): void {
     this.circuit.reset();
     for (const { link } of this.links.values()) link.expect(session);
@@ -78,7 +78,7 @@ export class Peer {
     for (const { link } of this.links.values()) link.probe();
   }
 
-  /** Puts new connections in the place of those of `lane`. */
+  /** Renews the connections of `lane`. */
   renew(lane: Lane): void {
     for (const entry of this.links.values()) if (entry.lane === lane) entry.link.renew();
   }
@@ -93,7 +93,7 @@ export class Peer {
     const existing = this.links.get(key);
     if (existing !== undefined) return existing.link;
     const purpose: Purpose = { lane, channel };
-    // Where votes and heartbeats get through, the rest soon will.
+    // The control lane bypasses the circuit breaker and serves as its probe.
     const circuit = (): CircuitBreaker | undefined => (lane === 'control' || this.isHeard ? undefined : this.circuit);
     const link = new Link(this.address, purpose, circuit, this.environment, {
       onUp: () => this.onUp(lane),
@@ -108,15 +108,15 @@ export class Peer {
     return [...this.links.values()].some(({ lane, link }) => lane === 'control' && link.isUp);
   }
 
-  /** What ended one connection has often ended the others, without a sign. */
+  /** The failure that broke one connection has often silently broken the others. */
   private onRecovered(lane: Lane, dialledAt: number): void {
     if (lane === 'control') for (const { link } of this.links.values()) link.replaceIfSilentSince(dialledAt);
   }
 
   private onUp(lane: Lane): void {
-    // Votes and heartbeats get through: so will the rest.
+    // The control lane works again, so the other lanes should too.
     if (lane === 'control') this.circuit.reset();
-    // What was lost before belongs to the time before.
+    // Earlier losses are no longer relevant.
     this.losses.reset();
     if (this.reachable) return;
     this.reachable = true;

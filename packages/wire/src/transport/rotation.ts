@@ -2,13 +2,10 @@ import type { Lane, Timer, TransportContext } from '@raft/core';
 import type { TransportSettings } from './options.js';
 import { onCredentialsChange } from './tls.js';
 
-/** Bulk first: when something is wrong with the new certificates, votes and heartbeats are the last to notice. */
+/** Bulk lanes first: if the new certificates are bad, votes and heartbeats are affected last. */
 const order: readonly Lane[] = ['snapshot', 'log', 'control'];
 
-/**
- * After certificates have changed, new connections use the new ones. This has the open ones replaced, one lane after the
- * other, so that peers never lose sight of each other.
- */
+/** Renews the open connections after a certificate change, one lane at a time, so that peers stay connected. */
 export class Rotation {
   private readonly stopListening: () => void;
   private timer: Timer | undefined;

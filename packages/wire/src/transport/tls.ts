@@ -9,19 +9,19 @@ import {
 } from 'node:tls';
 import { RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
 
-/** The credentials as they are now. */
+/** The current credentials. */
 export function currentCredentials({ credentials }: TlsOptions): TlsCredentials {
   return isSource(credentials) ? credentials.current : credentials;
 }
 
-/** Calls `listener` after the credentials have changed. Gives a function that ends this. */
+/** Calls `listener` after the credentials change. Returns an unsubscribe function. */
 export function onCredentialsChange({ credentials }: TlsOptions, listener: () => void): () => void {
   return isSource(credentials) ? credentials.onChange(listener) : () => {};
 }
 
 /**
- * What both ends of a connection need, out of the credentials that are valid now. Throws `RAFT_INVALID_CONFIG` when they
- * are no usable certificate and key.
+ * TLS context options for both ends, from the current credentials. Throws `RAFT_INVALID_CONFIG` if the certificate or
+ * key is unusable.
  */
 export function secureContextOptions(tls: TlsOptions): SecureContextOptions {
   const { cert, key, ca } = currentCredentials(tls);
@@ -42,13 +42,13 @@ export function secureContextOptions(tls: TlsOptions): SecureContextOptions {
   return options;
 }
 
-/** What a server has to be given again whenever its certificate changes. */
+/** The context options to set on a server whenever its certificate changes. */
 export function acceptorContextOptions(tls: TlsOptions): SecureContextOptions {
-  // Whoever resumed an earlier session would not have to show a certificate again.
+  // No session resumption: a resumed session would skip the certificate check.
   return { ...secureContextOptions(tls), secureOptions: constants.SSL_OP_NO_TICKET };
 }
 
-/** Options of a server that accepts nodes, and with `mutual` nobody without a certificate of the authority. */
+/** Server options. With `mutual`, a client needs a certificate signed by the CA. */
 export function serverOptions(tls: TlsOptions, handshakeTimeout: number): ServerTlsOptions {
   const { mutual = true, skipVerify = false } = tls;
   return {
@@ -59,7 +59,7 @@ export function serverOptions(tls: TlsOptions, handshakeTimeout: number): Server
   };
 }
 
-/** Options of a connection to the node `peerId`: it is believed only under that name. */
+/** Client options for dialling `peerId`. The server's certificate must name that id. */
 export function clientOptions(tls: TlsOptions, peerId: string): ConnectionOptions {
   return {
     ...secureContextOptions(tls),
@@ -71,15 +71,15 @@ export function clientOptions(tls: TlsOptions, peerId: string): ConnectionOption
 /** The error for a certificate that belongs to another node than `peerId`; undefined when it is the right one. */
 export function wrongName(certificate: PeerCertificate, peerId: string): Error | undefined {
   if (isNamed(new X509Certificate(certificate.raw), peerId)) return undefined;
-  return new Error(`the certificate there does not say that it is ${peerId}`);
+  return new Error(`the peer's certificate is not valid for node ${peerId}`);
 }
 
-/** The purpose of a server's certificate, as RFC 5280 numbers it. */
+/** The OID of the serverAuth extended key usage (RFC 5280). */
 const serverAuth = '1.3.6.1.5.5.7.3.1';
 
 /**
- * Whether whoever is at the other end of `socket` may speak as `nodeId`. Nodes dial and are dialled: whoever has a certificate
- * only for dialling is a person or a program, whatever its name.
+ * Whether the remote certificate is valid for `nodeId`. Nodes both dial and accept, so a client-only certificate
+ * belongs to a person or a program, whatever its name.
  */
 export function vouchesFor(socket: object, nodeId: string, tls: TlsOptions | undefined): boolean {
   if (tls === undefined || tls.skipVerify || tls.mutual === false) return true;
@@ -87,14 +87,14 @@ export function vouchesFor(socket: object, nodeId: string, tls: TlsOptions | und
   return certificate !== undefined && isForServers(certificate) && isNamed(certificate, nodeId);
 }
 
-/** A certificate that names no purpose is good for all. */
+/** A certificate without extended key usage is valid for all purposes. */
 function isForServers({ keyUsage }: { readonly keyUsage: readonly string[] | undefined }): boolean {
   return keyUsage === undefined || keyUsage.includes(serverAuth);
 }
 
 /**
- * Whether the common name of the certificate, or a DNS name in it, is exactly the id. The library's comparison ignores
- * case, and ids differ by case: so it is asked which name it has found.
+ * Whether the certificate's common name or one of its DNS names is exactly the id. Node's check ignores case but ids
+ * are case-sensitive, so the matched name is compared again.
  */
 function isNamed(certificate: X509Certificate, nodeId: string): boolean {
   return certificate.checkHost(nodeId, { subject: 'always', wildcards: false }) === nodeId;

@@ -1,11 +1,11 @@
 import type { Clock, Timer } from '@raft/core';
 
-/** Notices that nothing has happened for a while. Costs one comparison per event, not one timer. */
-export class IdleWatch {
+/** Detects inactivity. Costs one comparison per event instead of one timer. */
+export class IdleTimer {
   private last: number;
   private timer: Timer | undefined;
 
-  /** @param timeoutMs 0: nothing is ever noticed */
+  /** @param timeoutMs 0 disables the timeout */
   constructor(
     private readonly clock: Clock,
     private readonly timeoutMs: number,
@@ -15,7 +15,7 @@ export class IdleWatch {
     if (timeoutMs > 0) this.arm(timeoutMs);
   }
 
-  /** Something has happened at `now` of the clock. */
+  /** Records activity at clock time `now`. */
   touch(now: number): void {
     this.last = now;
   }

@@ -3,7 +3,7 @@ import { deflateFeature } from '../compression.js';
 import type { Handshake, HandshakeReply, Limits } from '../handshake/handshake.js';
 import { supportedVersions } from '../handshake/handshake.js';
 import { newNonce } from '../handshake/proof.js';
-import type { Verdict } from '../handshake/rules.js';
+import type { HandshakeResult } from '../handshake/rules.js';
 import type { Environment } from './environment.js';
 
 const features: readonly string[] = [deflateFeature];
@@ -15,7 +15,7 @@ export interface Purpose {
   readonly channel: string;
 }
 
-/** What two nodes have agreed on for one connection. */
+/** The negotiated settings of one connection. */
 export interface Agreement {
   /** The peer reads compressed messages. */
   readonly deflate: boolean;
@@ -25,14 +25,14 @@ export interface Agreement {
   readonly session: string;
 }
 
-/** What this node says when it dials. */
+/** Builds this node's handshake. */
 export function helloTo(targetId: string, purpose: Purpose, environment: Environment): Handshake {
   const { context, session } = environment;
   return {
     versions: supportedVersions,
     features,
     ...context.identity,
-    ...environment.stated(),
+    ...environment.advertised(),
     ...purpose,
     targetId,
     session,
@@ -41,17 +41,17 @@ export function helloTo(targetId: string, purpose: Purpose, environment: Environ
   };
 }
 
-/** What this node says when it was dialled. */
-export function replyWith(verdict: Verdict, environment: Environment): HandshakeReply {
+/** Builds this node's handshake reply. */
+export function replyWith(handshakeResult: HandshakeResult, environment: Environment): HandshakeReply {
   const { context, session } = environment;
   return {
-    version: verdict.accepted ? verdict.version : 0,
+    version: handshakeResult.accepted ? handshakeResult.version : 0,
     features,
     ...context.identity,
     session,
     limits: limitsOf(environment),
     nonce: nonceOf(environment),
-    refusal: verdict.accepted ? null : verdict.refusal,
+    refusal: handshakeResult.accepted ? null : handshakeResult.refusal,
   };
 }
 
