@@ -14,7 +14,7 @@ discoveryConformance(
   { describe, it },
 );
 
-/** A registry that somebody else fills. */
+/** An externally maintained registry. */
 discoveryConformance(
   {
     name: 'a registry that is only read',

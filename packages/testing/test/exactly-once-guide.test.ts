@@ -43,7 +43,7 @@ describe('the guide', () => {
     expect(guide).toContain(example.trim());
   });
 
-  it('books every order once, whoever stops meanwhile', async () => {
+  it('books every order once, even if nodes stop meanwhile', async () => {
     const nodes = await startNodes();
     const [first, ...others] = nodes as [RaftNode<Order, number>, ...RaftNode<Order, number>[]];
     await bookAll(first, [

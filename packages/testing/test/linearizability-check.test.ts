@@ -38,7 +38,7 @@ describe('checkLinearizable', () => {
     expect(checkLinearizable(register<number>(), [timeout]).verdict).toBe('linearizable');
   });
 
-  it('takes a return and an invocation at the same time for concurrent', () => {
+  it('treats a return and an invocation at the same time as concurrent', () => {
     expect(checkLinearizable(register<number>(), [write(1, 0, 5), read(undefined, 5, 6)]).ok).toBe(true);
     expect(checkLinearizable(register<number>(), [write(1, 0, 4), read(undefined, 5, 6)]).ok).toBe(false);
   });
@@ -56,7 +56,7 @@ describe('checkLinearizable', () => {
     expect(checkLinearizable(register<number>(), history)).toEqual(result);
   });
 
-  it('refuses a history whose times are malformed', () => {
+  it('rejects a history whose times are malformed', () => {
     const check = (history: Call[]) => () => checkLinearizable(register<number>(), history);
     expect(check([write(1, 5, 4)])).toThrow('Operation 0 of the history: returnedAt is 4');
     expect(check([write(1, 0, 1), read(1, Number.NaN, 4)])).toThrow('Operation 1 of the history: invokedAt is NaN');
@@ -161,7 +161,7 @@ describe('canonical', () => {
     expect(new Set(different.map(canonical)).size).toBe(different.length);
   });
 
-  it('refuses what it cannot compare', () => {
+  it('rejects values that it cannot compare', () => {
     expect(() => canonical({ what: /x/ })).toThrow('A RegExp has no canonical text');
     expect(canonical({ when: new Date(5) })).toBe(canonical({ when: new Date(5) }));
     expect(() => canonical([() => 1])).toThrow('A function has no canonical text');

@@ -40,7 +40,7 @@ describe('kv', () => {
       client,
     );
 
-  it('accepts a life of a key: set, get, delete, get', () => {
+  it('accepts set, get, delete, get on one key', () => {
     const life = [
       get(undefined, [0, 1]),
       set('a', 3, [2, 3]),

@@ -113,7 +113,7 @@ describe('register', () => {
     expectViolation(check([write(1, [0, 1]), failed, seen]), seen);
   });
 
-  it('starts from the value that it is told', () => {
+  it('starts from the given initial value', () => {
     expect(checkLinearizable(register({ initial: 5 }), [read(5, [0, 1])]).ok).toBe(true);
   });
 });
@@ -220,7 +220,7 @@ describe('deterministicModel', () => {
     expectViolation(checkLinearizable(queue, [...pushes, pop(2, [7, 8]), twice]), twice);
   });
 
-  it('compares outputs as it is told', () => {
+  it('compares outputs with isSame', () => {
     const rounded = deterministicModel<number, number, number>({
       init: () => 0,
       apply: (sum, input) => ({ state: sum + input, output: sum + input }),

@@ -4,7 +4,7 @@ import type { DiscoveredNode, Discovery, DiscoveryChange } from '@raft/core';
 export interface Case {
   readonly name: string;
   readonly needs?: 'register' | 'metadata';
-  /** `start` gives another started discovery of the same registry. */
+  /** `start` returns another started discovery on the same registry. */
   run(start: () => Promise<Discovery>): Promise<void>;
 }
 
@@ -16,7 +16,7 @@ function ids(nodes: readonly DiscoveredNode[]): string[] {
   return nodes.map(({ id }) => id).sort();
 }
 
-/** The first change that fits, of those that arrive. */
+/** Waits for the first matching change. */
 async function next(
   changes: AsyncIterable<DiscoveryChange>,
   type: DiscoveryChange['type'],
@@ -33,13 +33,13 @@ async function next(
 
 export const cases: readonly Case[] = [
   {
-    name: 'knows nobody at first',
+    name: 'finds no nodes at first',
     async run(start) {
       assert.deepEqual(await (await start()).getNodes(), []);
     },
   },
   {
-    name: 'shows who registered to others, whole, and not to itself',
+    name: 'shows a registered node with all its fields to others, but not to itself',
     needs: 'metadata',
     async run(start) {
       const [a, b] = [await start(), await start()];
@@ -49,7 +49,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'shows everybody, and each once',
+    name: 'shows every node once',
     async run(start) {
       const all = await Promise.all(['a', 'b', 'c'].map(start));
       for (const [i, discovery] of all.entries()) await discovery.register(node('abc'[i]!, 7_001 + i));
@@ -58,7 +58,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'takes a second registration for a change of address',
+    name: 'treats a second registration as a change of address',
     async run(start) {
       const [a, b] = [await start(), await start()];
       await a.register(node('a', 7_001));
@@ -70,7 +70,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'shows a node who else has registered under its name',
+    name: 'shows a node another registration with its id',
     needs: 'register',
     async run(start) {
       const [a, b] = [await start(), await start()];
@@ -80,7 +80,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'forgets who unregisters, and who was never registered does no harm',
+    name: 'drops a node that unregisters, and ignores unregistering without a registration',
     async run(start) {
       const [a, b] = [await start(), await start()];
       await b.unregister();
@@ -91,7 +91,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'forgets who stops',
+    name: 'drops a node that stops',
     needs: 'register',
     async run(start) {
       const [a, b] = [await start(), await start()];
@@ -101,7 +101,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'begins a watch with those who are there already',
+    name: 'begins a watch with the nodes already registered',
     async run(start) {
       const [a, b] = [await start(), await start()];
       await a.register(node('a'));
@@ -109,7 +109,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'tells of nodes that come, move and go, in that order',
+    name: 'reports nodes that are added, updated and removed, in that order',
     async run(start) {
       const [a, b] = [await start(), await start()];
       const changes = b.watch();
@@ -125,7 +125,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'does not tell a node of itself',
+    name: 'does not report a node to itself',
     async run(start) {
       const [a, b] = [await start(), await start()];
       const first = next(a.watch(), 'added', 'b');
@@ -135,7 +135,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'ends a watch whose signal aborts, and the others go on',
+    name: 'ends a watch whose signal aborts, and the others continue',
     async run(start) {
       const [a, b] = [await start(), await start()];
       const controller = new AbortController();
@@ -157,7 +157,7 @@ export const cases: readonly Case[] = [
     },
   },
   {
-    name: 'can be stopped twice, and refuses with a clear error afterwards',
+    name: 'can be stopped twice, and rejects with a clear error afterwards',
     async run(start) {
       const a = await start();
       await a.stop();

@@ -4,18 +4,18 @@ import { type Case, cases } from './cases.js';
 
 const timeoutMs = 60_000;
 
-/** One registry with nothing in it, and ways into it. */
+/** An empty registry, and the means to use it. */
 export interface DiscoveryPlace {
-  /** A discovery of this registry, as another process would have it. Not started. */
+  /** Creates an unstarted discovery on this registry, as another process would. */
   create(): Discovery;
-  /** Without the capability `register`: how a node comes into the registry, and goes. */
+  /** Without the capability `register`: adds a node to the registry, or removes it. */
   put?(node: DiscoveredNode): void | Promise<void>;
   remove?(id: string): void | Promise<void>;
 }
 
-/** What a registry can do; the tests of what it cannot are left out. */
+/** What a registry supports. Tests of unsupported features are left out. */
 export interface DiscoveryCapabilities {
-  /** Nodes announce themselves. False: somebody else says who is there, as the operator of a DNS zone. Default true. */
+  /** Nodes register themselves. False: the registry is maintained externally, like a DNS zone. Default true. */
   readonly register?: boolean;
   /** It keeps `DiscoveredNode.metadata`. Default true. */
   readonly metadata?: boolean;
@@ -43,7 +43,7 @@ export interface DiscoveryConformance {
  */
 export function discoveryConformance(options: DiscoveryConformance, runner: TestRunner = nodeTestRunner): void {
   const { describe, it } = runner;
-  describe(`${options.name} keeps the discovery contract`, () => {
+  describe(`${options.name} conforms to the discovery contract`, () => {
     const { capabilities = {} } = options;
     const suits = ({ needs }: Case): boolean => needs === undefined || capabilities[needs] !== false;
     for (const test of cases.filter(suits)) it(test.name, () => runCase(test, options), timeoutMs);
@@ -66,7 +66,7 @@ async function runCase(test: Case, { setup, teardown }: DiscoveryConformance): P
   }
 }
 
-/** The same discovery; where it cannot announce a node, the test does. */
+/** Wraps a discovery that cannot register, so that the test registers the node for it. */
 function announcedBy(place: DiscoveryPlace, discovery: Discovery): Discovery {
   const { put, remove } = place;
   if (put === undefined || remove === undefined) return discovery;
@@ -89,7 +89,7 @@ function announcedBy(place: DiscoveryPlace, discovery: Discovery): Discovery {
   };
 }
 
-/** Stops all of them, whatever one of them does. */
+/** Stops all of them, even if one fails. */
 async function close(made: readonly Discovery[]): Promise<void> {
   const stopped = await Promise.allSettled(made.map((discovery) => discovery.stop()));
   for (const one of stopped) if (one.status === 'rejected') throw one.reason;

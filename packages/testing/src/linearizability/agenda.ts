@@ -1,7 +1,4 @@
-/**
- * Numbers with a rank: the highest rank comes first, and within a rank what was added first. Ranks are integers from
- * `lowest` up.
- */
+/** A priority queue of numbers: highest rank first, FIFO within a rank. Ranks are integers from `lowest` up. */
 export class Agenda {
   readonly #lowest: number;
   readonly #buckets: { readonly items: number[]; head: number }[] = [];

@@ -1,6 +1,6 @@
 /**
- * A text that is equal exactly for equal values: primitives, plain objects (whatever the order of their keys), arrays,
- * byte arrays, dates, maps and sets, nested. Throws a `TypeError` for anything else, whose equality it cannot know.
+ * A string that is equal exactly for equal values. Supports primitives, plain objects (in any key order), arrays, byte
+ * arrays, dates, maps and sets, nested. Throws a `TypeError` for anything else.
  */
 export function canonical(value: unknown): string {
   switch (typeof value) {
@@ -36,7 +36,7 @@ export function tryCanonical(value: unknown): string | undefined {
   }
 }
 
-/** For a person to read: never throws. */
+/** Formats a value for display. Never throws. */
 export function display(value: unknown): string {
   return tryCanonical(value) ?? String(value);
 }
@@ -50,7 +50,7 @@ function canonicalObject(value: object): string {
   if (value instanceof Date) return `date(${value.getTime()})`;
   if (value instanceof Set) return `set{${sorted(Array.from(value, canonical))}}`;
   const prototype: object | null = Object.getPrototypeOf(value);
-  // The prototype of plain objects has none itself, also where they come from another realm.
+  // A plain object's prototype has no prototype itself, even if it comes from another realm.
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
     const next = 'use plain data, or give the model its own key()';
     throw new TypeError(`A ${value.constructor.name} has no canonical text: ${next}.`);

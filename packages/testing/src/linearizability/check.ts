@@ -8,18 +8,18 @@ import type { Start } from './start.js';
 
 export interface CheckOptions<State, Input, Output> extends Partial<Limits> {
   /**
-   * Configurations to remember for each object, at some 50 bytes each; a new state of the object counts as 20. Bounds
-   * memory. Default 1,000,000. Beyond it, the verdict on that object is `unknown`.
+   * Memory limit: configurations to remember per object, at about 50 bytes each; a new state counts as 20. Default
+   * 1,000,000. Beyond it, the object's verdict is `unknown`.
    */
   readonly maxStates?: number;
   /**
-   * Steps to spend on each object: bounds time, in a measure that is the same on every machine. Default
-   * 50,000,000, some ten seconds for a simple model. Beyond it, the verdict on that object is `unknown`.
+   * Machine-independent time limit: search steps per object. Default 50,000,000, about ten seconds for a simple model.
+   * Beyond it, the object's verdict is `unknown`.
    */
   readonly maxSteps?: number;
   /**
-   * How each object may stand when the history begins, if not in the model's initial state: to check the window of a
-   * violation by itself, or a history that was recorded on an object already in use.
+   * The possible states at the start of the history, instead of the model's initial state. Use it to check a
+   * violation's window alone, or a history recorded on an object already in use.
    */
   readonly start?: readonly Start<State, Input, Output>[];
 }
@@ -34,11 +34,11 @@ export interface Violation<State, Input, Output> extends Diagnosis<State, Input,
   readonly verdict: 'violation';
   /** The object concerned, as the model's `partition` names it; undefined for a model of one object. */
   readonly key: string | undefined;
-  /** All of the above for a person to read. */
+  /** A human-readable form of the other fields. */
   readonly explanation: string;
 }
 
-/** A limit was reached. Neither verdict may be concluded. */
+/** A limit was reached, so the check is inconclusive. */
 export interface Unknown {
   readonly ok: false;
   readonly verdict: 'unknown';
@@ -52,11 +52,10 @@ export type CheckResult<State, Input, Output> = Linearizable | Violation<State, 
 const DEFAULT_LIMITS: Limits = { maxStates: 1_000_000, maxSteps: 50_000_000 };
 
 /**
- * Says whether a history of concurrent operations has an order in which each takes effect at one moment between its
- * invocation and its return, as `model` allows, and explains it if not.
+ * Checks whether a history of concurrent operations is linearizable with respect to `model`, and explains a violation.
  *
- * Exact: no false alarm and nothing missed, unless the verdict is `unknown`. The same history always gives the same
- * result. Throws a `TypeError` for a history whose times are malformed, and whatever the model throws.
+ * Exact and deterministic: there are no false positives or negatives, though the verdict may be `unknown`. Throws a
+ * `TypeError` for malformed times, and rethrows the model's errors.
  */
 export function checkLinearizable<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -73,7 +72,7 @@ export function checkLinearizable<State, Input, Output>(
   return unknown ?? { ok: true, verdict: 'linearizable' };
 }
 
-/** Thrown by `assertLinearizable`: the message is the explanation, or the reason why nothing is known. */
+/** Thrown by `assertLinearizable`. The message explains the violation, or why the check was inconclusive. */
 export class LinearizabilityError<State, Input, Output> extends Error {
   override readonly name = 'LinearizabilityError';
 

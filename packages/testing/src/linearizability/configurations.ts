@@ -11,12 +11,12 @@ const HEADER = 7;
 export const NONE = -1;
 
 /**
- * The set of configurations that the search has met. A configuration is a gate, a state of the object, and a bitset of
- * what took effect; all live in one flat array, found again by a hash over what must be equal.
+ * The configurations that the search has visited. A configuration is a gate, an object state, and a bitset of the
+ * operations that took effect. All are stored in one flat array with a hash index.
  *
- * It is also the memo of the search. A configuration adds nothing if one with the same gate, state and changes owes no
- * more than it does: has at least its reads placed, and none but its optional operations used. Both are compared bit by
- * bit: a hash only finds candidates.
+ * This is also the search's memo. A configuration is dominated by one with the same gate, state and changes that has
+ * placed at least its reads and used at most its optional operations. Bitsets are compared exactly; the hash only finds
+ * candidates.
  */
 export class Configurations {
   readonly #changeWords: number;
@@ -39,7 +39,7 @@ export class Configurations {
     return this.#count;
   }
 
-  /** How many pairs of configurations were compared to find out what is known. */
+  /** The number of dominance comparisons so far. */
   get comparisons(): number {
     return this.#comparisons;
   }
@@ -71,7 +71,7 @@ export class Configurations {
     return ((this.#words[id * this.#width + HEADER + (bit >>> 5)]! >>> (bit & 31)) & 1) === 1;
   }
 
-  /** Starts the draft from nothing. */
+  /** Resets the draft. */
   blank(): void {
     this.#draft.fill(0);
   }
@@ -94,7 +94,7 @@ export class Configurations {
     this.#draft[bit >>> 5]! &= ~(1 << (bit & 31));
   }
 
-  /** Adds the draft, unless it can do nothing that a known configuration cannot: then NONE. */
+  /** Adds the draft. Returns NONE if a known configuration dominates it. */
   add(gate: number, state: number, parent: number, via: number, spent: number): number {
     const hash = this.#hash(gate, state);
     const slot = hash & (this.#heads.length - 1);

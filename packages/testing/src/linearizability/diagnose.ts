@@ -8,10 +8,10 @@ import { type Past, pastOf } from './past.js';
 import type { Problem, Search } from './search.js';
 import type { Start } from './start.js';
 
-/** More states than this explain nothing. */
+/** Showing more states than this does not help. */
 const MAX_STATES = 50;
 
-/** The smallest set of completed operations that cannot be ordered, and how the object may have stood before them. */
+/** The smallest set of completed operations that cannot be ordered, and the possible states before them. */
 export interface Window<State, Input, Output> {
   /** In the order of their invocation. */
   readonly operations: readonly CompletedOperation<Input, Output>[];
@@ -25,7 +25,7 @@ export interface Diagnosis<State, Input, Output> {
   readonly window: Window<State, Input, Output>;
   /** An order of everything that returned before that. */
   readonly prefix: readonly Operation<Input, Output>[];
-  /** States that the object may have been in by then, 50 at most, in none of which `impossible` is possible. */
+  /** Up to 50 possible states at that point. None of them allows `impossible`. */
   readonly states: readonly State[];
 }
 
@@ -54,7 +54,7 @@ export function diagnose<State, Input, Output>(
   };
 }
 
-/** The starts as far as they differ in their state or in the operations shown. */
+/** Deduplicates starts by their state and the operations shown. */
 function distinct<State, Input, Output>(
   model: Model<State, Input, Output>,
   starts: readonly Start<State, Input, Output>[],

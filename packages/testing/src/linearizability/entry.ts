@@ -25,7 +25,7 @@ export function entriesOf<State, Input, Output>(
     const { input, invokedAt } = operation;
     const output = completed ? operation.output : UNOBSERVED;
     const isRead = model.isRead?.(input, output) ?? false;
-    // A read that returned nothing tells nothing and changes nothing.
+    // A read without a result has no effect and constrains nothing.
     if (isRead && !completed) continue;
     entries.push({
       operation,
@@ -40,7 +40,7 @@ export function entriesOf<State, Input, Output>(
   return entries.sort((a, b) => a.start - b.start);
 }
 
-/** The entries with inputs that nobody can tell apart made equal, if the model knows which they are. */
+/** Replaces indistinguishable inputs by one representative, if the model has `merge`. */
 export function mergeInputs<State, Input, Output>(
   model: Model<State, Input, Output>,
   entries: readonly Entry<Input, Output>[],
@@ -49,7 +49,7 @@ export function mergeInputs<State, Input, Output>(
   return merge === undefined ? entries : entries.map((entry) => ({ ...entry, input: merge(entry.input) }));
 }
 
-/** The same operations, those chosen no longer required: each may take effect, with the output it had, or not. */
+/** Makes the chosen operations optional: each may take effect with its recorded output, or not at all. */
 export function relax<Input, Output>(
   entries: readonly Entry<Input, Output>[],
   chosen: (entry: Entry<Input, Output>) => boolean,
@@ -63,7 +63,7 @@ export function isRequired(entry: Entry<unknown, unknown>): boolean {
   return entry.end !== Number.POSITIVE_INFINITY;
 }
 
-/** What a model's look-ahead may rest on: the operations that are required. */
+/** The evidence for a model's look-ahead: the required operations. */
 export function evidenceOf<Input, Output>(
   entries: readonly Entry<Input, Output>[],
 ): CompletedOperation<Input, Output>[] {

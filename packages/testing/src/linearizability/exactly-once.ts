@@ -9,12 +9,12 @@ export interface MergedHistory<Input, Output> {
 }
 
 /**
- * Turns a history of *attempts* into one of *commands*, as a client session promises them: sent again after a timeout
- * under the same number, a command takes effect once, and every answer to it is the same.
+ * Turns a history of *attempts* into one of *commands*, with the guarantee of a client session: a command retried under
+ * the same sequence number takes effect once, and every attempt gets the same result.
  *
- * `identify` names the command of an attempt, for instance by session and sequence number; undefined means that it was
- * sent once, outside of any session. A command begins with its first attempt that was not refused and returns with its
- * first answer. If a retry was applied twice, the merged history is not linearizable.
+ * `identify` names an attempt's command, for example by session and sequence number, or returns undefined for a call
+ * outside any session. A command begins with its first attempt that was not rejected, and returns with its first
+ * result. If a retry was applied twice, the merged history is not linearizable.
  */
 export function mergeRetries<Input, Output>(
   attempts: readonly Operation<Input, Output>[],

@@ -8,7 +8,7 @@ import { clip, describeOperation, timeline } from './timeline.js';
 const MAX_STATES = 6;
 const MAX_PREFIX = 10;
 
-/** A diagnosis for a person to read. */
+/** Formats a diagnosis as text. */
 export function explain<State, Input, Output>(
   model: Model<State, Input, Output>,
   diagnosis: Diagnosis<State, Input, Output>,

@@ -2,7 +2,7 @@ import { tryCanonical } from './canonical.js';
 import type { Entry } from './entry.js';
 import { UNOBSERVED } from './model.js';
 
-/** Which operations are equal, as numbers. Those that are not plain data are unlike all others. */
+/** Equivalence classes of operations, as numbers. An operation that is not plain data is in a class of its own. */
 export interface Kinds {
   /** For each entry: equal for equal inputs. */
   readonly inputs: Int32Array;
@@ -22,7 +22,7 @@ export function kindsOf(entries: readonly Entry<unknown, unknown>[]): Kinds {
     return next++;
   };
   for (const [entry, { input, output, isRead }] of entries.entries()) {
-    // Nothing is asked about the kinds of reads, and their outputs may be long.
+    // Reads need no class, and their outputs may be long.
     const asked = isRead ? undefined : tryCanonical(input);
     const answered = output === UNOBSERVED ? '?' : tryCanonical(output);
     inputs[entry] = numberOf(asked);

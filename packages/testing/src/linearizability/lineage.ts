@@ -21,8 +21,8 @@ export function orderOf<State, Input, Output>(
 }
 
 /**
- * What took effect between a configuration's parent and itself: one operation at most, after the overwrites that it hid
- * for good and before the reads that it allowed.
+ * The operations between a configuration and its parent: at most one, preceded by the overwrites that it hid and
+ * followed by the reads that it allowed.
  */
 function stepTo<State, Input, Output>(
   { configurations, schedule }: Search<State, Input, Output>,
@@ -41,8 +41,8 @@ function stepTo<State, Input, Output>(
 }
 
 /**
- * The state of a configuration. If the model merges inputs, the search has met it with another of the inputs that nobody
- * can tell apart, so that what the operations really led to has to be found by repeating them.
+ * The real state of a configuration. If the model merges inputs, the search used representatives, so the original
+ * operations are replayed.
  */
 export function stateOf<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -59,7 +59,7 @@ export function stateOf<State, Input, Output>(
   for (const operation of orderOf(search, entries, id)) {
     const output = operation.outcome === 'ok' ? operation.output : UNOBSERVED;
     const [next, ...others] = model.step(state, operation.input, output);
-    if (next === undefined || others.length > 0) return merged; // it chooses: either is as good
+    if (next === undefined || others.length > 0) return merged; // nondeterministic: any choice will do
     state = next;
   }
   return state;

@@ -3,19 +3,18 @@ import { kindsOf } from './kinds.js';
 import type { CompletedOperation } from './operation.js';
 import { type Problem, Search } from './search.js';
 
-/** What one attempt may cost: one that costs more keeps its operations. */
+/** Limits per attempt. An attempt that exceeds them keeps its operations. */
 const ATTEMPT = { maxStates: 200_000, maxSteps: 500_000 };
-/** Steps in all. */
+/** Total step limit. */
 const MAX_STEPS = 2_000_000;
 
 /**
- * The required operations that are enough for the problem to be impossible, `culprit` among them, in the order of their
+ * Finds a small set of required operations, including `culprit`, that makes the problem impossible. Sorted by
  * invocation.
  *
- * Merely leaving operations out would prove nothing: without the write that it saw, any read is wrong. So an operation
- * is never left out but relaxed, to one that may have taken effect or not, and stays relaxed only if the rest is still
- * impossible. What remains therefore cannot be ordered *whatever the other operations did*, which includes nothing at
- * all: the remaining operations by themselves fail too.
+ * Removing operations would prove nothing: any read is wrong without the write that it saw. Instead, an operation is
+ * made optional, and stays so only if the problem is still impossible. The result thus cannot be ordered *whatever the
+ * other operations did*, so it also fails by itself.
  */
 export function minimise<State, Input, Output>(
   problem: Problem<State, Input, Output>,

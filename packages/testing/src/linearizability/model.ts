@@ -1,20 +1,20 @@
 import type { CompletedOperation, Operation } from './operation.js';
 
-/** Stands for the output of an operation that nobody saw. */
+/** The output of an operation whose result was not observed. */
 export const UNOBSERVED: unique symbol = Symbol('unobserved');
 export type Unobserved = typeof UNOBSERVED;
 
 /**
- * What a history is checked against: the object as it would behave with one client and no faults. Every method is pure
- * and no state is ever changed in place.
+ * The sequential specification that a history is checked against. Every method must be pure and must not modify a state
+ * in place.
  *
- * `deterministicModel` makes one from a function that applies a command, which is all that most users need.
+ * Most users only need `deterministicModel`, which builds one from an apply function.
  */
 export interface Model<State, Input, Output> {
   init(): State;
   /**
-   * The states in which `input`, done in `state`, may leave the object when its caller sees `output`: none if `output`
-   * is impossible there, several if the object may choose. With `UNOBSERVED`, the states for every possible output.
+   * The states that `input` can lead to from `state` with this `output`: none if the output is impossible, several if
+   * the object is nondeterministic. With `UNOBSERVED`, the states for every possible output.
    */
   step(state: State, input: Input, output: Output | Unobserved): readonly State[];
   /**
@@ -25,23 +25,23 @@ export interface Model<State, Input, Output> {
   /** Equal exactly for equal states. Default: `canonical(state)`, for states made of plain data. */
   key?(state: State): string;
   /**
-   * True only for operations that, with this output, merely observe: `step` gives back the state as it was, or the same
-   * state with more known about it. Saying so saves most of the search. Default: none.
+   * True only for operations that, with this output, only observe: `step` returns the same state, or a refinement of
+   * it. This hint saves most of the search. Default: none.
    */
   isRead?(input: Input, output: Output | Unobserved): boolean;
   /**
-   * True only for operations that, with this output, are possible in every state and hide whatever took effect just
-   * before them, such as a write of the whole value. Saying so makes concurrent writes cheap. Default: none.
+   * True only for operations that, with this output, are possible in every state and hide the previous state, such as a
+   * write of the whole value. This hint makes concurrent writes cheap. Default: none.
    */
   isOverwrite?(input: Input, output: Output | Unobserved): boolean;
   /**
-   * Looks ahead. Gets the completed operations of one object and returns a test that is false only for states that no
-   * order of *these* operations, with whatever others, passes through. Default: every state may be right.
+   * Look-ahead. Takes the completed operations of one object and returns a predicate on states. It may be false only
+   * for states that no valid order containing *these* operations passes through. Default: no state is pruned.
    */
   prune?(completed: readonly CompletedOperation<Input, Output>[]): (state: State) => boolean;
   /**
-   * Gets all operations of one object and returns a function that replaces inputs which none of them can tell apart by
-   * one and the same, such as writes of values that nobody reads. Default: every input is different.
+   * Takes all operations of one object and returns a function that maps indistinguishable inputs to one representative,
+   * such as writes of values that are never read. Default: all inputs are distinct.
    */
   merge?(operations: readonly Operation<Input, Output>[]): (input: Input) => Input;
   /** One operation in an explanation. Default: `input → output` as plain data. */

@@ -1,5 +1,5 @@
 interface Invocation<Input> {
-  /** Who called: only shown, never checked. One client may have several calls in flight. */
+  /** The caller, for display only. One client may have several calls in flight. */
   readonly client: string | number;
   readonly input: Input;
   /**
@@ -19,11 +19,11 @@ export interface CompletedOperation<Input, Output> extends Invocation<Input> {
 /** The call was given up (timeout, lost connection, crash): it takes effect once, at any time after `invokedAt`, or never. */
 export interface IndeterminateOperation<Input> extends Invocation<Input> {
   readonly outcome: 'indeterminate';
-  /** When the client gave up: shown, but no limit to when the call may take effect. */
+  /** When the client gave up. For display only: the call may still take effect later. */
   readonly returnedAt?: number | undefined;
 }
 
-/** The call was refused and has definitely no effect: the checker ignores it. */
+/** The call was rejected and certainly had no effect. The checker ignores it. */
 export interface FailedOperation<Input> extends Invocation<Input> {
   readonly outcome: 'failed';
   readonly returnedAt?: number | undefined;

@@ -14,7 +14,7 @@ export interface Past<State, Input, Output> {
   readonly entries: readonly Entry<Input, Output>[];
   /** The returns that happened before the window begins. */
   readonly gone: readonly Entry<Input, Output>[];
-  /** How the object may stand when the window begins. */
+  /** The possible states at the start of the window. */
   readonly starts: readonly Start<State, Input, Output>[];
   /** Configurations, and the search that found them, in which only the culprit's return remains. */
   readonly search: Search<State, Input, Output>;
@@ -24,7 +24,7 @@ export interface Past<State, Input, Output> {
   readonly isIndivisible: boolean;
 }
 
-/** What finding all configurations of the past may cost. If it costs more, the window is larger than it need be. */
+/** Limits for exploring the past. Beyond them, the window is larger than necessary. */
 const EXPLORATION = { maxStates: 200_000, maxSteps: 300_000 };
 
 export function pastOf<State, Input, Output>(
@@ -57,8 +57,8 @@ export function pastOf<State, Input, Output>(
 }
 
 /**
- * Searches the past again for a model that looks ahead, which with the impossible output rules out states that were right
- * at the time. If the evidence goes beyond the beginning of the window, then the starts rest on the window's operations.
+ * Searches the past again for a model with look-ahead, because the impossible output prunes states that were valid at
+ * the time. If the evidence extends into the window, the starts depend on the window's operations.
  */
 function explore<State, Input, Output>(
   problem: Problem<State, Input, Output>,
@@ -67,7 +67,7 @@ function explore<State, Input, Output>(
   return new Search({ ...problem, evidence: evidenceOf(evidence), limits: EXPLORATION });
 }
 
-/** Where the configurations right before the culprit are too many, goes back to where they are few. */
+/** Moves the start back if there are too many configurations just before the culprit. */
 function beginEarlier<State, Input, Output>(
   problem: Problem<State, Input, Output>,
   returns: readonly Entry<Input, Output>[],

@@ -11,14 +11,14 @@ export interface PendingOperation<Output> {
 }
 
 /**
- * Records a history as it happens in one process, with a clock that ticks at every event: what happened before what is
- * then exactly the order of the calls to the recorder, with no ties and no clock to trust.
+ * Records a history in one process, using a logical clock that ticks at every event. The order of events is exactly the
+ * order of the calls to the recorder, with no ties.
  */
 export class HistoryRecorder<Input, Output> {
   readonly #operations: Operation<Input, Output>[] = [];
   #ticks = 0;
 
-  /** Call it before the request is sent, and report the outcome on what it returns after the answer arrived. */
+  /** Call this before sending the request. After the response, report the outcome on the returned object. */
   invoke(client: string | number, input: Input): PendingOperation<Output> {
     const call = { client, input, invokedAt: this.#ticks++ };
     const position = this.#operations.push({ ...call, outcome: 'indeterminate' }) - 1;

@@ -21,24 +21,24 @@ export interface Problem<State, Input, Output> {
   readonly entries: readonly Entry<Input, Output>[];
   readonly starts: readonly Start<State, Input, Output>[];
   readonly limits: Limits;
-  /** What the model's look-ahead may rest on. Default: every required operation. */
+  /** The evidence for the model's look-ahead. Default: every required operation. */
   readonly evidence?: readonly CompletedOperation<Input, Output>[];
   /** A gate that nothing may pass, so that all configurations that can reach it are found. Default: none. */
   readonly stopAt?: number;
   /**
-   * How many gates of progress an optional operation must be worth. When no required operation explains what was seen,
-   * either they were put in the wrong order not long ago, or an optional one has taken effect: this far back other
-   * orders are tried first, because spending an optional operation wrongly may show only much later. Default 32.
+   * The cost of using an optional operation, in gates of progress. If no required operation explains an output, either
+   * recent ones were misordered or an optional one took effect. Other orders are tried first for this many gates back,
+   * because a wrongly used optional operation may show only much later. Default 32.
    */
   readonly price?: number;
   /**
-   * An optional operation may take effect any number of times: then there is little to keep account of. What no order explains
-   * even so is a violation of the history as it is; any other verdict says nothing. Default false.
+   * Lets an optional operation take effect any number of times, which needs little bookkeeping. A violation found this
+   * way is real; any other verdict is inconclusive. Default false.
    */
   readonly isRelaxed?: boolean;
 }
 
-export type Verdict = 'linearizable' | 'violation' | 'too many states' | 'too many steps';
+export type SearchOutcome = 'linearizable' | 'violation' | 'too many states' | 'too many steps';
 
 /** What to do next with a configuration, the most promising first. */
 const RETURNING = 0;
@@ -64,7 +64,7 @@ export class Search<State, Input, Output> {
   deepest = 0;
   /** The configuration that passed all gates, or NONE. */
   witness = NONE;
-  readonly verdict: Verdict;
+  readonly verdict: SearchOutcome;
   readonly #successors: Successors<State, Input, Output>;
   readonly #agenda: Agenda;
   readonly #price: number;
@@ -93,7 +93,7 @@ export class Search<State, Input, Output> {
     );
   }
 
-  #run(roots: readonly number[], { maxStates, maxSteps }: Limits): Verdict {
+  #run(roots: readonly number[], { maxStates, maxSteps }: Limits): SearchOutcome {
     for (const root of roots) this.#reach(root);
     while (this.witness === NONE) {
       const job = this.#agenda.next();
@@ -149,15 +149,15 @@ export class Search<State, Input, Output> {
   }
 }
 
-/** What a hasty attempt may cost: next to nothing, compared with a patient one. */
+/** Limits of the quick first attempt. */
 const HASTY = { price: 4, maxSteps: 50_000 };
 
-/** What is found out without an account of the optional operations is found out soon. */
+/** The relaxed search either finds a violation quickly or not at all. */
 const RELAXED = { price: 0, isRelaxed: true, maxStates: 200_000, maxSteps: 3_000_000 };
 
 /**
- * Searches hastily, then for a violation that no use of the optional operations explains, then patiently. How much an optional operation should be worth depends on the history: where few
- * values occur, one is as good as another; where values are unique, the wrong one is found out late.
+ * Tries a quick search, then a relaxed one for violations, then a full one. The best price of an optional operation
+ * depends on the history: with few distinct values any one will do, but with unique values a wrong choice shows late.
  */
 export function solve<State, Input, Output>(problem: Problem<State, Input, Output>): Search<State, Input, Output> {
   const { maxStates, maxSteps } = problem.limits;

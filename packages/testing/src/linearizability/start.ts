@@ -1,6 +1,6 @@
 import type { Operation } from './operation.js';
 
-/** How the object may stand when a history begins. */
+/** A possible state of the object at the start of a history. */
 export interface Start<State, Input = unknown, Output = unknown> {
   readonly state: State;
   /** Operations of the history, in flight at its beginning, that had taken effect by then. Default: none. */

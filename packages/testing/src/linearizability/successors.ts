@@ -8,16 +8,16 @@ import type { Transitions } from './transitions.js';
 import { Visibility } from './visibility.js';
 
 /**
- * What may happen next in a configuration. Three arguments keep the choices few; each says that if a choice that is left
- * out leads to an order of the whole history, so does one that is tried.
+ * Generates a configuration's successors. Three rules prune the choices; for each, if a pruned choice leads to a valid
+ * order, so does one that is tried.
  *
- * - A read that fits now is placed now: it changes nothing.
- * - Operations that can stand in for each other have an order. Where two are in flight, swapping them in an order that
- *   works gives another that works. So of two required operations with the same input and output the one that returns
- *   first goes first, of two optional ones the one invoked first, and of a required and an optional one that lead to the
- *   same state the required one. Subsets of equal operations become counts.
- * - What nobody sees need not be placed. An overwrite hides every other that is in flight, which is then free to take
- *   effect later as well; so the order of concurrent writes matters only for those whose value was seen.
+ * - A read that fits now is placed now, since it changes nothing.
+ * - Interchangeable operations are taken in a fixed order, since swapping them keeps an order valid. Of two required
+ * operations with the same input and output, the one that returns first goes first. Of two optional ones, the one
+ * invoked first. Of a required and an optional one that lead to the same state, the required one. Subsets of equal
+ * operations thus become counts.
+ * - An unobserved operation need not be placed. An overwrite hides all others in flight, which may still take effect
+ * later. So the order of concurrent writes matters only for those whose value was observed.
  */
 export class Successors<State, Input, Output> {
   readonly #entries: readonly Entry<Input, Output>[];
@@ -184,7 +184,7 @@ export class Successors<State, Input, Output> {
     return false;
   }
 
-  /** Places, in the draft, every outstanding read that the state answers as it was answered. Returns how many. */
+  /** Places in the draft every outstanding read whose output matches the state. Returns how many. */
   #placeReads(candidates: readonly number[], state: number): number {
     let placed = 0;
     for (const read of candidates) {

@@ -8,7 +8,7 @@ const MAX_COLUMNS = 48;
 /** The longest operation or state to show in full. */
 const MAX_LENGTH = 160;
 
-/** A text of bearable length: its beginning, and how long it is. */
+/** Shortens a long text to its beginning and its length. */
 export function clip(text: string): string {
   return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH)}… (${text.length} characters)`;
 }
@@ -22,7 +22,7 @@ export function describeOperation<State, Input, Output>(
   return clip(model.describe?.(operation.input, output) ?? `${display(operation.input)} → ${describeOutput(output)}`);
 }
 
-/** An output in words; `?` for one that nobody saw. */
+/** Formats an output; `?` if it was not observed. */
 export function describeOutput(output: unknown): string {
   return output === UNOBSERVED ? '?' : display(output);
 }

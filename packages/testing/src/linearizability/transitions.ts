@@ -5,7 +5,7 @@ import type { Model } from './model.js';
 
 const NOWHERE: readonly number[] = [];
 
-/** The model over numbered states, each step of it taken once. */
+/** The model over numbered states, with memoized steps. */
 /** A state of the object takes at least as much memory as this many configurations, and large ones more. */
 const leastCost = 20;
 const bytesPerConfiguration = 50;

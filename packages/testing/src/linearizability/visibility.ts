@@ -4,15 +4,15 @@ import { type Gate, NO_BIT, type Schedule } from './schedule.js';
 import type { Transitions } from './transitions.js';
 
 /**
- * Whether anything can tell that an operation took effect. If whatever comes next cannot, there is no need for it to
- * take effect now: an optional one never has to, and an overwrite is hidden by the one that comes next.
+ * Decides whether an operation's effect is observable. If the next operation cannot observe it, it need not take effect
+ * now: an optional operation never has to, and an overwrite is hidden by the next one.
  */
 export class Visibility<State, Input, Output> {
   readonly #entries: readonly Entry<Input, Output>[];
   readonly #schedule: Schedule;
   readonly #transitions: Transitions<State, Input, Output>;
   readonly #configurations: Configurations;
-  /** For each gate, the states in which something in flight there may take notice. */
+  /** For each gate, the states that an operation in flight can observe. */
   readonly #noticed = new Map<Gate, Map<number, boolean>>();
   /** For each state, the optional operations that change it and do not hide it. */
   readonly #changing = new Map<number, readonly number[]>();
@@ -30,8 +30,9 @@ export class Visibility<State, Input, Output> {
   }
 
   /**
-   * True if some outstanding operation can tell, taking effect right after `entry` led to `state`, that it did. After an
-   * optional entry it leads somewhere else than without; after a required one it is possible and does not hide it.
+   * True if an outstanding operation, run right after `entry` led to `state`, can observe that effect. After an
+   * optional entry, it leads to a different state than without it. After a required one, it is possible and does not
+   * hide it.
    */
   isSeen(id: number, gate: Gate, entry: number, state: number): boolean {
     if (!this.#isNoticed(gate, state)) return false;
@@ -41,7 +42,7 @@ export class Visibility<State, Input, Output> {
     return this.#changersOf(state).some((other) => this.#isInvoked(other, gate) && tells(other));
   }
 
-  /** A quick test, the same for all configurations at a gate: false only if nothing there can tell. */
+  /** A quick test shared by all configurations at a gate: false only if nothing there can observe the state. */
   #isNoticed(gate: Gate, state: number): boolean {
     let states = this.#noticed.get(gate);
     if (states === undefined) {

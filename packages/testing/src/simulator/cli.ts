@@ -87,12 +87,12 @@ async function many(): Promise<boolean> {
   const until = values.minutes === undefined ? Number.POSITIVE_INFINITY : Date.now() + Number(values.minutes) * 60_000;
   const count = Number(values.seeds ?? (values.minutes === undefined ? 100 : 1e9));
   const reports: SeedReport[] = [];
-  // Beside the figures, a run of hours tells at once what it finds.
+  // With --json, report findings on stderr at once, since a run may take hours.
   const tell = values.json ? (text: string) => process.stderr.write(`${text}\n`) : say;
   let given = 0;
   await runPool({
     workers: numberOf(values.workers) ?? availableParallelism(),
-    // A new process compiles for dozens of seeds before it runs at full speed.
+    // A new process needs dozens of seeds to warm up the JIT.
     seedsPerProcess: 1_000,
     next: () => {
       if (given >= count || Date.now() > until) return undefined;

@@ -2,12 +2,12 @@ import type { Clock, Timer } from '@raft/core';
 import type { Host } from './model.js';
 import type { Run } from './run.js';
 
-/** Timers fire this much late at least, so that rounding never makes one early. Milliseconds. */
+/** Minimum timer lateness in milliseconds, so that rounding never fires one early. */
 const slackMs = 0.002;
 /** A longer timer is made of hops of this many milliseconds. */
 const longestHopMs = 1_000;
 
-/** The clock of one run of a node. Dead with it. */
+/** The clock of one run of a node. Its timers stop when the run ends. */
 export class VirtualClock implements Clock {
   /** Timers that are armed. */
   armed = 0;
@@ -61,7 +61,7 @@ export class VirtualClock implements Clock {
 
   private arm(delayMs: number, fire: () => void): ReturnType<Host['post']> {
     const { host, run } = this;
-    // Looked at again soon, because the clock may run at another speed by then; one that stands still says nothing.
+    // Re-check soon, because the clock's rate may change. A stopped clock gives no estimate.
     const expected = host.clock.rate === 0 ? delayMs : delayMs / host.clock.rate;
     return host.post(run, Math.min(Math.max(0, expected), longestHopMs) + slackMs + host.timerLateness(), fire);
   }

@@ -1,4 +1,4 @@
-/** Where a crash can be made to strike. */
+/** The points at which a crash can be injected. */
 export const crashPoints = [
   'beforeWrite',
   'afterWrite',

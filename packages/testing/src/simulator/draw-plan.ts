@@ -1,4 +1,4 @@
-import { drawCare } from './care.js';
+import { drawMonitoring } from './draw-monitoring.js';
 import { Rng } from './engine/random.js';
 import { faultKinds } from './faults/index.js';
 import type { Plan, PlanOverrides, RaftTuningNumbers } from './plan.js';
@@ -6,13 +6,15 @@ import type { Plan, PlanOverrides, RaftTuningNumbers } from './plan.js';
 /** Faults that destroy storage. */
 export const harms: readonly string[] = ['damage', 'lost-logs', 'rot', 'wipes', 'old-copies'];
 
-/** What may follow the run: a new cluster from the storage of one member, or from a backup. Named like kinds of faults. */
+/**
+ * Optional phases after the run: a new cluster from one member's storage, or from a backup. Selected like fault kinds.
+ */
 const disasters = [
   { name: 'recoveries', chance: 0.2 },
   { name: 'restores', chance: 0.5 },
 ];
 
-/** A swarm: each seed has other kinds of faults, rates, sizes and limits. */
+/** Draws a seed's plan. Swarm testing: each seed has different fault kinds, rates, sizes and limits. */
 export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const rng = new Rng(seed, 'plan');
   const nodes = drawNodes(rng.stream('nodes'));
@@ -27,7 +29,7 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const sessions = rng.stream('sessions');
   const { tuningOf, tuning, leases } = drawTuning(rng.stream('tuning'), on);
   const otherBlocks = drawOtherBlocks(rng.stream('blocks'));
-  const care = drawCare(rng.stream('care'), tuning.electionTimeoutMaxMs, on);
+  const care = drawMonitoring(rng.stream('care'), tuning.electionTimeoutMaxMs, on);
   return {
     seed,
     nodes: overrides.nodes ?? nodes,
@@ -36,7 +38,7 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
     beyondBudget,
     safetyMs: overrides.safetyMs ?? 600_000,
     clients,
-    // Enough calls in the time there is, whatever the number of clients.
+    // Keeps the total number of calls independent of the number of clients.
     thinkMs: clients * workload.between(400, 700),
     readShare: workload.between(0.15, 0.6),
     padShare: workload.pick([0, 0.05, 0.3]),
@@ -57,12 +59,12 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
 function excludedFrom(wanted: readonly string[], { only, beyondBudget }: PlanOverrides, rng: Rng): readonly string[] {
   if (!wanted.includes('membership') || !wanted.some((name) => harms.includes(name))) return [];
   if (beyondBudget === true) return ['membership'];
-  // While the voters change, an old copy is not certain to be noticed (docs/internals/identity.md).
+  // While the voters change, an old copy may go undetected (docs/internals/identity.md).
   const forBoth = ['old-copies'];
   return only === undefined ? rng.pick([harms, ['membership'], forBoth]) : forBoth;
 }
 
-/** Members that cut the log into other pieces than the rest: then a truncation can end in the middle of one. */
+/** Gives some members different block sizes, so that a truncation can fall inside a block. */
 function drawOtherBlocks(rng: Rng): Partial<RaftTuningNumbers> {
   return rng.chance(0.4)
     ? { maxAppendEntries: rng.pick([1, 3, 4_096]), maxAppendBytes: rng.pick([500, 1_048_576]) }
@@ -79,7 +81,7 @@ function drawNodes(rng: Rng): number {
 }
 
 function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 'tuningOf' | 'leases'> {
-  // Most heartbeats repeat what the one before has said: with long intervals the same faults cost half the steps.
+  // Most heartbeats carry nothing new, so long intervals halve the steps for the same faults.
   const heartbeatIntervalMs = rng.pick([100, 200, 350, 500]);
   const electionTimeoutMinMs = heartbeatIntervalMs * rng.int(3, 7);
   const keepsMuch = rng.chance(0.15);
@@ -107,14 +109,14 @@ function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 
   const preVote = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnQuorum = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnSticky = rng.chance(0.8);
-  // A node that was removed and does not know it disturbs the others for ever unless something keeps it from it.
+  // A node that does not know of its removal would disrupt the others for ever without this protection.
   const mustIgnore = faults.includes('membership') && preVote !== 'on';
   const checkQuorum = mustIgnore ? 'on' : drawnQuorum;
   const sticky = mustIgnore || drawnSticky;
   const isOn = (choice: 'on' | 'off' | 'mixed', node: number): boolean =>
     choice === 'mixed' ? node % 2 === 0 : choice === 'on';
   const readIndex = rng.chance(0.85);
-  // Leases rest on clocks, and are asked for only where these keep what they promise.
+  // Leases depend on clocks, so they are off when clock faults are on.
   const leases = sticky && !faults.includes('clocks');
   return {
     tuning,

@@ -8,9 +8,9 @@ import { VirtualStorage } from './disk/storage.js';
 import { inspect } from './engine/inspect.js';
 import type { Scheduled } from './engine/queue.js';
 import type { Rng } from './engine/random.js';
-import { isBeyondBudget, isHealed, promisedBy } from './harm.js';
-import { giveDuty } from './invariants/duties.js';
-import { HostWatch } from './invariants/watch.js';
+import { isBeyondBudget, isHealed, promisedBy } from './fault-budget.js';
+import { HostChecker } from './invariants/host-checker.js';
+import { startLeaderTask } from './invariants/leader-tasks.js';
 import { listen } from './listen.js';
 import { MachineClock } from './machine-clock.js';
 import type { Abandon, Harm, Host, Promised, World } from './model.js';
@@ -22,7 +22,7 @@ export class SimulatedHost implements Host {
   readonly address: { readonly id: string; readonly address: string; readonly port: number };
   readonly disk: Disk;
   readonly clock: MachineClock;
-  readonly watch: HostWatch;
+  readonly watch: HostChecker;
   readonly random: Rng;
   readonly rng: Rng;
   behaviour: DiskBehaviour = healthyDisk();
@@ -41,7 +41,7 @@ export class SimulatedHost implements Host {
   held = false;
   forgetsPeers = false;
   isFormerMember = false;
-  /** What the disk had made durable before it was harmed. */
+  /** The durable logs from before each storage fault. */
   private witnesses: LogImage[] = [];
   wasHarmed = false;
   readonly waiting = new Set<Abandon>();
@@ -60,7 +60,7 @@ export class SimulatedHost implements Host {
     this.rng = world.rng.stream(`host ${id}`);
     this.random = world.rng.stream(`node ${id}`);
     this.clock = new MachineClock(this.rng.between(1_000, 1_000_000));
-    this.watch = new HostWatch(this);
+    this.watch = new HostChecker(this);
     this.disk = new Disk(this.watch);
   }
 
@@ -92,7 +92,7 @@ export class SimulatedHost implements Host {
   harmed(harm: Harm): void {
     const { world } = this;
     this.promised = this.harm === null && harm === 'damaged' ? promisedBy(this.disk) : null;
-    if (this.harm === null) this.lookWhetherHealed();
+    if (this.harm === null) this.checkHealed();
     this.harm = harm;
     this.wasHarmed = true;
     this.witnesses.push(this.disk.durableLog.copy());
@@ -102,10 +102,10 @@ export class SimulatedHost implements Host {
     if (harmed > (world.hosts.length - 1) / 2) world.coverage.beyondBudget++;
   }
 
-  private lookWhetherHealed(): void {
+  private checkHealed(): void {
     this.world.schedule(500, () => {
       if (!isHealed(this)) {
-        this.lookWhetherHealed();
+        this.checkHealed();
         return;
       }
       this.world.coverage.healed++;
@@ -195,13 +195,13 @@ export class SimulatedHost implements Host {
         if (run.dead || run.state !== 'starting') return;
         run.state = 'running';
         world.trace.line(this.id, () => `is up in term ${run.node.term}`);
-        giveDuty(this, run);
+        startLeaderTask(this, run);
       },
       (error: RaftError) => this.failed(run, error),
     );
   }
 
-  /** With whom the node may found its cluster. */
+  /** The node's bootstrap options. */
   private founding(run: Run): Pick<RaftNodeOptions, 'peers' | 'discovery' | 'bootstrapExpect'> {
     const { options, hosts, plan } = this.world;
     if (options.discovery !== undefined) {
@@ -231,7 +231,7 @@ export class SimulatedHost implements Host {
     this.post(run, 10, () => {
       this.crash('after it failed');
       if (isRefused) this.refused();
-      // Whatever starts the process of a removed member again and again soon waits longer each time.
+      // Like a supervisor, restart a removed member with a growing delay.
       else
         this.startLater(
           error.code === 'RAFT_NODE_REMOVED' ? this.rng.scaled(1_000, 30_000) : this.rng.scaled(50, 5_000),
@@ -239,7 +239,7 @@ export class SimulatedHost implements Host {
     });
   }
 
-  /** Something starts the process again and again, until a person reads what it says. */
+  /** A supervisor keeps restarting the node until an operator acts on its error. */
   private refused(): void {
     this.world.coverage.refusals++;
     if (this.rng.chance(0.6)) {

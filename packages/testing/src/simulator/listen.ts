@@ -1,7 +1,7 @@
 import type { Host } from './model.js';
 import type { Run } from './run.js';
 
-/** Counts and writes down what a node tells of itself. */
+/** Counts and traces a node's events. */
 export function listen(host: Host, run: Run): void {
   const { world } = host;
   const { node } = run;

@@ -1,26 +1,26 @@
 import { healthyDisk } from './disk/faults.js';
 import { inspect } from './engine/inspect.js';
 import { Violation } from './engine/violation.js';
-import { isBeyondBudget } from './harm.js';
-import { checkAnswers } from './invariants/answers.js';
+import { isBeyondBudget } from './fault-budget.js';
 import { checkReleased } from './invariants/backups.js';
+import { checkResultsStored } from './invariants/session-results.js';
 import type { Host, Workload, World } from './model.js';
 
-/** Virtual milliseconds within which a cluster without faults is well again. */
+/** Virtual milliseconds within which a fault-free cluster must recover. */
 const boundMs = 90_000;
 const lookEveryMs = 250;
-/** How long it must then stay as it is. */
+/** How long it must then stay stable. */
 const stableMs = 5_000;
-/** No call that was begun among faults has a later deadline, counted from their end. */
+/** The latest deadline of any call begun during the faults, counted from their end. */
 const lastDeadlineMs = 21_000;
 
-/** All faults end: the network, disks and clocks are as they should be, and every machine runs. */
+/** Ends all faults: resets the network, disks and clocks, and starts every host. */
 export function heal(world: World): void {
   world.phase = 'liveness';
   world.trace.line('', () => 'all faults end');
   world.network.heal();
   for (const host of world.hosts) {
-    // A start finds what the scrubber would take longer for.
+    // A restart finds the corruption faster than the scrubber.
     if (host.harm === 'rotten') host.crash('to look at its storage');
     host.turnMs = 0;
     host.maxLatenessMs = 0;
@@ -45,7 +45,7 @@ export function* livenessPhase(world: World, clients: Workload): Generator<void,
   clients.stop();
   const deadline = world.now + boundMs;
   let wellSince = Number.POSITIVE_INFINITY;
-  let problem: string | null = 'nothing was looked at';
+  let problem: string | null = 'no check has run';
   let leader: Host | null = null;
   while (problem !== null || world.now - wellSince < stableMs) {
     if (world.now > deadline && isBeyondBudget(world)) {
@@ -65,7 +65,7 @@ export function* livenessPhase(world: World, clients: Workload): Generator<void,
   yield* finalCalls(world, clients);
 }
 
-/** A write and a linearizable read on every node; and nothing that was begun is left over. */
+/** Runs a write and a linearizable read on every node, and checks that no call is still pending. */
 function* finalCalls(world: World, clients: Workload): Generator<void, void> {
   const { ok, reads } = world.coverage;
   const hosts = membersOf(world);
@@ -79,7 +79,7 @@ function* finalCalls(world: World, clients: Workload): Generator<void, void> {
   if (coverage.ok < ok + hosts.length || coverage.reads < reads + hosts.length) {
     throw new Violation('liveness', 'a write or a linearizable read failed although nothing was wrong', world.now);
   }
-  // What an answer was lost of waits for its deadline.
+  // A request whose response was lost waits for its deadline.
   if (world.administrative > 0) yield* world.runUntil(world.plan.safetyMs + lastDeadlineMs);
   if (world.administrative > 0) {
     throw new Violation('calls settle', `${world.administrative} changes of the membership never settled`, world.now);
@@ -101,7 +101,7 @@ function* finishRejoins(world: World, members: readonly Host[]): Generator<void,
   while (problemOf(world) !== null && world.now < deadline) yield* world.runUntil(world.now + lookEveryMs);
 }
 
-/** The members of the leader's configuration; before there is a leader, the founders. */
+/** The members of the leader's configuration, or the initial members if there is no leader yet. */
 export function membersOf(world: World): Host[] {
   const { leader } = world;
   const configuration = leader === null ? undefined : inspect(leader.run!.node)!.replica.log.configuration;
@@ -110,20 +110,20 @@ export function membersOf(world: World): Host[] {
   return world.hosts.filter(isMember);
 }
 
-/** What keeps the cluster from being well; null when it is. */
+/** Why the cluster is not healthy; null if it is. */
 function problemOf(world: World): string | null {
   const hosts = membersOf(world);
   // Nothing repairs a machine that was removed.
   const harmed = (world.plan.faults.includes('membership') ? hosts : world.hosts).find((host) => host.harm !== null);
-  if (harmed !== undefined) return `${harmed.id}, whose storage was ${String(harmed.harm)}, is not well again`;
+  if (harmed !== undefined) return `${harmed.id}, whose storage was ${String(harmed.harm)}, has not been repaired`;
   const down = hosts.find((host) => !host.isUp);
   if (down !== undefined) return `${down.id} is not up`;
   const leaders = world.hosts.filter((host) => host.leads);
-  if (leaders.length !== 1) return `${leaders.length} nodes lead`;
+  if (leaders.length !== 1) return `there are ${leaders.length} leaders`;
   const leader = inspect(leaders[0]!.run!.node)!.replica;
   const { configuration } = leader.log;
   if (configuration.oldVoters !== null) return 'a change of the membership is not complete';
-  if (!configuration.voters.includes(leaders[0]!.id)) return `${leaders[0]!.id} leads, and is no voter`;
+  if (!configuration.voters.includes(leaders[0]!.id)) return `${leaders[0]!.id} is leader but not a voter`;
   const waiting = configuration.members.find(
     ({ id, promote }) => promote === true && configuration.learners.includes(id),
   );
@@ -148,7 +148,7 @@ function checkStates(world: World): void {
   const sessionsOf = ({ run }: Host): string => (isWhole ? inspect(run!.node)!.sessions.serialize() : '');
   const stateOf = (host: Host): string => host.run!.machine.state() + sessionsOf(host);
   const members = membersOf(world);
-  for (const host of members) checkAnswers(host);
+  for (const host of members) checkResultsStored(host);
   for (const host of members) checkReleased(host);
   if (world.violation !== null) throw world.violation;
   const [first, ...others] = members;

@@ -21,7 +21,7 @@ export class MachineClock {
     return Math.round(this.wallOffset + worldNow);
   }
 
-  /** Runs at another speed from now on; 0 stands still. */
+  /** Changes the clock's rate; 0 stops it. */
   setRate(rate: number, worldNow: number): void {
     this.origin += (worldNow - this.since) * this.currentRate;
     this.since = worldNow;

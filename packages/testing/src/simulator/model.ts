@@ -22,24 +22,24 @@ import type { Plan } from './plan.js';
 import type { Run, SimulatedMachine } from './run.js';
 
 /**
- * What was done to the storage of a machine, until the cluster has made it good:
+ * A host's unrepaired storage fault:
  *
- * - `damaged`: records were changed or lost. The node has to repair itself.
- * - `rotten`: a record became unreadable while the node runs. It is written again, or found by the next start.
- * - `wiped`, `copied`: it is empty, or an old copy. The others have to refuse it.
- * - `replaced`: an operator has done what the refusal says, and the cluster takes the machine in as a new member.
+ * - `damaged`: records were changed or lost. The node must repair itself.
+ * - `rotten`: a record became unreadable while the node ran. It is rewritten, or found at the next start.
+ * - `wiped`, `copied`: the storage is empty, or an old copy. The other members must reject it.
+ * - `replaced`: an operator followed the rejection's advice, and the host is being added as a new member.
  */
 export type Harm = 'damaged' | 'rotten' | 'wiped' | 'copied' | 'replaced';
 
-/** Where a log ended before it was damaged, and of which data it was. */
+/** The end of a log before it was corrupted, and its incarnation. */
 export interface Promised extends Pick<LogImage, 'lastIndex' | 'lastTerm'> {
   readonly incarnation: string;
 }
 
-/** Called when the run that a client waits for is gone. */
+/** Called when the run that a client waits for has ended. */
 export type Abandon = () => void;
 
-/** A machine of the cluster: a disk and clocks that survive, and the run of a node that does not. */
+/** A simulated machine. Its disk and clocks survive a crash; the node's run does not. */
 export interface Host {
   readonly world: World;
   readonly number: number;
@@ -53,7 +53,7 @@ export interface Host {
   behaviour: DiskBehaviour;
   hungOperations: (() => void)[];
   run: Run | null;
-  /** Milliseconds from the end of a turn of the event loop to the work that was put off: what a slow node takes. */
+  /** Delay of work deferred to the next event-loop iteration, in milliseconds. Models a slow node. */
   turnMs: number;
   /** Timers are up to this late. */
   maxLatenessMs: number;
@@ -64,40 +64,40 @@ export interface Host {
   /** What was done to the storage and is not repaired yet. */
   harm: Harm | null;
   rotten: { readonly run: Run; readonly record: Rotten } | null;
-  /** Until it is well again: where its log ended before that was damaged. */
+  /** Until the host is repaired: the end of its log before the corruption. */
   promised: Promised | null;
-  /** Data of an earlier time, kept to be put back one day. */
+  /** An old copy of the disk, to be restored later. */
   copy: DiskCopy | null;
-  /** An operator is at work on the machine: nobody else starts it. */
+  /** An operator is working on the host, so nothing else starts it. */
   held: boolean;
-  /** A machine that was put in the place of a wiped one, with nothing to tell it of the others. */
+  /** A replacement for a wiped host, configured without peers. */
   forgetsPeers: boolean;
   /** It has the storage of a member of the lost cluster that this one was recovered from. */
   isFormerMember: boolean;
   wasHarmed: boolean;
   /** Clients that wait for the present run. */
   readonly waiting: Set<Abandon>;
-  /** Takes part from the beginning; the others wait until they are added. */
+  /** An initial member. The other hosts wait until they are added. */
   readonly isFounder: boolean;
   /** Whether it is a member, as far as it knows. */
   readonly isMember: boolean;
   readonly isUp: boolean;
   readonly isPaused: boolean;
-  /** It stands still, or has not yet come to what happened meanwhile. */
+  /** The host is paused, or has not yet processed the events from its pause. */
   readonly isBehind: boolean;
-  /** Whether this machine counts as a leader that works. */
+  /** Whether this host is a working leader. */
   readonly leads: boolean;
   /** Whether the disk has made the entry durable, also when it was harmed since. */
   holds(index: number, term: number): boolean;
   harmed(harm: Harm): void;
-  /** An operator has put an empty machine in its place, which waits to be added. */
+  /** An operator has replaced the host with an empty one, which waits to be added. */
   replaced(): void;
-  /** Has `action` happen on this machine, in `run`, after `delayMs`: later while it is paused, never when it is dead. */
+  /** Runs `action` in `run` after `delayMs`. Deferred while the host is paused; dropped if the run has ended. */
   post(run: Run, delayMs: number, action: () => void): Scheduled;
-  /** Has `action` happen on this machine now: later while it is paused, never when `run` is dead. */
+  /** Runs `action` in `run` now. Deferred while the host is paused; dropped if the run has ended. */
   enter(run: Run, action: () => void): void;
   pause(): void;
-  /** What happened meanwhile happens now, in its order. */
+  /** Ends a pause and runs the deferred actions in order. */
   resume(): void;
   timerLateness(): number;
   applyDelay(): number;
@@ -107,15 +107,15 @@ export interface Host {
   startLater(delayMs: number): void;
   /** The node has stopped by itself, or could not start. */
   failed(run: Run, error: RaftError): void;
-  /** The process ends at once, and with it what was not synced. */
+  /** Ends the process at once, losing unsynced writes. */
   crash(how: string): void;
-  /** The run is over; nothing it still does matters. */
+  /** Ends the run. Its further actions have no effect. */
   end(run: Run): void;
   /** Crashes at the `countdown`-th of these points from now. */
   armCrash(points: readonly CrashPoint[], countdown: number): void;
   disarm(): void;
   crashPoint(point: CrashPoint): void;
-  /** Stops without graces; the next start finds everything that was issued. */
+  /** Stops the node instead of crashing it, so the next start finds every issued write. */
   stopCleanly(graceful: boolean, then: () => void): void;
 }
 
@@ -137,27 +137,29 @@ export interface DeliveryChecks {
 /** Where a host reports its actions to the invariants. */
 export interface HostChecks extends LogWatcher {
   readonly deliveries: DeliveryChecks;
-  /** Looks at the node after a step that may have changed it. */
+  /** Checks the node after a step that may have changed it. */
   check(run: Run): void;
   sending(run: Run, to: string, message: Message): void;
-  /** The node takes its cluster for founded: then every member has accepted that, durably, and there is no other. */
+  /**
+   * The node considers its cluster bootstrapped. Every member must have durably accepted it, and no other may exist.
+   */
   formed(members: readonly string[]): void;
   /** Whether this machine has voted for the candidate in `term`, on the wire. */
   votedFor(candidate: string, term: number): boolean;
-  /** A vote leaves: one per term, for ever (§5.2). A member that goes on with other data is another voter. */
+  /** Records a granted vote: at most one per term (§5.2). A member with a new incarnation is a different voter. */
   granted(term: number, candidate: string): void;
   applied(run: Run, index: number, command: number): void;
   restored(machine: SimulatedMachine): void;
-  /** A leader replaces the entries from `from` on: the disk may hear of it much later. */
+  /** A leader replaces the entries from `from` on. The disk may be written much later. */
   replaces(run: Run, from: number): void;
 }
 
-/** The transport of one run of a node. Dead with the run. */
+/** The transport of one run of a node. It ends with the run. */
 export interface Endpoint extends Transport {
   context: TransportContext | null;
   readonly host: Host;
   readonly run: Run;
-  /** Where messages to the peer go; null when nobody knows. */
+  /** The peer's address; null if unknown. */
   addressOf(peerId: string): PeerAddress | null;
   connectedFrom(peer: PeerAddress): void;
   address(): { readonly address: string; readonly port: number };
@@ -170,13 +172,13 @@ export interface Network {
   listen(endpoint: Endpoint): void;
   send(from: Endpoint, to: string, message: Message): void;
   closed(host: Host): void;
-  /** Delivers something that was sent long ago once more. */
+  /** Redelivers an old message. */
   replay(): void;
   cut(cuts: readonly Cut[]): void;
   mend(cuts: readonly Cut[]): void;
   clog(from: string, to: string, forMs: number): void;
   filter(from: string, to: string, type: Message['type'], forMs: number): void;
-  /** The connection breaks: what is on its way is lost, and the sender is told. */
+  /** Breaks the connection: messages in flight are lost, and the sender is notified. */
   reset(from: string, to: string): void;
   heal(): void;
 }
@@ -187,7 +189,7 @@ export interface Backup {
   readonly index: number;
 }
 
-/** Who does the work that exactly one node shall do. */
+/** The node that currently runs the leader task. */
 export interface Duty {
   readonly host: Host;
   readonly run: Run;
@@ -201,11 +203,11 @@ export interface WorldOptions {
   readonly countAssertions: boolean;
   readonly verbose: boolean;
   readonly application: Application;
-  /** Has the nodes find each other, instead of being told; as many as the plan says found the cluster. */
+  /** Gives the nodes a discovery instead of a list of peers. The plan sets the number of initial members. */
   readonly discovery?: (host: Host, run: Run) => Discovery;
 }
 
-/** Everything there is in one run, on one virtual time. */
+/** The whole simulation of one seed, on one virtual clock. */
 export interface World {
   readonly seed: number;
   readonly plan: Plan;
@@ -217,9 +219,9 @@ export interface World {
   violation: Violation | null;
   lastLeader: string | null;
   onDuty: Duty | null;
-  /** The proposal that the cluster was founded by. */
+  /** The proposal that bootstrapped the cluster. */
   founding: string | null;
-  /** The latest one that was completed. */
+  /** The latest completed backup. */
   backup: Backup | null;
   /** How many clusters were lost before this one. Clients put it into their names and numbers. */
   readonly epoch: number;
@@ -231,22 +233,22 @@ export interface World {
   readonly network: Network;
   readonly hosts: readonly Host[];
   readonly engine: EngineModule;
-  /** Puts many commands in at once, on the given node or on any; set by the clients. */
+  /** Proposes many commands at once, on the given node or on any. Set by the clients. */
   burst: (count: number, on?: Host) => void;
   /** Changes of the membership and transfers that have not settled. */
   administrative: number;
   readonly leader: Host | null;
   host(id: string): Host | undefined;
   schedule(delayMs: number, action: () => void): Scheduled;
-  /** The state of this run may change in this step: it is looked at when the step is over. */
+  /** Marks a run as possibly changed, so that it is checked after this step. */
   touch(host: Host, run: Run): void;
   /** Ends the run after this step. The first violation is the one that counts. */
   violate(invariant: string, message: string): void;
-  /** Lets everything happen up to the virtual time `until`. Between two steps, the caller settles all promises. */
+  /** Runs all events up to the virtual time `until`. The caller drains microtasks between steps. */
   runUntil(until: number): Generator<void, void>;
 }
 
-/** Those who use the cluster. */
+/** The cluster's clients. */
 export interface Workload {
   /** Calls that have not settled, and calls that were made. */
   readonly pending: number;
@@ -255,10 +257,10 @@ export interface Workload {
   stop(): void;
   /** Many commands at once, on the given node or on any. */
   burst(count: number, on?: Host | null): void;
-  /** One write or read on this node; a plain write is one that nothing can be wrong with. */
+  /** One write or read on this node. A plain write has no fence and is never rejected by the state machine. */
   write(client: number, host: Host, then: () => void, timeoutMs?: number, plain?: boolean): void;
   read(client: number, host: Host, then: () => void, timeoutMs?: number): void;
-  /** What was wrong with what they saw; null for nothing. */
+  /** Checks what the clients observed. Returns the problem, or null. */
   verdict(): string | null | Promise<string | null>;
 }
 

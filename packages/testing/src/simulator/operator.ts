@@ -5,8 +5,8 @@ import type { Host } from './model.js';
 const pauseMs = 1_500;
 
 /**
- * Does what a refused node says: removes the member, empties its storage, adds it again and starts it. Goes on until that
- * is done, on whatever node answers.
+ * Follows a rejected node's advice: removes the member, empties its storage, adds it again and starts it. Retries on
+ * any responding node until that succeeds.
  */
 export class Operator {
   private readonly rng: Rng;
@@ -50,7 +50,7 @@ export class Operator {
       if (settled) return;
       settled = true;
       other.waiting.delete(abandon);
-      // In a step of its own: this one is the other node's.
+      // Use a separate step: this one belongs to the other node.
       world.schedule(1, next);
     };
     const abandon = (): void => settle(again);

@@ -4,11 +4,11 @@ import type { RaftTuning } from '@raft/core';
 export interface Plan {
   readonly seed: number;
   readonly nodes: number;
-  /** Machines that are no members at first. */
+  /** Hosts that are not members at first. */
   readonly spares: number;
   /** Names of the kinds of faults that are on. */
   readonly faults: readonly string[];
-  /** Storage is destroyed on more machines than a cluster can bear: it may stop serving, and never be wrong. */
+  /** Storage is destroyed on more hosts than the cluster tolerates. It may become unavailable, but must stay safe. */
   readonly beyondBudget: boolean;
   /** Virtual milliseconds with faults. */
   readonly safetyMs: number;
@@ -19,11 +19,11 @@ export interface Plan {
   readonly padShare: number;
   readonly padBytes: number;
   readonly snapshotPieceBytes: number;
-  /** Clients with a session, which repeat a command until they know what became of it. */
+  /** Clients with a session, which retry a command until they know its outcome. */
   readonly sessionClients: number;
-  /** Clients that leave the numbers to a `ClientSession`. */
+  /** Clients that use a `ClientSession` for their sequence numbers. */
   readonly sessionHolders: number;
-  /** The state machine is durable by itself, and core does not replay the log into it. */
+  /** The state machine is persistent, so core does not replay the log into it. */
   readonly durableMachines: boolean;
   /** Messages travel through the wire codec. */
   readonly encoded: boolean;
@@ -58,7 +58,7 @@ export type RaftTuningNumbers = Pick<
 
 type Settings = Pick<Plan, 'sessionClients' | 'sessionHolders' | 'durableMachines' | 'padShare' | 'padBytes'>;
 
-/** What a caller may change of a plan: to shrink it, or to try something out. */
+/** Overrides of a plan, for shrinking or experiments. */
 export interface PlanOverrides {
   readonly without?: readonly string[] | undefined;
   readonly only?: readonly string[] | undefined;

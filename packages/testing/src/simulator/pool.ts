@@ -1,10 +1,10 @@
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { computedMs } from './computed-time.js';
+import { cpuTimeMs } from './cpu-time.js';
 import type { PlanOverrides } from './plan.js';
 import type { SeedReport } from './report/summary.js';
 
-/** What a worker is to do. */
+/** A job for a worker. */
 export interface WorkOrder {
   readonly seed: number;
   readonly plan: PlanOverrides;
@@ -18,14 +18,14 @@ export interface PoolOptions {
   /** Gives the next order; undefined when there is none left. */
   next(): WorkOrder | undefined;
   onReport(report: SeedReport): void;
-  /** A seed whose run does not end by itself: the engine goes in circles. The pool fails when this is not given. */
+  /** Called for a seed whose run does not terminate. Without this callback, the pool fails. */
   onEndless?(order: WorkOrder): void;
   /**
-   * After how much computing a run is taken for endless, in milliseconds; also after twenty times that, when it only waits.
-   * Default 90,000: seeds take some seconds.
+   * CPU milliseconds after which a run counts as endless; a run that only waits gets twenty times as long. Default
+   * 90,000; a seed takes a few seconds.
    */
   readonly longestRunMs?: number;
-  /** A process is replaced after so many seeds, so that the engines that it has loaded do not add up. Default 50. */
+  /** A worker is replaced after this many seeds, so that loaded engines do not accumulate. Default 50. */
   readonly seedsPerProcess?: number;
   readonly env?: NodeJS.ProcessEnv;
 }
@@ -39,7 +39,7 @@ export async function runPool(options: PoolOptions): Promise<void> {
 
 async function runWorker(options: PoolOptions): Promise<void> {
   while (await runProcess(options)) {
-    // The next one goes on.
+    // A new worker continues.
   }
 }
 
@@ -62,7 +62,7 @@ function runProcess({
     const watch = setInterval(
       () => {
         const isYoung = performance.now() - startedAt < 20 * longestRunMs;
-        if (isYoung && computedMs(worker.pid!) - computedBefore < longestRunMs) return;
+        if (isYoung && cpuTimeMs(worker.pid!) - computedBefore < longestRunMs) return;
         endless = true;
         worker.kill('SIGKILL');
       },
@@ -72,7 +72,7 @@ function runProcess({
       running = given < seedsPerProcess ? next() : undefined;
       given++;
       startedAt = performance.now();
-      computedBefore = computedMs(worker.pid!);
+      computedBefore = cpuTimeMs(worker.pid!);
       if (running === undefined) worker.disconnect();
       else worker.send(running);
     };

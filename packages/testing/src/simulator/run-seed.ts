@@ -22,7 +22,7 @@ export interface SeedOptions {
   readonly trace?: boolean | undefined;
   /** Whether a failed assertion of the engine is a violation. Default true. */
   readonly countAssertions?: boolean | undefined;
-  /** Takes a turn of the event loop per step. The trace is the same. Default false. */
+  /** Uses one event-loop iteration per step. The trace is the same. Default false. */
   readonly slow?: boolean | undefined;
   /** What runs on the cluster. Default: registers, lists and counters. */
   readonly application?: Application | undefined;
@@ -48,14 +48,14 @@ export interface SeedResult {
   readonly trace: readonly string[];
 }
 
-/** Runs one seed from its first step to its verdict. */
+/** Runs one seed and checks it. */
 export async function runSeed(seed: number, options: SeedOptions): Promise<SeedResult> {
   const plan = planFor(seed, options.plan);
   const { engine, wire = null, trace = false, countAssertions = true, slow, application = objects } = options;
   const world = new SimulatedWorld(seed, plan, { engine, wire, countAssertions, verbose: trace, application });
   const clients = application.workload(world);
   const disaster: Disaster = { remains: null };
-  const violation = await runToVerdict(world, clients, phases(world, clients, disaster), slow);
+  const violation = await runAndCheck(world, clients, phases(world, clients, disaster), slow);
   const { coverage, steps, now } = world;
   const { hash, lines } = world.trace;
   const rejected = violation === null ? shortfall(world, clients) : null;
@@ -75,7 +75,7 @@ interface Disaster {
 async function withSuccessor(first: SeedResult, old: World, remains: Remains, slow?: boolean): Promise<SeedResult> {
   const world = successorOf(old, remains);
   const clients = world.options.application.workload(world);
-  const found = await runToVerdict(world, clients, successorPhases(world, clients, remains), slow);
+  const found = await runAndCheck(world, clients, successorPhases(world, clients, remains), slow);
   return {
     ...first,
     violation: found && { ...found, message: `after the recovery: ${found.message}`, at: old.now + found.at },
@@ -88,8 +88,8 @@ async function withSuccessor(first: SeedResult, old: World, remains: Remains, sl
   };
 }
 
-/** Takes the steps, and then asks the clients. Null when nothing was broken. */
-export async function runToVerdict(
+/** Runs the steps, then checks the clients' histories. Returns the violation, or null. */
+export async function runAndCheck(
   world: World,
   clients: Workload,
   steps: Generator<void, void>,
@@ -105,7 +105,7 @@ export async function runToVerdict(
     if (explanation !== null) throw new Violation('linearizable', explanation, world.now);
     return null;
   } catch (error) {
-    return verdictOf(error, world);
+    return resultOf(error, world);
   } finally {
     process.off('unhandledRejection', onRejection);
   }
@@ -121,25 +121,25 @@ function* phases(world: World, clients: Workload, disaster: Disaster): Generator
   yield* world.runUntil(plan.safetyMs);
   disaster.remains = remainsOf(world);
   heal(world);
-  if (plan.beyondBudget) yield* lastWords(world, clients);
+  if (plan.beyondBudget) yield* checkBeyondBudget(world, clients);
   else yield* livenessPhase(world, clients);
 }
 
-/** What is left of a cluster may serve or not. It is never wrong, and every call settles. */
-function* lastWords(world: World, clients: Workload): Generator<void, void> {
+/** Beyond the budget, the cluster may be unavailable. It must stay safe, and every call must settle. */
+function* checkBeyondBudget(world: World, clients: Workload): Generator<void, void> {
   yield* world.runUntil(world.now + 30_000);
   clients.stop();
   yield* world.runUntil(world.now + 15_000);
   if (clients.pending > 0) throw new Violation('calls settle', `${clients.pending} calls never settled`, world.now);
 }
 
-function verdictOf(error: unknown, world: World): SeedResult['violation'] {
+function resultOf(error: unknown, world: World): SeedResult['violation'] {
   if (error instanceof Violation) return { invariant: error.invariant, message: error.message, at: error.at };
   const message = error instanceof Error ? String(error.stack) : String(error);
   return { invariant: 'simulator', message, at: world.now };
 }
 
-/** What counts as a seed (see faults.md): enough time, calls and leaders. */
+/** Why the run does not count as a seed: too little time, too few calls or leader changes. Null if it counts. */
 function shortfall(world: World, clients: Workload): string | null {
   if (world.plan.safetyMs < 600_000) return 'less than 10 virtual minutes';
   if (world.plan.beyondBudget) return world.coverage.beyondBudget > 0 ? null : 'never beyond the budget';

@@ -10,8 +10,8 @@ export interface SimulatedMachine extends StateMachine {
 }
 
 /**
- * One life of a node, from start to crash or stop. A dead run's node object still exists, and may even be in the middle
- * of a call: nothing that it does reaches the world any more.
+ * One boot of a node, from start to crash or stop. The node object of an ended run may still be executing, but its
+ * actions have no effect on the world.
  */
 export class Run {
   dead = false;
@@ -31,7 +31,7 @@ export class Run {
   constructor(
     /** Runs of a host are numbered from 1; 0 is an offline tool, which has no node. */
     readonly number: number,
-    /** There was something on the disk to start from. */
+    /** The disk had data at the start. */
     readonly recovers: boolean,
   ) {}
 

@@ -13,8 +13,8 @@ export interface Shrunk {
 const earliestMs = 5_000;
 
 /**
- * Looks for the least that still breaks the same invariant: first without each kind of fault, then with less time. Every
- * concern of a run draws from a stream of its own, so that what is left out does not change the rest more than it must.
+ * Finds a smaller plan that violates the same invariant: first drops each fault kind, then shortens the run. Separate
+ * random streams keep the rest of the run as unchanged as possible.
  */
 export async function shrink(found: SeedResult, options: SeedOptions, maxRuns = 60): Promise<Shrunk> {
   let best = found;

@@ -25,6 +25,6 @@ process.on('message', (order: WorkOrder) => {
   });
 });
 
-// A run that broke something leaves promises behind. While it ran, it has counted those that failed itself.
+// A failed run leaves rejected promises behind. It has already counted those that were rejected while it ran.
 process.on('unhandledRejection', () => {});
 process.on('disconnect', () => process.exit());

@@ -11,7 +11,7 @@ import { SimulatedNetwork } from './network/network.js';
 import type { Plan } from './plan.js';
 import type { Run } from './run.js';
 
-/** Turns within a virtual second after which a run is taken for one that goes round in circles. */
+/** More steps than this in one virtual second count as a livelock. */
 const maxStepsPerSecond = 200_000;
 
 export class SimulatedWorld implements World {

@@ -5,7 +5,7 @@ interface Queried<Q, A> {
   query(query: Q): A | Promise<A>;
 }
 
-/** What a state machine answers to all sample questions, as one text: the state as its users see it. */
+/** The results of all sample queries as one text: the observable state. */
 export async function answersOf<C, R, Q, A>(
   machine: Queried<Q, A>,
   { queries }: Pick<StateMachineSubject<C, R, Q, A>, 'queries'>,
@@ -22,7 +22,7 @@ export function difference(expected: string, actual: string): string {
   return `${left[at] ?? 'nothing'} became ${right[at] ?? 'nothing'}`;
 }
 
-/** 32 bits of a text. */
+/** A 32-bit hash of a text. */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

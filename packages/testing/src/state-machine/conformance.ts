@@ -2,14 +2,14 @@ import { begun, CommandRejected, jsonCodec, type StateMachine } from '@raft/core
 import { canonical } from '../linearizability/index.js';
 import { Rng } from '../simulator/engine/random.js';
 import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
-import { atAnotherTime } from './another-time.js';
 import { answersOf, difference } from './answers.js';
+import { withShiftedClock } from './shifted-clock.js';
 import type { StateMachineSubject } from './subject.js';
 
 const commandsPerCase = 200;
 const timeoutMs = 60_000;
 
-/** What a command came to: its result, or the reason of its refusal. */
+/** A command's result, or the reason for its rejection. */
 async function outcome<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: C, index: number): Promise<string> {
   try {
     return canonical(await machine.apply({ index, term: 1, command, clusterTime: index * 10 }));
@@ -34,8 +34,8 @@ function mustEqual(expected: string, actual: string, what: string): void {
 }
 
 /**
- * Tests of the contract of `StateMachine`: the same commands give the same results and the same state, and a snapshot is
- * the state of its moment, whole, however it is cut into pieces.
+ * Defines the conformance tests for a `StateMachine`: the same commands give the same results and state, and a snapshot
+ * holds the complete state at the time of the call, however it is split into chunks.
  */
 export function stateMachineConformance<C, R, Q, A>(
   subject: StateMachineSubject<C, R, Q, A>,
@@ -57,18 +57,18 @@ export function stateMachineConformance<C, R, Q, A>(
     it('gives the same results for the same commands', async () => {
       const [one, other] = [subject.create(), subject.create()];
       for (const [i, command] of commands(1).entries()) {
-        // Now and then: durations that both ends of are shifted agree all the same.
+        // Shift only some commands: a duration with both ends shifted would still agree.
         const run = (): Promise<string> => outcome(other, command, i + 1);
-        const there = i % 2 === 0 ? await run() : await atAnotherTime(run);
+        const there = i % 2 === 0 ? await run() : await withShiftedClock(run);
         mustEqual(await outcome(one, command, i + 1), there, `command ${i + 1}`);
       }
       mustEqual(await answersOf(one, subject), await answersOf(other, subject), 'the states differ');
     });
 
-    it('is not changed by questions', async () => {
+    it('is not changed by queries', async () => {
       const machine = await applied(2);
-      mustEqual(await answersOf(machine, subject), await answersOf(machine, subject), 'asked again');
-      // Also where a question leaves a trace that only later commands show.
+      mustEqual(await answersOf(machine, subject), await answersOf(machine, subject), 'a repeated query');
+      // Also catches a query whose side effect shows only in later commands.
       const unasked = await applied(2);
       for (const [i, command] of commands(10).entries()) {
         const index = commandsPerCase + i + 1;
@@ -76,18 +76,18 @@ export function stateMachineConformance<C, R, Q, A>(
       }
     });
 
-    it('restores what a snapshot captured, in pieces of any size', async () => {
+    it('restores a snapshot from chunks of any size', async () => {
       const machine = await applied(3);
       const expected = await answersOf(machine, subject);
       const bytes = await collect(await machine.snapshot());
       for (const size of [1, 7, bytes.length + 1]) {
         const copy = subject.create();
         await copy.restore(pieces(bytes, size));
-        mustEqual(expected, await answersOf(copy, subject), `restored in pieces of ${size} bytes`);
+        mustEqual(expected, await answersOf(copy, subject), `restored from chunks of ${size} bytes`);
       }
     });
 
-    it('captures the state of the moment of the call, whatever is applied while the snapshot is read', async () => {
+    it('captures the state at the call, even if commands are applied while the snapshot is read', async () => {
       const machine = await applied(4);
       const expected = await answersOf(machine, subject);
       const stream = begun(await machine.snapshot());
@@ -97,15 +97,19 @@ export function stateMachineConformance<C, R, Q, A>(
       mustEqual(expected, await answersOf(copy, subject), 'later commands show in the snapshot');
     });
 
-    it('forgets what it held when it restores', async () => {
+    it('discards its previous state on restore', async () => {
       const machine = await applied(6);
       const bytes = await collect(await machine.snapshot());
       const other = await applied(7);
       await other.restore(pieces(bytes, 64));
-      mustEqual(await answersOf(machine, subject), await answersOf(other, subject), 'something was left of before');
+      mustEqual(
+        await answersOf(machine, subject),
+        await answersOf(other, subject),
+        'previous state survived the restore',
+      );
     });
 
-    it('goes on after a restore as if it had applied everything itself', async () => {
+    it('continues after a restore as if it had applied every command itself', async () => {
       const machine = await applied(8);
       const copy = subject.create();
       await copy.restore(pieces(await collect(await machine.snapshot()), 64));
@@ -116,7 +120,7 @@ export function stateMachineConformance<C, R, Q, A>(
       mustEqual(await answersOf(machine, subject), await answersOf(copy, subject), 'the states differ');
     });
 
-    it('sums itself up alike wherever it has the same state, if it does', async () => {
+    it('gives equal digests for equal states, if it has digest()', async () => {
       const [machine, other] = [await applied(11), await applied(11)];
       const digestOf = ({ digest }: StateMachine<C, R, Q, A>, self = machine): string => canonical(digest?.call(self));
       mustEqual(digestOf(machine), digestOf(other, other), 'the digests of the same commands');

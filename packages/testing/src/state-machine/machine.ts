@@ -2,18 +2,18 @@ import { type AppliedEntry, begun, CommandRejected, type StateMachine } from '@r
 import { canonical } from '../linearizability/index.js';
 import type { Host } from '../simulator/model.js';
 import type { Run, SimulatedMachine } from '../simulator/run.js';
-import { atAnotherTime } from './another-time.js';
 import { answersOf, difference, hashOf } from './answers.js';
+import { withShiftedClock } from './shifted-clock.js';
 import type { StateMachineSubject } from './subject.js';
 
-/** A user's command on its way through the cluster: its bytes, and a number to know it by. */
-export interface Parcel {
+/** A user's command in the simulated cluster: its bytes and an id. */
+export interface TaggedCommand {
   readonly id: number;
   /** Base 64. */
   readonly data: string;
 }
 
-/** What was applied at an index, by whoever came there first. */
+/** What the first node to reach an index applied there. */
 export interface Applied<C> {
   readonly index: number;
   readonly term: number;
@@ -27,11 +27,11 @@ interface Header {
   readonly answers: string;
 }
 
-/** Commands between two looks at the whole state. */
-const lookEvery = 10;
+/** Commands between two comparisons of the full state. */
+const compareEvery = 10;
 
-/** A user's state machine within the simulator: everything it says is compared between the nodes. */
-export class WatchedMachine<C, R, Q, A> implements SimulatedMachine {
+/** Wraps a user's state machine in the simulator, and compares all its outputs between the nodes. */
+export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   lastIndex = 0;
   chain = 0;
   readonly inner: StateMachine<C, R, Q, A>;
@@ -41,7 +41,7 @@ export class WatchedMachine<C, R, Q, A> implements SimulatedMachine {
     private readonly host: Host,
     private readonly run: Run,
     private readonly subject: StateMachineSubject<C, R, Q, A>,
-    private readonly decode: (parcel: Parcel) => C,
+    private readonly decode: (tagged: TaggedCommand) => C,
     private readonly onApplied: (entry: Applied<C>) => void,
   ) {
     this.inner = subject.create();
@@ -49,20 +49,21 @@ export class WatchedMachine<C, R, Q, A> implements SimulatedMachine {
     if (inner.digest !== undefined) this.digest = () => inner.digest!();
   }
 
-  async apply({ index, term, command: parcel, clusterTime }: AppliedEntry<Parcel>): Promise<R> {
+  async apply({ index, term, command: tagged, clusterTime }: AppliedEntry<TaggedCommand>): Promise<R> {
     const { host, run } = this;
     host.crashPoint('beforeApply');
     if (run.dead) return new Promise(() => {});
     const delay = host.applyDelay();
     if (delay > 0) await new Promise<void>((resolve) => host.post(run, delay, resolve));
-    const entry = { index, term, clusterTime, command: this.decode(parcel) };
+    const entry = { index, term, clusterTime, command: this.decode(tagged) };
     this.onApplied(entry);
     let refusal: CommandRejected | null = null;
     let result: R | undefined;
     try {
-      const apply = (): R | Promise<R> => this.inner.apply({ ...entry, command: this.decode(parcel) });
-      // What depends on the clock of the machine differs from the other nodes. Other code has its own time again at the first await.
-      const began = (host.number + index) % 2 === 0 ? { result: apply() } : atAnotherTime(() => ({ result: apply() }));
+      const apply = (): R | Promise<R> => this.inner.apply({ ...entry, command: this.decode(tagged) });
+      // Shift the clock on some nodes, so that a dependence on it shows. The real clock is back at the first await.
+      const began =
+        (host.number + index) % 2 === 0 ? { result: apply() } : withShiftedClock(() => ({ result: apply() }));
       result = await began.result;
     } catch (error) {
       if (!(error instanceof CommandRejected)) throw error;
@@ -70,14 +71,14 @@ export class WatchedMachine<C, R, Q, A> implements SimulatedMachine {
     }
     if (run.dead) return new Promise(() => {});
     const said = refusal === null ? canonical(result) : `refused ${canonical(refusal.reason)}`;
-    await this.applied(index, parcel.id, said);
+    await this.applied(index, tagged.id, said);
     if (refusal !== null) throw refusal;
     return result as R;
   }
 
   private async applied(index: number, id: number, said: string): Promise<void> {
     const { host } = this;
-    const state = index % lookEvery === 0 ? await answersOf(this.inner, this.subject) : '';
+    const state = index % compareEvery === 0 ? await answersOf(this.inner, this.subject) : '';
     this.lastIndex = index;
     this.chain = Math.imul(this.chain ^ index, 0x9e3779b1) ^ hashOf(`${id} ${said} ${state}`);
     host.watch.applied(this.run, index, id);
@@ -94,7 +95,7 @@ export class WatchedMachine<C, R, Q, A> implements SimulatedMachine {
   }
 
   async snapshot(): Promise<AsyncIterable<Uint8Array>> {
-    // First of all, as the contract says: the capture.
+    // Capture the snapshot before anything else, as the contract requires.
     const stream = begun(await this.inner.snapshot());
     const { lastIndex: index, chain } = this;
     const header: Header = { index, chain, answers: await answersOf(this.inner, this.subject) };

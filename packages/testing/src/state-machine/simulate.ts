@@ -2,7 +2,7 @@ import * as engine from '@raft/core';
 import { jsonCodec } from '@raft/core';
 import type { Application } from '../simulator/model.js';
 import { runSeed } from '../simulator/run-seed.js';
-import { type Parcel, WatchedMachine } from './machine.js';
+import { CheckedMachine, type TaggedCommand } from './machine.js';
 import type { StateMachineSubject } from './subject.js';
 import { SubjectWorkload } from './workload.js';
 
@@ -10,16 +10,16 @@ export interface SimulateOptions<C, R, Q, A> {
   /** Makes a new, empty instance. */
   stateMachine(): engine.StateMachine<C, R, Q, A>;
   readonly workload: {
-    /** Some command; `random` is uniform in [0, 1). */
+    /** Generates a command; `random` is uniform in [0, 1). */
     command(random: () => number): C;
-    /** Questions whose answers together tell two different states apart. */
+    /** Queries whose results together distinguish any two different states. */
     readonly queries: readonly Q[];
   };
   /** How many different runs. */
   readonly seeds: number;
   /** The first seed. Default 1. */
   readonly from?: number;
-  /** Virtual milliseconds of each run, most of which are gone within a second of real time. Default 60 000. */
+  /** Virtual milliseconds per run. A run usually takes under a second of real time. Default 60 000. */
   readonly durationMs?: number;
   /** How commands become bytes. Default: JSON. */
   readonly codec?: engine.Codec<C>;
@@ -27,10 +27,10 @@ export interface SimulateOptions<C, R, Q, A> {
 
 export interface SimulatedFailure {
   readonly seed: number;
-  /** What was broken: `state machine safety`, `snapshot and restore`, `linearizable`, … */
+  /** The violated invariant: `state machine safety`, `snapshot and restore`, `linearizable`, … */
   readonly invariant: string;
   readonly message: string;
-  /** The last lines of the run, one per message, write and change of role; none where the seed does not fail every time. */
+  /** The last lines of the trace, one per message, write and role change. Empty if the failure is not reproducible. */
   readonly trace: readonly string[];
 }
 
@@ -49,17 +49,17 @@ const traceLines = 40;
 const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries', 'restores'];
 
 /**
- * Runs whole clusters with *your* state machine on a virtual clock, network and disk, with crashes, partitions and
- * snapshots, and compares what the nodes say: with each other (non-determinism), before and after each snapshot, and in
- * the end with one undisturbed replay (lost or doubled updates). The same seed gives the same run.
+ * Runs clusters with *your* state machine on a virtual clock, network and disk, with crashes, partitions and snapshots.
+ * Compares the nodes with each other (non-determinism), before and after each snapshot, and finally with a fault-free
+ * replay (lost or duplicated updates). The same seed gives the same run.
  *
- * Everything your state machine waits for must settle by itself: real timers and I/O do not pass in virtual time.
+ * Your state machine must not wait for real timers or I/O, which do not advance in virtual time.
  */
 export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>): Promise<SimulateResult> {
   const { stateMachine, workload, seeds, from = 1, durationMs = 60_000, codec = jsonCodec<C>() } = options;
   const subject: StateMachineSubject<C, R, Q, A> = { create: stateMachine, ...workload, codec };
   const encode = (command: C): string => Buffer.from(codec.encode(command)).toString('base64');
-  const decode = ({ data }: Parcel): C => codec.decode(Buffer.from(data, 'base64'));
+  const decode = ({ data }: TaggedCommand): C => codec.decode(Buffer.from(data, 'base64'));
   const application = (): Application => {
     let clients: SubjectWorkload<C, R, Q, A>;
     return {
@@ -68,7 +68,7 @@ export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>)
         return clients;
       },
       snapshotsMayDiffer: true,
-      machine: (host, run) => new WatchedMachine(host, run, subject, decode, (entry) => clients.applied(entry)),
+      machine: (host, run) => new CheckedMachine(host, run, subject, decode, (entry) => clients.applied(entry)),
     };
   };
   const failures: SimulatedFailure[] = [];

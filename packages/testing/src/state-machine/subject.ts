@@ -1,12 +1,12 @@
 import type { Codec, StateMachine } from '@raft/core';
 
-/** A state machine under test, and samples of what it is used for. */
+/** A state machine under test, with sample commands and queries. */
 export interface StateMachineSubject<C, R, Q, A> {
   /** A new, empty instance. */
   create(): StateMachine<C, R, Q, A>;
-  /** Some command; `random` is uniform in [0, 1). Commands that the state machine refuses should be among them. */
+  /** Generates a command; `random` is uniform in [0, 1). Include commands that the state machine rejects. */
   command(random: () => number): C;
-  /** Questions whose answers together tell two different states apart. */
+  /** Queries whose results together distinguish any two different states. */
   readonly queries: readonly Q[];
   /** How commands become bytes. Default: JSON. */
   readonly codec?: Codec<C>;

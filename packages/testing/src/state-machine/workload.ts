@@ -3,10 +3,10 @@ import type { Rng } from '../simulator/engine/random.js';
 import { membersOf } from '../simulator/liveness.js';
 import type { Host, Workload, World } from '../simulator/model.js';
 import { answersOf, difference } from './answers.js';
-import type { Applied, Parcel, WatchedMachine } from './machine.js';
+import type { Applied, CheckedMachine, TaggedCommand } from './machine.js';
 import type { StateMachineSubject } from './subject.js';
 
-/** Clients that call a user's state machine on all nodes, and compare in the end with one that was never disturbed. */
+/** Clients that use a user's state machine on all nodes, and finally compare each node with a fault-free replay. */
 export class SubjectWorkload<C, R, Q, A> implements Workload {
   pending = 0;
   calls = 0;
@@ -42,14 +42,14 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
 
   write(client: number, host: Host, then: () => void, timeoutMs = this.rng.scaled(300, 8_000)): void {
     const { world } = this;
-    const parcel: Parcel = { id: this.nextId++, data: this.encode(this.subject.command(this.rng.next)) };
-    world.trace.line('', () => `client ${client} on ${host.id}: #${parcel.id}`);
-    this.call(host, then, host.run!.node.apply(parcel, { timeoutMs }), (error) => {
+    const tagged: TaggedCommand = { id: this.nextId++, data: this.encode(this.subject.command(this.rng.next)) };
+    world.trace.line('', () => `client ${client} on ${host.id}: #${tagged.id}`);
+    this.call(host, then, host.run!.node.apply(tagged, { timeoutMs }), (error) => {
       if (error === null || error.code === 'RAFT_COMMAND_REJECTED') world.coverage.ok++;
       else if (error.indeterminate) world.coverage.indeterminate++;
       else {
         world.coverage.failed++;
-        world.ledger.failed(parcel.id);
+        world.ledger.failed(tagged.id);
       }
     });
   }
@@ -63,15 +63,16 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
     });
   }
 
-  /** Every node must be as one that applied the same commands in a row, with no snapshot and no crash. */
+  /** Every node must match an instance that applied the same commands without snapshots or crashes. */
   async verdict(): Promise<string | null> {
     const replayed = this.subject.create();
     for (const entry of [...this.log.values()].sort((a, b) => a.index - b.index)) await applyTo(replayed, entry);
     const expected = await answersOf(replayed, this.subject);
     for (const host of membersOf(this.world)) {
-      const { inner } = host.run!.machine as WatchedMachine<C, R, Q, A>;
+      const { inner } = host.run!.machine as CheckedMachine<C, R, Q, A>;
       const actual = await answersOf(inner, this.subject);
-      if (actual !== expected) return `${host.id} is not as a replay of all commands: ${difference(expected, actual)}`;
+      if (actual !== expected)
+        return `${host.id} differs from a replay of all commands: ${difference(expected, actual)}`;
     }
     return null;
   }

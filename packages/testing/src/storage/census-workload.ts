@@ -41,7 +41,7 @@ function stateAfter(count: number): ReadonlyMap<string, string> {
   return states[count]!;
 }
 
-/** Asserts that the store holds exactly what some number of batches leave. Resolves to that number. */
+/** Asserts that the store holds exactly the result of some number of batches, and returns that number. */
 export async function batchesIn(store: Storage): Promise<number> {
   const pairs = await store.getRange(...everything);
   const head = await store.get(headKey);

@@ -9,9 +9,11 @@ import type { StorageSubject } from './subject.js';
 export interface CensusOptions {
   /** How the process that wrote the files ended: by SIGKILL, which needs `capabilities.child`, or by `close`. */
   readonly after: 'kill' | 'close';
-  /** Copies with a flipped bit or a truncation. Besides, each file is once removed and once emptied. */
+  /**
+   * The number of copies with a flipped bit or a truncation. In addition, each file is removed once and emptied once.
+   */
   readonly copies: number;
-  /** Decides where. Default 1. */
+  /** Determines the positions of the faults. Default 1. */
   readonly seed?: number;
 }
 
@@ -22,7 +24,7 @@ export interface CensusReport {
   readonly lostWrites: number;
   /** Copies that are rejected as corrupt, when they are opened or read. */
   readonly corrupt: number;
-  /** One sentence for each other copy. */
+  /** One message for each copy with any other result. */
   readonly failures: readonly string[];
 }
 
@@ -35,7 +37,9 @@ interface Fault {
 
 const pageBytes = 4_096;
 
-/** Files take turns by the root of their size; every third flip aims at the beginning of a page, where headers are. */
+/**
+ * Files are weighted by the root of their size. Every third flip targets the start of a page, where the headers are.
+ */
 function* faultsOf(image: DiskImage, { copies, seed = 1 }: CensusOptions): Generator<Fault> {
   for (const name of image.keys()) {
     yield { what: `${name} removed`, name, content: undefined };
@@ -122,8 +126,9 @@ async function fill<Place>(subject: StorageSubject<Place>, place: Place, { after
 }
 
 /**
- * Opens many copies of a store's files, each with one fault. Every one must be harmless or reported: none may silently hold
- * less, or something else. They are opened in this process, which a crash ends. Needs `capabilities.layout`.
+ * A corruption census: opens many copies of a store's files, each with one fault. Each fault must be harmless or
+ * reported; no copy may silently lose or change data. The copies are opened in this process, so a native crash ends it.
+ * Needs `capabilities.layout`.
  */
 export async function runStorageCensus<Place>(
   subject: StorageSubject<Place>,

@@ -2,10 +2,10 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { ChildScript } from './subject.js';
 
-/** What a child is to do; see child.ts. */
+/** The child's task; see child.ts. */
 export type ChildTask = 'census' | 'hold' | 'kill' | 'trace';
 
-/** How the task reaches the child. */
+/** The environment variable that passes the task. */
 export const taskVariable = 'RAFT_STORAGE_TASK';
 
 interface Waiter {
@@ -14,7 +14,7 @@ interface Waiter {
   readonly reject: (error: Error) => void;
 }
 
-/** A program with a store open, as its parent sees it: a process that prints lines. */
+/** The parent's handle on a child process that has a store open and prints lines. */
 export class StorageProcess {
   /** What it has printed. */
   readonly lines: string[] = [];
@@ -30,7 +30,7 @@ export class StorageProcess {
     // There is at least Node.
     this.#child = spawn(command!, rest, { env: { ...process.env, [taskVariable]: task } });
     this.#child.stdin.on('error', () => {
-      // A killed child closes its end; how it ended shows elsewhere.
+      // Ignore EPIPE from a killed child; its exit is reported elsewhere.
     });
     this.#child.stderr.on('data', (chunk: Buffer) => {
       this.#errorOutput += chunk;
@@ -49,7 +49,7 @@ export class StorageProcess {
     });
   }
 
-  /** Resolves once `isMet`, which is asked after every line; rejects when the process ends before. */
+  /** Resolves once `isMet`, checked after every line. Rejects if the process exits first. */
   async until(isMet: () => boolean): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#waiters.push({ isMet, resolve, reject });
@@ -69,7 +69,7 @@ export class StorageProcess {
     await this.#closed;
   }
 
-  /** Lets it close its store and end, and waits for that. */
+  /** Asks the child to close its store and exit, and waits for it. */
   async end(): Promise<void> {
     this.#child.stdin.end();
     await this.#closed;

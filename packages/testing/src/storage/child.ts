@@ -4,19 +4,19 @@ import { RaftError, type Storage } from '@raft/core';
 import { writeCensusBatches } from './census-workload.js';
 import { type ChildTask, taskVariable } from './child-process.js';
 import { bytes, numbered } from './fixture.js';
-import { assertWhole, batchOf, isSynced } from './kill-workload.js';
+import { assertCompleteBatches, batchOf, isSynced } from './kill-workload.js';
 
 /** Synced batches that the child writes under the trace. */
 export const tracedBatches = 25;
 
 const standardOutput = 1;
 
-/** Straight to the descriptor: a line that was printed is on its way, also when the process dies with the next step. */
+/** Writes synchronously, so that a printed line survives an immediate kill. */
 function print(line: string): void {
   writeSync(standardOutput, `${line}\n`);
 }
 
-/** Says whether it could open the store, and keeps it until its parent wants it to end. */
+/** Reports whether it could open the store, and keeps it open until the parent asks it to exit. */
 async function hold(storage: Storage): Promise<void> {
   try {
     await storage.open();
@@ -31,11 +31,11 @@ async function hold(storage: Storage): Promise<void> {
   await storage.close();
 }
 
-/** Looks at what the process before it left, and goes on from there, acknowledging each batch, until it is killed. */
+/** Verifies what the previous process left, then writes and acknowledges batches until it is killed. */
 async function writeUntilKilled(storage: Storage): Promise<void> {
   print('opening');
   await storage.open();
-  const found = await assertWhole(storage);
+  const found = await assertCompleteBatches(storage);
   print(`found ${found}`);
   for (let n = found + 1; ; n++) {
     await storage.batch(batchOf(n), { sync: isSynced(n) });
@@ -45,8 +45,8 @@ async function writeUntilKilled(storage: Storage): Promise<void> {
 }
 
 /**
- * One synced batch after the other. Every other one changes nothing itself, and has to make durable what was written
- * before it without a sync.
+ * Writes synced batches in sequence. Every second one changes nothing, and must still sync the unsynced write before
+ * it.
  */
 async function writeUnderTrace(storage: Storage): Promise<void> {
   await storage.open();
@@ -75,11 +75,10 @@ const tasks: Readonly<Record<ChildTask, (storage: Storage) => Promise<void>>> = 
 };
 
 /**
- * All that the program of `capabilities.child` does: what the kit told it to, with a store over the place that its
- * arguments name. Ends with the kit.
+ * The body of the program in `capabilities.child`. Runs the kit's task on the given store, and ends when the kit does.
  */
 export async function storageChild(storage: Storage): Promise<void> {
   const task = process.env[taskVariable] ?? '';
-  if (!(task in tasks)) throw new Error(`run by the storage kit, which sets ${taskVariable}`);
+  if (!(task in tasks)) throw new Error(`this program must be started by the storage kit, which sets ${taskVariable}`);
   await tasks[task as ChildTask](storage);
 }

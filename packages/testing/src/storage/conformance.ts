@@ -2,7 +2,7 @@ import { argumentCases } from './cases/arguments.js';
 import { batchCases } from './cases/batches.js';
 import { censusCases } from './cases/census.js';
 import { concurrencyCases } from './cases/concurrency.js';
-import { damageCases } from './cases/damage.js';
+import { corruptionCases } from './cases/corruption.js';
 import { diskCases } from './cases/disk.js';
 import { lifecycleCases } from './cases/lifecycle.js';
 import { modelCases } from './cases/model.js';
@@ -20,17 +20,17 @@ const groups: Readonly<Record<string, (test: DefineCase) => void>> = {
   values: valueCases,
   ranges: rangeCases,
   batches: batchCases,
-  'operations under way': concurrencyCases,
+  'concurrent operations': concurrencyCases,
   'ownership of arrays': ownershipCases,
   'opening and closing': lifecycleCases,
   arguments: argumentCases,
   'random batches': modelCases,
 };
 
-/** Defines the tests that every `Storage` must pass, beside those for the capabilities that the subject states. */
+/** Defines the tests that every `Storage` must pass, and those for the subject's capabilities. */
 export function storageConformance<Place>(subject: StorageSubject<Place>, runner: TestRunner = nodeTestRunner): void {
   const { capabilities = {}, timeoutMs = defaultTimeoutMs } = subject;
-  runner.describe(`${subject.name} keeps the storage contract`, () => {
+  runner.describe(`${subject.name} conforms to the storage contract`, () => {
     for (const [group, define] of Object.entries(groups)) {
       runner.describe(group, () => {
         define((name, run) => runner.it(name, () => withStore(subject, run), timeoutMs));
@@ -39,7 +39,7 @@ export function storageConformance<Place>(subject: StorageSubject<Place>, runner
     const { child, inDirectory, files, layout } = capabilities;
     if (child !== undefined) runner.describe('other processes', () => processCases(runner, subject, child));
     if (inDirectory !== undefined) runner.describe('the disk', () => diskCases(runner, inDirectory, timeoutMs));
-    if (files !== undefined) runner.describe('damage', () => damageCases(runner, subject, files));
+    if (files !== undefined) runner.describe('damage', () => corruptionCases(runner, subject, files));
     if (layout !== undefined) runner.describe('census', () => censusCases(runner, subject));
   });
 }

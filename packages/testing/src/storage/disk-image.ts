@@ -9,7 +9,9 @@ export function takeImage(directory: string): DiskImage {
   return new Map(names.map((name) => [name, readFileSync(join(directory, name))]));
 }
 
-/** Leaves the files of the image in the directory, and no others; `name` with another content, or with none not at all. */
+/**
+ * Resets the directory to the image. The file `name` gets the given content instead, or is omitted if there is none.
+ */
 export function restoreImage(directory: string, image: DiskImage, name: string, content: Buffer | undefined): void {
   for (const found of readdirSync(directory)) rmSync(join(directory, found), { recursive: true });
   for (const [file, bytes] of new Map<string, Buffer | undefined>([...image, [name, content]])) {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type BatchOp, type KeyValue, RaftError, type RaftErrorCode, type Storage } from '@raft/core';
 import type { StorageSubject } from './subject.js';
 
-/** What a case works with: an open store in a place of its own. */
+/** The context of a case: an open store in its own location. */
 export interface CaseContext<Place = unknown> {
   readonly store: Storage;
   readonly place: Place;
@@ -66,13 +66,13 @@ export async function contents(store: Storage): Promise<string[]> {
   return shown(await store.getRange(...everything));
 }
 
-/** Without printing megabytes when they differ. */
+/** Compares bytes without printing megabytes on a mismatch. */
 export function assertSameBytes(actual: Uint8Array | undefined, expected: Uint8Array, what: string): void {
   assert.ok(actual !== undefined, `${what}: nothing was found`);
-  assert.ok(Buffer.compare(actual, expected) === 0, `${what}: other bytes than were written`);
+  assert.ok(Buffer.compare(actual, expected) === 0, `${what}: the bytes differ from those written`);
 }
 
-/** The error that an operation rejects with, of one of `codes`. */
+/** Asserts that an operation rejects with one of `codes`, and returns the error. */
 export async function rejection(operation: Promise<unknown>, ...codes: RaftErrorCode[]): Promise<RaftError> {
   const error: unknown = await operation.then(
     () => assert.fail('resolved, but should have been rejected'),
@@ -83,10 +83,10 @@ export async function rejection(operation: Promise<unknown>, ...codes: RaftError
   return error;
 }
 
-/** Nothing was written, the store is intact, and trying again would not help. */
+/** Asserts that an operation is rejected as invalid: nothing is written and the error is not retryable. */
 export async function refusal(operation: Promise<unknown>): Promise<void> {
   const error = await rejection(operation, 'RAFT_STORAGE_UNAVAILABLE');
-  assert.equal(error.retryable, false, 'a call that is wrong in itself must not look worth repeating');
+  assert.equal(error.retryable, false, 'an invalid call must not be retryable');
 }
 
 /** Numbers from 0 to 2³² - 1 that are the same for the same seed (Mulberry32). */
@@ -100,7 +100,10 @@ export function randomNumbers(seed: number): () => number {
   };
 }
 
-/** An empty array as `TextEncoder` makes it. Native code sees a null pointer, which some libraries take for no value at all. */
+/**
+ * An empty array as `TextEncoder` makes it. Native code sees a null pointer, which some libraries treat as a missing
+ * value.
+ */
 export function unbacked(): Uint8Array {
   return new Uint8Array(new ArrayBuffer(0));
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { BatchOp, Storage } from '@raft/core';
 import { bytes, hex, numbered, set } from './fixture.js';
 
-/** Batches whose records are there at the same time; batch `n` removes those of batch `n - window`. */
+/** The number of live batches: batch `n` removes the records of batch `n - window`. */
 const window = 20;
 
 const headKey = bytes('head');
@@ -32,8 +32,8 @@ async function headOf(store: Storage): Promise<number> {
   return head === undefined ? -1 : Number(String(Buffer.from(head)));
 }
 
-/** Asserts that the store holds what batches 0 to `head` leave, no more and no less. Answers `head`. */
-export async function assertWhole(store: Storage): Promise<number> {
+/** Asserts that the store holds exactly the result of batches 0 to `head`. Returns `head`. */
+export async function assertCompleteBatches(store: Storage): Promise<number> {
   const head = await headOf(store);
   const present = await store.getRange(recordKey(0, 0), bytes('o'));
   const expected: [Uint8Array, Uint8Array][] = [];
@@ -47,7 +47,7 @@ export async function assertWhole(store: Storage): Promise<number> {
     `part of a batch near ${head} is missing or left over`,
   );
   for (const [at, [key, value]] of expected.entries()) {
-    assert.ok(Buffer.compare(present[at]!.value, value) === 0, `record ${hex(key)} has other bytes`);
+    assert.ok(Buffer.compare(present[at]!.value, value) === 0, `record ${hex(key)} has the wrong bytes`);
   }
   return head;
 }

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { StorageProcess } from './child-process.js';
 import { randomNumbers } from './fixture.js';
-import { assertWhole, isSynced } from './kill-workload.js';
+import { assertCompleteBatches, isSynced } from './kill-workload.js';
 import { nodeTestRunner, type TestRunner } from './runner.js';
 import { type ChildScript, defaultTimeoutMs, type StorageSubject } from './subject.js';
 
 export interface KillOptions {
   /** How often the process is killed. Default 8. */
   readonly kills?: number;
-  /** Decides when; printed when the test fails. Default: another one each time. */
+  /** Determines when the kills happen; printed on failure. Default: random. */
   readonly seed?: number;
 }
 
@@ -22,14 +22,14 @@ export interface KillReport {
   readonly unacknowledged: number;
 }
 
-/** What a writer said before it was killed; `undefined` is what it did not come to say. */
-interface Testimony {
+/** What a writer printed before it was killed. A field is `undefined` if it was not printed in time. */
+interface WriterOutput {
   /** The last batch in the store when it was opened. */
   readonly found: number | undefined;
   readonly acknowledged: readonly number[];
 }
 
-function testimonyOf(lines: readonly string[]): Testimony {
+function outputOf(lines: readonly string[]): WriterOutput {
   const numbers = (word: string): number[] =>
     lines.filter((line) => line.startsWith(word)).map((line) => Number(line.slice(word.length)));
   return { found: numbers('found ')[0], acknowledged: numbers('ack ') };
@@ -39,7 +39,7 @@ function testimonyOf(lines: readonly string[]): Testimony {
  * Runs the writer and kills it at a random point: one in four while it opens the store, the others after a random number of
  * acknowledgements, and some turns of the loop.
  */
-async function writeAndKill(script: ChildScript, random: () => number): Promise<Testimony> {
+async function writeAndKill(script: ChildScript, random: () => number): Promise<WriterOutput> {
   const writer = new StorageProcess(script, 'kill');
   try {
     if (random() % 4 === 0) {
@@ -53,17 +53,17 @@ async function writeAndKill(script: ChildScript, random: () => number): Promise<
   } finally {
     await writer.kill();
   }
-  return testimonyOf(writer.lines);
+  return outputOf(writer.lines);
 }
 
-/** What must be in the store, by what the writers said. */
-class Promises {
+/** What the store must contain, according to the writers' acknowledgements. */
+class ExpectedBatches {
   /** The last batch that must be there. */
   #synced = -1;
   #acknowledged = -1;
   unacknowledged = 0;
 
-  /** Looks at what a process found in the store. */
+  /** Checks the last batch that a process found in the store. */
   check(found: number): void {
     assert.ok(found >= this.#synced, `batch ${this.#synced} was acknowledged, but ${found} is the last one there`);
     this.unacknowledged += Math.max(0, found - this.#acknowledged);
@@ -71,7 +71,7 @@ class Promises {
     this.#acknowledged = found;
   }
 
-  add({ found, acknowledged }: Testimony): void {
+  add({ found, acknowledged }: WriterOutput): void {
     if (found !== undefined) this.check(found);
     this.#synced = Math.max(this.#synced, acknowledged.findLast(isSynced) ?? -1);
     this.#acknowledged = Math.max(this.#acknowledged, acknowledged.at(-1) ?? -1);
@@ -79,8 +79,8 @@ class Promises {
 }
 
 /**
- * Kills a process that writes, again and again. The next one looks at what it left: whole batches, each one that was synced
- * and acknowledged, in their order. Needs `capabilities.child`. Rejects with what was wrong.
+ * Repeatedly kills a writing process. Each new process verifies that the store holds only complete batches, in order,
+ * including every one that was synced and acknowledged. Needs `capabilities.child`. Rejects on a violation.
  */
 export async function runStorageKills<Place>(
   subject: StorageSubject<Place>,
@@ -89,7 +89,7 @@ export async function runStorageKills<Place>(
   const child = subject.capabilities?.child;
   assert.ok(child !== undefined, 'the kill test needs capabilities.child');
   const random = randomNumbers(seed);
-  const promises = new Promises();
+  const promises = new ExpectedBatches();
   const place = await subject.setup();
   let kill = 0;
   try {
@@ -100,7 +100,7 @@ export async function runStorageKills<Place>(
     const storage = subject.storage(place);
     await storage.open();
     try {
-      const head = await assertWhole(storage);
+      const head = await assertCompleteBatches(storage);
       promises.check(head);
       return { kills, seed, batches: head + 1, unacknowledged: promises.unacknowledged };
     } finally {
@@ -122,7 +122,7 @@ export function storageKillTest<Place>(
   const { kills = 8 } = options;
   runner.describe(`${subject.name}: killed while it writes`, () => {
     runner.it(
-      `${kills} kills leave whole batches, and every one that was acknowledged`,
+      `${kills} kills leave only complete batches, including every acknowledged one`,
       async () => {
         await runStorageKills(subject, options);
       },

@@ -9,7 +9,7 @@ function command(name: string, ...args: string[]): void {
   if (status !== 0) throw new Error(`${name} ${args.join(' ')}: ${stderr.trim()}`);
 }
 
-/** A new file system in memory, of its own size. Needs root on Linux. */
+/** A tmpfs of a given size. Needs root on Linux. */
 export class SmallDisk {
   /** Where it is mounted. */
   readonly path: string;

@@ -19,7 +19,7 @@ export const nodeTestRunner: TestRunner = {
   ),
 };
 
-/** A test that needs something of the machine. */
+/** A test that depends on the environment. */
 export interface EnvironmentTest {
   readonly name: string;
   /** Why it cannot run here; `undefined` when it can. */

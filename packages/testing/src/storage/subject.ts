@@ -4,11 +4,11 @@ import type { Storage } from '@raft/core';
 export interface ChildScript {
   /** File that Node can run. */
   readonly script: string;
-  /** What it needs to find the place. */
+  /** Arguments that identify the store's location. */
   readonly args?: readonly string[];
 }
 
-/** How a store lies on the disk. */
+/** The on-disk layout of a store. */
 export interface StorageLayout {
   /** Holds every file of the store, and nothing else. */
   readonly directory: string;
@@ -18,21 +18,21 @@ export interface StorageLayout {
   readonly commitBytes?: number;
 }
 
-/** What not every store has. What is left out is not tested. */
+/** Optional capabilities. Omitted ones are not tested. */
 export interface StorageCapabilities<Place> {
   /** Other processes can open the place: tests the lock, and what survives a killed process. */
   child?(place: Place): ChildScript;
-  /** The process that syncs in the place of the child's: a server. Its system calls are traced as well. */
+  /** The process id of a server that syncs on the child's behalf. Its system calls are traced too. */
   server?(): number;
   /** A store keeps all its files in a directory: tests a full disk, a read-only one, and a file in the way. */
   inDirectory?(directory: string): Storage;
-  /** The files that hold the records of a closed place: tests what damage to them does. */
+  /** The files that hold a closed store's records: tests their corruption. */
   files?(place: Place): readonly string[];
   /** The store notices lost writes: tests flipped bits and truncations in every file, and torn writes. */
   layout?(place: Place): StorageLayout;
 }
 
-/** What the kit needs to know of a storage implementation. */
+/** Describes a storage implementation to the kit. A `Place` is a store's location. */
 export interface StorageSubject<Place> {
   /** Shown in the names of the tests. */
   readonly name: string;
@@ -43,7 +43,7 @@ export interface StorageSubject<Place> {
   /** Removes the place, whose stores are closed. */
   teardown(place: Place): void | Promise<void>;
   readonly capabilities?: StorageCapabilities<Place>;
-  /** Milliseconds that one test may take. Default 120,000: a busy machine takes its time. */
+  /** Timeout per test, in milliseconds. Default 120,000, to allow for a busy machine. */
   readonly timeoutMs?: number;
 }
 

@@ -40,7 +40,7 @@ async function traceChild(script: ChildScript, server: number | undefined): Prom
       ...(server === undefined ? [] : ['-p', `${server}`]),
     ]);
     await writer.until(() => writer.lines.at(-1) === `ack ${tracedBatches - 1}`);
-    // strace stays with a server for as long as that runs, and leaves it unharmed when it is killed.
+    // strace stays attached while the server runs. Killing strace does not affect the server.
     await (server === undefined ? writer.end() : writer.kill());
     return readFileSync(file, 'utf8');
   } finally {
@@ -54,7 +54,7 @@ async function assertSyncs(script: ChildScript, server: number | undefined): Pro
   let syncs = 0;
   for (const mark of marks) {
     if (mark === 'sync') syncs++;
-    // What opening the store has synced is no batch.
+    // Syncs during open do not count.
     else if (mark === 'open') syncs = 0;
     else {
       assert.ok(syncs > 0, `batch ${acknowledged} was acknowledged without a sync after the one before`);
@@ -66,8 +66,8 @@ async function assertSyncs(script: ChildScript, server: number | undefined): Pro
 }
 
 /**
- * Watches the system calls of a process that writes synced batches one after another: before each acknowledgement there
- * is a sync of its own. Needs `capabilities.child`, and strace.
+ * Traces the system calls of a process that writes synced batches in sequence, and checks that each acknowledgement
+ * follows its own sync. Needs `capabilities.child`, and strace.
  */
 export function storageSyncTest<Place>(subject: StorageSubject<Place>, runner: TestRunner = nodeTestRunner): void {
   const child = subject.capabilities?.child;

@@ -7,7 +7,7 @@ import type { StorageSubject } from './subject.js';
 export interface TornWriteReport {
   /** States of the disk that were opened. */
   readonly states: number;
-  /** One sentence for each that did not open with every synced batch. */
+  /** One message for each state that did not open with every synced batch. */
   readonly failures: readonly string[];
 }
 
@@ -35,8 +35,8 @@ function* tornStates(before: Buffer, after: Buffer, from: number, most: number):
 }
 
 /**
- * Opens what a power cut during a write can leave: none of that is corruption. The write is cut off at `cuts` of the bytes
- * that it changes; default: at every one. Needs `capabilities.layout`.
+ * Opens the states that a power cut during a write can leave. None may be reported as corruption. The write is torn at
+ * `cuts` positions; default: at every changed byte. Needs `capabilities.layout`.
  */
 export async function runTornWrites<Place>(
   subject: StorageSubject<Place>,

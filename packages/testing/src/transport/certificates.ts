@@ -5,7 +5,7 @@ interface Authority {
   readonly key: string;
 }
 
-/** What the tests of TLS need of `@raft/security`: hand in the module itself. */
+/** What the TLS tests need of `@raft/security`. Pass the module itself. */
 export interface CertificateTools {
   createAuthority(options: { readonly name: string; readonly keyBits: 2048 }): Promise<Authority>;
   issueCertificate(options: {
@@ -18,7 +18,7 @@ export interface CertificateTools {
 
 const dayMs = 24 * 60 * 60 * 1000;
 
-/** The certificates of the nodes `a`, `b` and `c`, and some that nobody must accept. */
+/** The certificates of the nodes `a`, `b` and `c`, and some invalid ones. */
 export interface TestCertificates {
   readonly trusted: Readonly<Record<string, TlsCredentials>>;
   /** For `a`, by another authority; its holder trusts the right one. */
@@ -27,7 +27,7 @@ export interface TestCertificates {
   readonly expired: TlsCredentials;
 }
 
-/** Makes them anew: keys take a second or two, so make them once for several tests. */
+/** Generates the certificates. This takes a second or two, so share them between tests. */
 export async function makeCertificates(tools: CertificateTools): Promise<TestCertificates> {
   const make = (name: string) => tools.createAuthority({ name, keyBits: 2048 });
   const [authority, other] = await Promise.all([make('test authority'), make('another authority')]);

@@ -26,7 +26,7 @@ const groups: Readonly<Record<string, readonly Case[]>> = {
   'cluster secret': secretCases,
 };
 
-/** More than any case takes, also on a machine that has other things to do. */
+/** Long enough for any case on a busy machine. */
 const caseTimeoutMs = 60_000;
 
 const everything: TransportCapabilities = {
@@ -54,7 +54,7 @@ export function transportConformance(options: TransportConformance, runner: Test
     ...options.capabilities,
     certificates: options.certificates !== undefined,
   };
-  describe(`${options.name} keeps the transport contract`, () => {
+  describe(`${options.name} conforms to the transport contract`, () => {
     for (const [group, cases] of Object.entries(groups)) {
       const applicable = cases.filter(({ needs = [] }) => needs.every((capability) => capabilities[capability]));
       if (applicable.length === 0) continue;

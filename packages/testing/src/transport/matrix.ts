@@ -10,7 +10,7 @@ export interface MatrixSettings extends TransportSettings {
 }
 
 export interface TransportMatrix {
-  /** Of the transport, for the titles of the tests. */
+  /** The transport's name, for test titles. */
   readonly name: string;
   create(settings: MatrixSettings): Transport;
   /** The module `@raft/security`. */
@@ -30,7 +30,7 @@ const sample: readonly (readonly [Protection, boolean])[] = [
 ];
 const everything = sample.flatMap(([protection]) => [[protection, false] as const, [protection, true] as const]);
 
-/** Runs the kit with all that changes what travels: TLS, a cluster secret, compression. */
+/** Runs the kit with each option that changes the bytes on the wire: TLS, a cluster secret, compression. */
 export function transportMatrix(options: TransportMatrix, runner: TestRunner = nodeTestRunner): void {
   const { name, create, security, all = false, effort = 1 } = options;
   let made: ReturnType<typeof makeCertificates> | undefined;
@@ -45,7 +45,7 @@ export function transportMatrix(options: TransportMatrix, runner: TestRunner = n
       return { create: (settings: TransportSettings) => create({ compression, ...protect(settings), ...settings }) };
     };
     const title = `${name} ${protection}${enabled ? ', with compression' : ''}`;
-    // What protects is tested by itself: once is enough.
+    // The TLS and secret cases set their own options, so they run only once.
     const isFirst = protection === 'plain' && !enabled;
     const capabilities = { clusterSecret: isFirst };
     transportConformance({ name: title, setup, capabilities, effort, ...(isFirst && { certificates }) }, runner);

@@ -6,7 +6,7 @@ export function bytesInUse(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   collect();
-  // Another thread frees what the first has found, and a second one waits for that.
+  // Buffers are freed in a background thread; the second collection waits for it.
   collect();
   return process.memoryUsage().arrayBuffers;
 }

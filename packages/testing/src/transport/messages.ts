@@ -27,7 +27,7 @@ const configuration: Configuration = {
 
 const big = Number.MAX_SAFE_INTEGER;
 
-/** One message of every type, with every field away from its default. */
+/** One message of every type, with a non-default value in every field. */
 export const sampleMessages: { readonly [T in MessageType]: Extract<Message, { type: T }> } = {
   voteRequest: { type: 'voteRequest', term: big, preVote: true, transfer: true, lastIndex: big, lastTerm: 6 },
   voteResponse: { type: 'voteResponse', term: 7, preVote: true, granted: true },
@@ -99,7 +99,7 @@ export const sampleMessages: { readonly [T in MessageType]: Extract<Message, { t
   },
 };
 
-/** A chunk of a snapshot with `size` bytes of payload, which stands out by its round. */
+/** A snapshot chunk with `size` bytes of payload, identified by its round. */
 export function snapshotChunk(round: number, size: number): Message {
   const { snapshotRequest } = sampleMessages;
   const snapshot = { ...snapshotRequest.snapshot, size };

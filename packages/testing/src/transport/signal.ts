@@ -1,4 +1,4 @@
-/** Lets a test await a state instead of a delay: whoever changes the state notifies, and conditions are looked at. */
+/** A condition variable, so that a test can await a state instead of a delay. */
 export class Signal {
   private readonly waiters = new Set<() => void>();
 
@@ -18,7 +18,10 @@ export class Signal {
       const look = () => {
         if (condition()) finish(resolve);
       };
-      const timer = setTimeout(() => finish(() => reject(new Error(`not within ${timeoutMs} ms: ${what}`))), timeoutMs);
+      const timer = setTimeout(
+        () => finish(() => reject(new Error(`timed out after ${timeoutMs} ms waiting for: ${what}`))),
+        timeoutMs,
+      );
       this.waiters.add(look);
     });
   }

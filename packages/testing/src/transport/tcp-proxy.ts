@@ -6,7 +6,7 @@ export interface ProxyTarget {
   readonly port: number;
 }
 
-/** Stands between two nodes and plays a bad network. */
+/** A proxy between two nodes that injects network faults. */
 export class TcpProxy {
   private readonly sockets = new Set<Socket>();
   /** Each with its connection to the target. */
@@ -35,7 +35,7 @@ export class TcpProxy {
     return { address: '127.0.0.1', port: (this.server.address() as AddressInfo).port };
   }
 
-  /** Takes no more bytes from those who connect, and closes nothing: their buffers fill up. */
+  /** Stops reading from clients without closing anything, so their buffers fill up. */
   stall(): void {
     this.stallNew();
     for (const client of this.clients.keys()) this.stallOne(client);
@@ -52,12 +52,12 @@ export class TcpProxy {
     this.stalled.clear();
   }
 
-  /** What those who connected have said so far, in the order in which it arrived. */
+  /** The bytes that clients have sent so far, in order of arrival. */
   get recorded(): Buffer {
     return Buffer.concat(this.upstreamBytes);
   }
 
-  /** From now on present connections lead nowhere, and nobody is told: a node that lost its power. New ones are forwarded. */
+  /** Silently drops all traffic on the current connections, as if a node lost power. New connections are forwarded. */
   vanish(): void {
     for (const socket of this.sockets) this.vanished.add(socket);
   }

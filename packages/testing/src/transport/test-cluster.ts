@@ -5,10 +5,10 @@ import { RecordingLogger } from './recording-logger.js';
 import { TcpProxy } from './tcp-proxy.js';
 import { TestNode } from './test-node.js';
 
-/** The limit that tests ask for: large enough for a snapshot chunk, small enough to be passed often. */
+/** The message limit in tests: large enough for a snapshot chunk, and small enough to exceed cheaply. */
 export const maxMessageBytes = 1024 * 1024;
 
-/** What the nodes of a test give their transports to state. */
+/** The command limit that the test nodes advertise. */
 export const maxCommandBytes = 100_000;
 
 /** The nodes of one test. */
@@ -29,7 +29,7 @@ export class TestCluster {
 
   /** Only for cases that need `certificates`. */
   async certificates(): Promise<TestCertificates> {
-    if (this.options.certificates === undefined) throw new Error('this case has to say that it needs certificates');
+    if (this.options.certificates === undefined) throw new Error('this case must list certificates in its needs');
     return this.options.certificates();
   }
 
@@ -69,7 +69,7 @@ export class TestCluster {
     return { a, b, proxy };
   }
 
-  /** Something that is closed after the test. */
+  /** Registers a resource to close after the test. */
   use<T extends { close(): Promise<void> }>(closable: T): T {
     this.others.push(closable);
     return closable;

@@ -31,18 +31,18 @@ export interface TestNodeOptions {
   readonly logger?: Logger;
   /** Default 50. */
   readonly maxReconnectDelayMs?: number;
-  /** Default: none is stated. */
+  /** Default: no limit is advertised. */
   readonly maxCommandBytes?: number;
 }
 
 /** How often a test repeats a message that may be lost, as consensus repeats its heartbeats. */
 const repeatMs = 10;
 
-/** A node that remembers what its transport tells it. */
+/** A fake node that records its transport's callbacks. */
 export class TestNode {
   readonly received: Received[] = [];
   readonly reachability: Reachability[] = [];
-  /** Calls of the transport after its stop was done: there must be none. */
+  /** Callbacks made after the transport stopped. Must be 0. */
   lateCalls = 0;
   private readonly changed = new Signal();
   private stopped = false;
@@ -78,7 +78,7 @@ export class TestNode {
     this.stopped = true;
   }
 
-  /** Makes `other` known, at its own address or at `at`. */
+  /** Adds `other` as a peer, at its own address or at `at`. */
   knows(other: TestNode, at = other.transport.address()): void {
     this.transport.addPeer({ id: other.id, ...at });
   }

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { connect } from 'node:tls';
 import type { ProxyTarget } from './tcp-proxy.js';
 
-/** Lets a node without TLS speak to one with TLS: it encrypts, and shows no certificate. */
+/** A proxy that lets a plain node connect to a TLS node. It encrypts but presents no certificate. */
 export class AnonymousTls {
   private constructor(
     private readonly server: Server,

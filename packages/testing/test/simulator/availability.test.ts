@@ -15,7 +15,7 @@ it.each([1, 2])(
   },
 );
 
-it('a leader that leaves without handing over is found out', { timeout: 60_000 }, async () => {
+it('detects a leader that leaves without transferring leadership', { timeout: 60_000 }, async () => {
   const RaftNode = new Proxy(engine.RaftNode, {
     construct: (Node, [options]) => new Node({ ...options, stepDownOnRemove: false }),
   });

@@ -20,7 +20,7 @@ it('gives the same run whether or not the trace is kept', async () => {
   expect(hashed.trace).toEqual([]);
 }, 60_000);
 
-it('settles promises between steps as completely as a turn of the event loop does', async () => {
+it('settles promises between steps as completely as an event-loop iteration does', async () => {
   const quick = await runSeed(13, { engine, wire, plan });
   const slow = await runSeed(13, { engine, wire, plan, slow: true });
   expect(slow.traceHash).toBe(quick.traceHash);

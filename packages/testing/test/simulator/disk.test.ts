@@ -27,8 +27,8 @@ describe('the order in which a log is written', () => {
   });
 });
 
-describe('answers that clients may ask for again', () => {
-  it('go with the snapshot only where the state machine is durable by itself', () => {
+describe('cached session results', () => {
+  it('are lost with the snapshot only if the state machine is persistent', () => {
     for (const application of [null, {}]) {
       const { disk } = diskWith(block(1, 5), snapshot(5));
       disk.application = application;

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { runFormation } from '../../src/simulator/index.js';
 
 /** A small part of `npm run verify -- discovery`. */
-it('six nodes that find each other in an unreliable registry found one cluster, in eight seeds', async () => {
+it('six nodes with an unreliable registry bootstrap one cluster, in eight seeds', async () => {
   let crashes = 0;
   for (let seed = 9_001; seed <= 9_008; seed++) {
     const result = await runFormation(seed, { engine, wire });

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { runSeed } from '../../src/simulator/index.js';
 import { SimulatedWorld } from '../../src/simulator/world.js';
 
-it('the worlds of seeds that are over do not add up in memory', { timeout: 120_000 }, async () => {
+it('finished seeds do not accumulate in memory', { timeout: 120_000 }, async () => {
   const plan = { only: ['boundary-crashes'], safetyMs: 60_000 };
   for (let seed = 1; seed <= 6; seed++) await runSeed(seed, { engine, plan });
   await nextTurn();

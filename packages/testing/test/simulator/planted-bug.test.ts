@@ -21,7 +21,7 @@ class ForgetfulNode<C, R, Q, A> extends core.RaftNode<C, R, Q, A> {
 
 const engine: EngineModule = { ...core, RaftNode: ForgetfulNode };
 
-it('catches an engine that promises what is not on its disk', async () => {
+it('catches an engine that acknowledges unsynced writes', async () => {
   const { violation } = await runSeed(1, { engine, plan: { safetyMs: 60_000 } });
   expect(violation?.invariant).toMatch(/durable before sent|founded by all/);
 }, 60_000);

@@ -4,7 +4,7 @@ import { runPool } from '../../dist/simulator/pool.js';
 const endless = { ...process.env, RAFT_SIM_CORE: 'data:text/javascript,for(;;);' };
 const order = (seed: number) => ({ seed, plan: {}, countAssertions: true });
 
-test('a run that never ends is ended, and named', async () => {
+test('an endless run is stopped and reported', async () => {
   const seeds = [7];
   const run = runPool({
     workers: 1,
@@ -16,7 +16,7 @@ test('a run that never ends is ended, and named', async () => {
   await expect(run).rejects.toThrow('seed 7 does not end');
 });
 
-test('endless runs are reported to who asks for them, and the others follow', async () => {
+test('endless runs are passed to onEndless, and the other runs continue', async () => {
   const seeds = [7, 8];
   const found: number[] = [];
   await runPool({

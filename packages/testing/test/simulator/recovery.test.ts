@@ -13,7 +13,7 @@ it.each([
   expect(coverage.slowQueries).toBeGreaterThan(0);
 });
 
-it('combines changes of the membership with damaged storage in a part of the seeds', () => {
+it('combines membership changes with corrupt storage in some seeds', () => {
   const plans = Array.from({ length: 200 }, (_, seed) => planFor(seed).faults);
   const combined = plans.filter((faults) => faults.includes('membership') && faults.includes('damage'));
   expect(combined.length).toBeGreaterThan(10);

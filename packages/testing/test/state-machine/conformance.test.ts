@@ -19,11 +19,11 @@ async function failures(create: () => Tally): Promise<string[]> {
 describe('the kit finds', () => {
   it('a snapshot that is taken when it is read', async () => {
     expect(await failures(() => new LateTally())).toContain(
-      'captures the state of the moment of the call, whatever is applied while the snapshot is read',
+      'captures the state at the call, even if commands are applied while the snapshot is read',
     );
   });
 
-  it('chance', async () => {
+  it('randomness', async () => {
     expect(await failures(() => new RandomTally())).toContain('gives the same results for the same commands');
   });
 
@@ -33,7 +33,7 @@ describe('the kit finds', () => {
         return JSON.stringify([...this.votes].filter(([name]) => name !== 'eve'));
       }
     }
-    expect(await failures(() => new LosesEve())).toContain('restores what a snapshot captured, in pieces of any size');
+    expect(await failures(() => new LosesEve())).toContain('restores a snapshot from chunks of any size');
     expect(await failures(() => new ForgetfulTally())).toEqual([]);
   });
 
@@ -68,7 +68,7 @@ describe('the kit finds', () => {
     expect(await failures(() => new Keeps())).not.toEqual([]);
   });
 
-  it("the machine's own clock, and questions that leave a trace", async () => {
+  it('use of the wall clock, and queries with side effects', async () => {
     class Curious extends Tally {
       private readonly asked = new Set<string>();
       override query(name: string): number {
@@ -85,7 +85,7 @@ describe('the kit finds', () => {
       }
     }
     expect(await failures(() => new Dates())).toContain('gives the same results for the same commands');
-    expect(await failures(() => new Curious())).toContain('is not changed by questions');
+    expect(await failures(() => new Curious())).toContain('is not changed by queries');
   });
 
   it('a digest that a restore forgets', async () => {
@@ -100,8 +100,6 @@ describe('the kit finds', () => {
         return this.sum;
       }
     }
-    expect(await failures(() => new Summed())).toEqual([
-      'sums itself up alike wherever it has the same state, if it does',
-    ]);
+    expect(await failures(() => new Summed())).toEqual(['gives equal digests for equal states, if it has digest()']);
   });
 });

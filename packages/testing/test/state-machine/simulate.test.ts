@@ -11,7 +11,7 @@ it('finds nothing in a sound state machine, with snapshots and crashes', async (
   expect(snapshotInstalls + crashes).toBeGreaterThan(0);
 }, 60_000);
 
-it('finds chance', async () => {
+it('finds randomness', async () => {
   const { failures } = await run(() => new RandomTally(), 3);
   expect(failures[0]?.invariant).toBe('state machine safety');
   expect(failures[0]?.trace.length).toBeGreaterThan(10);

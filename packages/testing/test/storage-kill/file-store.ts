@@ -15,7 +15,7 @@ function sync(file: string): void {
   closeSync(descriptor);
 }
 
-/** How batches reach the file: ways that are sound, and some that are not. */
+/** Ways to write batches to the file, correct and faulty. */
 const habits = {
   synced: (file: string): Write => {
     return async (ops) => {

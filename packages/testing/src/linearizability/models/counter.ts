@@ -1,12 +1,12 @@
 import { type Model, UNOBSERVED } from '../model.js';
 import { describeOutput } from '../timeline.js';
 
-/** A call of one counter; without `key`, of the only one. */
+/** An operation on a counter. Omit `key` if there is only one. */
 export type CounterInput =
   | { readonly op: 'add'; readonly key?: string; readonly by: number }
   | { readonly op: 'read'; readonly key?: string };
 
-/** The value that was read; for an addition the value that it led to, or nothing if the object does not tell. */
+/** The value read, or the value after an addition; undefined if the service does not return it. */
 export type CounterOutput = number | undefined;
 
 /** Counters that start at 0. */

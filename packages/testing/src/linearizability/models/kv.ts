@@ -4,7 +4,7 @@ import type { Operation } from '../operation.js';
 import { describeOutput } from '../timeline.js';
 import { mergeUnseen } from './unseen.js';
 
-/** What a compare-and-set asks of the key: to hold this version, or this value, or nothing. */
+/** The condition of a compare-and-set: the key has this version, has this value, or is absent. */
 export type KvCondition<V> = { readonly version: number } | { readonly value: V } | { readonly absent: true };
 
 export type KvInput<V> =
@@ -19,7 +19,7 @@ export interface KvFound<V> {
   readonly version?: number;
 }
 
-/** What a change did: whether the condition held (`cas`) or there was a key (`delete`), and the version that it made. */
+/** The result of a change: whether the condition held (`cas`) or the key existed (`delete`), and the new version. */
 export interface KvChanged {
   readonly applied: boolean;
   readonly version?: number;
@@ -31,16 +31,16 @@ export type KvOutput<V> = KvFound<V> | KvChanged | undefined;
 /** What is known of one key. */
 export interface KvState<V> {
   readonly entry: { readonly value: V; readonly version: number | undefined } | undefined;
-  /** Every version made from now on, and an unknown one that is there, is above this. */
+  /** A lower bound (exclusive) for all future versions, and for the current one if it is unknown. */
   readonly above: number;
-  /** Versions that an unknown one is known not to be. */
+  /** Values that the unknown current version cannot have. */
   readonly not: readonly number[];
 }
 
 /**
- * A map with get, set, delete and compare-and-set. Versions are whatever numbers the service gives, as long as each
- * change of a key makes a higher one: a count, or the index in the log. One that nobody saw, after an indeterminate
- * change, stays unknown until a read tells it. Services without versions leave them out.
+ * A map with get, set, delete and compare-and-set. Versions can be any numbers that increase with each change of a key,
+ * such as a counter or a log index. After an indeterminate change, the version is unknown until a read returns it.
+ * Services without versions omit them.
  */
 export function kv<V = unknown>(): Model<KvState<V>, KvInput<V>, KvOutput<V>> {
   return {
@@ -128,7 +128,7 @@ function cas<V>(
 ): KvState<V>[] {
   if (isRefusal(output)) return unmatched(state, expected);
   const done = matched(state, expected).flatMap((match) => put(match, value, versionOf(output)));
-  // Not having been done, an unobserved one leaves no trace.
+  // An unobserved compare-and-set that failed changes nothing.
   return done.length === 0 && output === UNOBSERVED ? [state] : done;
 }
 
@@ -146,7 +146,7 @@ function holds<V>({ entry }: KvState<V>, expected: { readonly value: V } | { rea
   return 'absent' in expected ? entry === undefined : entry !== undefined && same(entry.value, expected.value);
 }
 
-/** The values that an operation can tell from others. */
+/** The values that an operation observes or compares with. */
 function valuesSeen<V>(operation: Operation<KvInput<V>, KvOutput<V>>): unknown[] {
   const { input } = operation;
   if (input.op === 'cas') return 'value' in input.expected ? [input.expected.value] : [];

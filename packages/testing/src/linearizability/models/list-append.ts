@@ -8,10 +8,10 @@ export type ListAppendInput<V> =
   | { readonly op: 'append'; readonly key?: string; readonly value: V }
   | { readonly op: 'read'; readonly key?: string };
 
-/** The whole list that was read; for an append the new length, or nothing if the object does not tell. */
+/** The list read, or the length after an append; undefined if the service does not return it. */
 export type ListAppendOutput<V> = readonly V[] | number | undefined;
 
-/** A list as the canonical text of its values, each followed by a semicolon: one begins with another as their texts do. */
+/** A list as the canonical text of its values, each followed by a semicolon, so list prefixes are string prefixes. */
 export interface ListState {
   readonly length: number;
   readonly text: string;
@@ -20,8 +20,8 @@ export interface ListState {
 type ListOperation<V> = Operation<ListAppendInput<V>, ListAppendOutput<V>>;
 
 /**
- * Lists that only grow: the workload that shows the most, because every read tells the order of all that came before.
- * The model looks ahead to the longest list that was read, which leaves the order of concurrent appends no choice.
+ * Append-only lists. This workload detects the most, because every read shows the order of all earlier appends. The
+ * model looks ahead to the longest list read, which fixes the order of concurrent appends.
  */
 export function listAppend<V = unknown>(): Model<ListState, ListAppendInput<V>, ListAppendOutput<V>> {
   const textOf = textCache();
@@ -60,7 +60,7 @@ function append({ length, text }: ListState, value: unknown): ListState {
   return { length: length + 1, text: `${text}${canonical(value)};` };
 }
 
-/** The texts of lists that were read, each put together once. */
+/** Caches the texts of the lists that were read. */
 function textCache(): (list: readonly unknown[]) => string {
   const texts = new WeakMap<readonly unknown[], string>();
   return (list) => {

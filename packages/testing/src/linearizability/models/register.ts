@@ -4,13 +4,13 @@ import type { Operation } from '../operation.js';
 import { describeOutput } from '../timeline.js';
 import { mergeUnseen } from './unseen.js';
 
-/** A call of one register; without `key`, of the only one. */
+/** An operation on a register. Omit `key` if there is only one. */
 export type RegisterInput<V> =
   | { readonly op: 'read'; readonly key?: string }
   | { readonly op: 'write'; readonly key?: string; readonly value: V }
   | { readonly op: 'cas'; readonly key?: string; readonly expected: V | undefined; readonly value: V };
 
-/** What was read; whether a compare-and-set was done; nothing for a write. */
+/** The value read, whether a compare-and-set succeeded, or undefined for a write. */
 export type RegisterOutput<V> = V | boolean | undefined;
 
 export interface RegisterOptions<V> {
@@ -57,7 +57,7 @@ export function register<V = unknown>(
   };
 }
 
-/** The values that an operation can tell from others. */
+/** The values that an operation observes or compares with. */
 function valuesSeen<V>(operation: Operation<RegisterInput<V>, RegisterOutput<V>>): unknown[] {
   if (operation.input.op === 'cas') return [operation.input.expected];
   return operation.input.op === 'read' && operation.outcome === 'ok' ? [operation.output] : [];

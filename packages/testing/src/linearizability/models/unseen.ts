@@ -1,6 +1,6 @@
 import { canonical } from '../canonical.js';
 
-/** A function that keeps each value that was seen and replaces all others by one: the first that it is asked for. */
+/** Returns a function that keeps observed values and maps all others to the first unobserved value that it gets. */
 export function mergeUnseen<V>(seen: Iterable<unknown>): (value: V) => V {
   const known = new Set(Array.from(seen, canonical));
   let unseen: { readonly value: V } | undefined;

@@ -1,8 +1,8 @@
 import type { PeerAddress, RaftNode } from '@raft/core';
 
-/** The cluster as a change finds it. */
+/** The cluster at the start of a change. */
 export interface Situation {
-  /** Where the change is asked for: a voter that does not lead. */
+  /** The node that receives the request: a voter that is not the leader. */
   readonly node: RaftNode;
   readonly leader: string;
   /** The other voters that do not lead; at least one. */
@@ -20,7 +20,7 @@ function replace({ node, newcomer }: Situation, remove: readonly string[]): Prom
   return node.replaceNodes({ add: remove.map(newcomer), remove });
 }
 
-/** Each leaves as many voters as it found, so that they can follow each other in any order. */
+/** Each change keeps the number of voters, so they can run in any order. */
 export const changes: Readonly<Record<string, (situation: Situation) => Promise<unknown>>> = {
   'transfer leadership': ({ node, others }) => node.transferLeadership(others[0]),
   'transfer leadership to anybody': ({ node }) => node.transferLeadership(),
@@ -33,5 +33,5 @@ export const changes: Readonly<Record<string, (situation: Situation) => Promise<
   'replace all but one': (now) => replace(now, [now.leader, ...now.others]),
 };
 
-/** Machines that all changes together bring into a cluster of so many voters. */
+/** The number of new machines that all changes together need, for this many voters. */
 export const newcomersFor = (voters: number): number => 4 + (voters - 1);

@@ -4,7 +4,7 @@ import { Violation } from '../engine/violation.js';
 import { livenessPhase, membersOf } from '../liveness.js';
 import type { Workload, World } from '../model.js';
 import type { Plan } from '../plan.js';
-import { objects, runToVerdict, type SeedOptions, type SeedResult } from '../run-seed.js';
+import { objects, runAndCheck, type SeedOptions, type SeedResult } from '../run-seed.js';
 import { SimulatedWorld } from '../world.js';
 import { changes, newcomersFor, type Situation } from './changes.js';
 
@@ -17,7 +17,7 @@ export interface AvailabilityResult {
   readonly trace: readonly string[];
 }
 
-/** The default timing, but for promotions, which would wait ten seconds each. */
+/** The default timing, except that promotions do not wait ten seconds each. */
 const timing = {
   heartbeatIntervalMs: 150,
   electionTimeoutMinMs: 1_000,
@@ -27,8 +27,9 @@ const timing = {
 const writeEveryMs = 10;
 
 /**
- * Every kind of change of the membership and of leadership, in the seed's order, while clients write and nothing fails. Besides
- * all invariants, `available` must hold: no time without an acknowledged write is as long as the shortest election timeout.
+ * Runs every kind of membership and leadership change, in the seed's order, under write load and without faults. In
+ * addition to all invariants, `available` must hold: no gap between acknowledged writes reaches the minimum election
+ * timeout.
  */
 export async function runAvailability(
   seed: number,
@@ -51,7 +52,7 @@ export async function runAvailability(
     }
     yield* livenessPhase(world, clients);
   }
-  const violation = await runToVerdict(world, clients, steps());
+  const violation = await runAndCheck(world, clients, steps());
   return { seed, violation, gapsMs, acknowledged: world.coverage.ok, trace: world.trace.lines };
 }
 
@@ -76,7 +77,7 @@ function calmPlan(seed: number): Plan {
 
 function situationOf(world: World, rng: Rng): Situation {
   const { leader } = world;
-  if (leader === null) throw new Violation('available', 'nobody leads', world.now);
+  if (leader === null) throw new Violation('available', 'there is no leader', world.now);
   const members = membersOf(world);
   // A member that is removed stops for good.
   for (const member of members) member.held = true;
@@ -106,7 +107,9 @@ class Load {
     this.acknowledgedAt = world.now;
   }
 
-  /** Gives the longest gap, rounded up to `writeEveryMs`. What follows from a change, such as an election, belongs to it. */
+  /**
+   * Returns the longest gap, rounded up to `writeEveryMs`. Includes the change's after-effects, such as an election.
+   */
   *during(name: string, change: Promise<unknown>): Generator<void, number> {
     const { world, clients, rng } = this;
     let endsAt = Number.POSITIVE_INFINITY;

@@ -3,7 +3,7 @@ import { DiskImage, type DiskOp } from './image.js';
 import { LogImage, type LogWatcher } from './log-image.js';
 import { nameOf } from './names.js';
 
-/** A batch that was issued and is not known to be on the platter. */
+/** A batch that was issued but is not known to be durable. */
 export interface PendingBatch {
   readonly ops: readonly DiskOp[];
 }
@@ -27,19 +27,18 @@ export interface Losses {
 }
 
 /**
- * The disk of one node, which survives its crashes. What was issued shows in `live` at once; what a sync has completed
- * is in `durable`. A crash goes back to `durable` plus some first part of what was issued after it: batches are atomic,
- * and one is lost only together with all that came later.
+ * The disk of one node, which survives its crashes. Writes appear in `live` at once, and in `durable` after a sync. A
+ * crash reverts to `durable` plus a prefix of the later batches. Batches are atomic.
  */
 export class Disk {
-  /** A client that asks again may be told here that the answer is lost; snapshots say so too. */
+  /** Cached session results may have been lost here, so a retry may be told that. Snapshots pass this on. */
   hasLostAnswers = false;
   live = DiskImage.empty();
   liveLog = new LogImage();
   durableLog = new LogImage();
   /** Opened by a running process. */
   locked = false;
-  /** What a state machine that is durable by itself has there: each of its changes is synced at once. */
+  /** The state of a persistent state machine. Each of its changes is synced at once. */
   application: unknown = null;
   private durable = DiskImage.empty();
   private pending: PendingBatch[] = [];
@@ -80,7 +79,7 @@ export class Disk {
     return { kept, lost: pending.length - kept };
   }
 
-  /** Changes or loses one record, of the wanted kind or of any, each as likely. Only while the node is down. */
+  /** Corrupts or drops one random record, of the wanted kind or of any. Only while the node is down. */
   damage(rng: Rng, wanted?: string): string {
     const { keys } = this.durable;
     if (keys.length === 0) return 'nothing left to damage';
@@ -96,7 +95,7 @@ export class Disk {
       this.durable.apply({ type: 'set', key, value });
     }
     this.durableLog.lose(key);
-    // Where the state machine keeps its state by itself, nothing but the snapshot has the answers of before it.
+    // With a persistent state machine, only the snapshot holds the session results from before it.
     if (key[0] === 'o' || (this.application !== null && 'sd'.includes(key[0]!))) this.hasLostAnswers = true;
     this.live = this.durable.copy();
     this.liveLog = this.durableLog.copy();
@@ -111,7 +110,7 @@ export class Disk {
     return keys.length === 0 ? undefined : rng.pick(keys);
   }
 
-  /** Flips a bit of a record, while the node runs. Gives what is there now. */
+  /** Flips a bit of a record while the node runs. Returns the corrupt record. */
   rot(key: string, rng: Rng): Rotten {
     const { live, durable } = this;
     const value = Buffer.from(durable.get(key)!);
@@ -121,7 +120,7 @@ export class Disk {
     return { key, value, name: nameOf(key) };
   }
 
-  /** What is durable now, to be put back one day. */
+  /** Copies the durable state, to be restored later as an old copy. */
   copy(): DiskCopy {
     return { image: this.durable.copy(), log: this.durableLog.copy() };
   }

@@ -2,7 +2,7 @@ import type { Rng } from '../engine/random.js';
 
 export type DiskFault = 'writeError' | 'full' | 'readError';
 
-/** How a disk behaves at the moment. Changed by the faults of a seed, and put right for the liveness phase. */
+/** The current behaviour of a disk. Faults change it, and the liveness phase resets it. */
 export interface DiskBehaviour {
   /** Milliseconds that one operation takes, uniformly. */
   minLatencyMs: number;
@@ -13,7 +13,7 @@ export interface DiskBehaviour {
   hung: boolean;
   /** Operations left until the fault strikes; null for none. */
   armed: { readonly fault: DiskFault; countdown: number } | null;
-  /** Every write is refused until this virtual time, because the disk is full. */
+  /** The disk is full, and rejects every write, until this virtual time. */
   fullUntil: number;
 }
 

@@ -13,27 +13,27 @@ import {
 const logPrefix = 'l';
 const none: HardStateRecord = { term: 0, vote: null };
 
-/** What a batch did to the log, for those who watch. */
+/** Observes a batch's effects on the log. */
 export interface LogWatcher {
   /** Entries that were in the log are no longer; those up to `keptTo` are covered by a snapshot. */
   removed(index: number, term: number): void;
   /** `previousTerm` is that of the entry before; undefined where that entry was lost. */
   appended(block: BlockRecord, previousTerm: number | undefined): void;
   gap(message: string): void;
-  /** Entries that do not continue what was written before them are still there. */
+  /** The log still has entries that do not follow from those written before them. */
   leftover(message: string): void;
   snapshot(record: SnapshotRecord): void;
   /** The bytes of the latest snapshot are removed. */
   snapshotLost(index: number): void;
 }
 
-/** Term, vote and log as the records of a disk spell them, kept up with every batch. */
+/** The term, vote and log that a disk's records encode, updated with every batch. */
 export class LogImage {
   hardState = none;
   /** The position before the first entry. */
   start = { index: 0, term: 0 };
   snapshot: SnapshotRecord | null = null;
-  /** What the keys of its chunks begin with. */
+  /** The key prefix of the snapshot's chunks. */
   private chunks = '';
   private blocks: BlockRecord[] = [];
   /** The term of each index; 0 or missing where there is no entry. */
@@ -66,7 +66,7 @@ export class LogImage {
     return index === start.index ? start.term : undefined;
   }
 
-  /** Nothing up to here is missing, whatever the log lacks. */
+  /** The snapshot covers every entry up to this index. */
   get covered(): number {
     return Math.max(this.start.index, this.snapshot?.index ?? 0);
   }
@@ -76,7 +76,7 @@ export class LogImage {
     return this.termAt(index) === term || (index < this.covered && !this.terms[index]);
   }
 
-  /** The record is damaged or gone, and with it what it held. */
+  /** Marks a record, and its content, as corrupt or missing. */
   lose(key: string): void {
     if (key[0] === logPrefix) this.removeBlocks(indexOf(key), indexOf(key) + 1, []);
     // The key of a snapshot's bytes has their origin before the index.
@@ -135,7 +135,7 @@ export class LogImage {
     }
     if (at === blocks.length) this.checkFollows(block, watcher);
     watcher?.appended(block, this.termAt(block.first - 1));
-    // In the middle stands what was damaged, and is written again.
+    // A repair rewrites a corrupt block in the middle of the log.
     blocks.splice(at, 0, block);
     while (terms.length < block.first) terms.push(0);
     for (let index = block.first; index <= block.last; index++) terms[index] = block.term;

@@ -1,4 +1,4 @@
-/** What is under a key, for people. */
+/** A readable name for a key. */
 export function nameOf(key: string): string {
   const names: Record<string, string> = {
     i: 'identity',

@@ -8,7 +8,7 @@ export interface BlockRecord {
   readonly term: number;
   /** One checksum per entry, over its type, trace and data. */
   readonly entries: readonly number[];
-  /** The indexes of those that bring a configuration. */
+  /** The indexes of the configuration entries. */
   readonly configurations: readonly number[];
   readonly bytes: number;
 }
@@ -23,7 +23,7 @@ export interface SnapshotRecord {
   readonly term: number;
   readonly size: number;
   readonly checksum: number;
-  /** The entry that brought its configuration. */
+  /** Index of the configuration entry. */
   readonly configurationIndex: number;
 }
 
@@ -79,7 +79,7 @@ export function snapshotOf(record: Uint8Array): SnapshotRecord {
   return (jsonOf(record) as { metadata: SnapshotRecord }).metadata;
 }
 
-/** What the keys of the chunks of a snapshot begin with. */
+/** The key prefix of a snapshot's chunks. */
 export function chunksOf(record: Uint8Array): string {
   const { origin, index, term } = (jsonOf(record) as { key: { origin: string; index: number; term: number } }).key;
   const prefix = Buffer.alloc(18);
@@ -90,12 +90,12 @@ export function chunksOf(record: Uint8Array): string {
   return prefix.toString('latin1');
 }
 
-/** Tells that `copy` has the bytes of `original`, so that they are read only once. */
+/** Records that `copy` has the bytes of `original`, so that they are decoded only once. */
 export function sameBlock(copy: Uint8Array, original: Uint8Array): void {
   decoded.set(copy, blockOf(original));
 }
 
-/** The boot number in the identity of a node, or in what another one has kept of it; 0 when there is none to be read. */
+/** The boot epoch in a node's identity record or in a peer's copy of it; 0 if unreadable. */
 export function bootOf(record: Uint8Array | undefined): number {
   if (record === undefined) return 0;
   try {
@@ -110,12 +110,12 @@ export function incarnationOf(identity: Uint8Array | undefined): string {
   return identity === undefined ? '' : (jsonOf(identity) as { incarnation: string }).incarnation;
 }
 
-/** The name of the life that a node is in. */
-export function lifeOf(identity: Uint8Array): string {
+/** The id of a node's current boot. */
+export function bootIdOf(identity: Uint8Array): string {
   return (jsonOf(identity) as { life: { name: string } }).life.name;
 }
 
-/** What a node has promised about the founding of its cluster; null when there is nothing to be read. */
+/** A node's stored bootstrap state; null if missing or unreadable. */
 export function formationOf(record: Uint8Array | undefined): FormationProposal | null {
   return record === undefined ? null : (jsonOf(record) as FormationProposal);
 }

@@ -6,11 +6,11 @@ import type { DiskOp } from './image.js';
 import { nameOf } from './names.js';
 import { blockOf, sameBlock } from './records.js';
 
-// One promise for all would keep everything that ever waited for it, and so every seed, in memory.
+// A shared promise would retain everything that ever waited for it, and so every seed.
 const never = (): Promise<never> => new Promise(() => {});
 const logPrefix = 'l'.charCodeAt(0);
 
-/** The storage that one run of a node opens over the disk of its host. Dead with the run: nothing settles any more. */
+/** The storage of one run of a node, on its host's disk. After the run ends, no operation settles. */
 export class VirtualStorage implements Storage {
   private isOpen = false;
   private poisoned = false;

@@ -1,8 +1,8 @@
 import type * as Core from '@raft/core';
 
 /**
- * What the simulator uses of the engine. Handed in, so that an engine with a planted bug can take its place; types alone
- * are imported.
+ * The part of the engine that the simulator uses. It is injected, so that a mutant can replace it; only types are
+ * imported.
  */
 export type EngineModule = Pick<typeof Core, 'RaftNode' | 'RaftError' | 'CommandRejected'>;
 

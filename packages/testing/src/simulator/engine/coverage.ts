@@ -1,4 +1,4 @@
-/** How often a run did what a run should do. A run that exercised too little proves too little. */
+/** Counters of what a run exercised. A run with too little coverage does not count. */
 export const coverageNames = [
   'elections',
   'leaderChanges',

@@ -1,9 +1,6 @@
 import type { Configuration, RaftNode } from '@raft/core';
 
-/*
- * What the simulator looks at inside a node: its own description of the engine's insides, read-only. The engine owes it
- * no stability; `inspect` says at once when it no longer fits.
- */
+/* Read-only views of a node's internals. These are not a stable API; `inspect` throws if they no longer fit. */
 
 export interface PositionView {
   readonly index: number;
@@ -15,7 +12,7 @@ export interface ProgressView {
   readonly match: number;
   readonly next: number;
   readonly round: number;
-  /** In which life of the follower it was last heard. */
+  /** The follower's boot in its last response. */
   readonly life: string;
   readonly window: { readonly count: number; readonly bytes: number };
 }
@@ -26,7 +23,7 @@ export interface LeadershipView {
   /** The newest heartbeat round. */
   readonly round: number;
   readonly uncommittedBytes: number;
-  /** Leadership on its way to another node; `sent` when that was told to stand for election. */
+  /** A pending leadership transfer; `sent` once the target was told to campaign. */
   readonly transfer: { readonly sent: boolean } | null;
 }
 
@@ -41,19 +38,19 @@ export interface ReplicaView {
   readonly vote: string | null;
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly leader: string | null;
-  /** When the leader of this term was last heard, by the node's own clock. */
+  /** The last contact with this term's leader, by the node's own clock. */
   readonly leaderHeardAt: number;
-  /** The others have accepted the node in this life. */
+  /** The other members have admitted the node in this boot. */
   readonly admitted: boolean;
   readonly commit: number;
-  /** Until when no other node can lead, by the clock of this one. */
+  /** The end of the leader lease, by this node's clock. */
   readonly leaseUntil: number;
   readonly installing: PositionView | null;
   readonly leadership: LeadershipView | null;
   readonly log: {
     readonly start: PositionView;
     readonly lastIndex: number;
-    /** Nothing that was promised is missing. */
+    /** The log is complete: no acknowledged entry is missing. */
     readonly isWhole: boolean;
     readonly lastTerm: number;
     readonly snapshot: PositionView | null;
@@ -78,9 +75,9 @@ interface NodeInside {
   readonly lifecycle: { readonly runtime: RuntimeView | null } | undefined;
 }
 
-/** The insides of a node; null until its storage is read. */
+/** A node's internals; null until its storage is loaded. */
 export function inspect(node: RaftNode): RuntimeView | null {
   const { lifecycle } = node as unknown as NodeInside;
-  if (lifecycle === undefined) throw new TypeError('the engine has changed: RaftNode has no lifecycle to look at');
+  if (lifecycle === undefined) throw new TypeError('the engine has changed: RaftNode has no lifecycle field');
   return lifecycle.runtime;
 }

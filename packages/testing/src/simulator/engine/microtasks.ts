@@ -3,9 +3,9 @@ interface TickCallback {
 }
 
 /**
- * Node's own way to run every microtask and `nextTick` that waits, and to report unhandled rejections, before it goes
- * back to the event loop: some 50 ns when there are none, and complete by construction. Not documented; where it is
- * missing, a turn of the event loop does the same, slower.
+ * Node's undocumented function that runs all pending microtasks and `nextTick` callbacks and reports unhandled
+ * rejections. It takes about 50 ns when there are none. Where it is missing, an event-loop iteration does the same more
+ * slowly.
  */
 const runTicks = (process as TickCallback)._tickCallback;
 
@@ -14,8 +14,8 @@ function turn(): Promise<void> {
 }
 
 /**
- * Runs a program of steps. Between two steps every promise that can settle has settled, so that the steps alone decide
- * the order of everything. `slow` takes a turn of the event loop per step: the same order, for comparison.
+ * Runs a generator of steps and drains all microtasks between them, so that the steps alone determine the order. `slow`
+ * uses one event-loop iteration per step, for comparison; the order is the same.
  */
 export function runSteps<T>(steps: Generator<void, T>, slow = runTicks === undefined): Promise<T> {
   return slow ? runSlowly(steps) : runAtOnce(steps, runTicks!.bind(process));

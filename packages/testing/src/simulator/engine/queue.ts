@@ -1,4 +1,4 @@
-/** Something that will happen. */
+/** A scheduled event. */
 export interface Scheduled {
   /** Virtual milliseconds. */
   readonly at: number;
@@ -7,7 +7,7 @@ export interface Scheduled {
   cancelled: boolean;
 }
 
-/** Everything that will happen, in order of time, and of scheduling where the times are equal. */
+/** Future events, ordered by time and then by scheduling order. */
 export class EventQueue {
   private readonly heap: Scheduled[] = [];
   private sequence = 0;

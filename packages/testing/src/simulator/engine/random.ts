@@ -17,10 +17,7 @@ function splitmix(seed: number): () => number {
   };
 }
 
-/**
- * A stream of random numbers (sfc32) of its own for each concern: a draw that is added in one place shifts nothing in
- * another.
- */
+/** A random number stream (sfc32). Each component has its own, so an added draw in one does not affect the others. */
 export class Rng {
   private a: number;
   private b: number;
@@ -69,7 +66,7 @@ export class Rng {
     return min + this.next() * (max - min);
   }
 
-  /** Between `min` and `max`, where each order of magnitude is as likely as the next. */
+  /** Log-uniform between `min` and `max`. */
   scaled(min: number, max: number): number {
     return min * Math.exp(this.next() * Math.log(max / min));
   }

@@ -1,4 +1,4 @@
-/** What happened, as a running hash always and as readable lines when asked for. */
+/** The event trace: always a running hash, and optionally readable lines. */
 export class Trace {
   private low = 0x9e3779b9;
   private high = 0x243f6a88;

@@ -1,9 +1,9 @@
-/** An invariant was broken: ends the run. */
+/** An invariant violation. Ends the run. */
 export class Violation extends Error {
   override readonly name = 'Violation';
 
   constructor(
-    /** Which one: a stable short name. */
+    /** The invariant's stable short name. */
     readonly invariant: string,
     message: string,
     /** Virtual milliseconds. */

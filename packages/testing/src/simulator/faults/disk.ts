@@ -12,7 +12,7 @@ export const slowDisks: FaultKind = {
       const usual = host.behaviour.maxLatencyMs;
       host.behaviour.maxLatencyMs = rng.scaled(100, 3_000);
       after(rng.scaled(1_000, 20_000), () => {
-        // What was usual when another slowness began is none; and once all faults have ended, the disk is well already.
+        // Not after the safety phase: the disk was reset then, and `usual` may stem from an overlapping slowdown.
         if (world.phase === 'safety') host.behaviour.maxLatencyMs = usual;
       });
     });

@@ -6,15 +6,15 @@ export interface FaultContext {
   readonly world: World;
   /** The kind's own stream. */
   readonly rng: Rng;
-  /** Has `action` happen again and again, once per `meanMs` on average, for as long as there are faults. */
+  /** Repeats `action` every `meanMs` on average, until the faults end. */
   every(meanMs: number, action: () => void): void;
-  /** Has `action` happen once, after `delayMs`: the end of what was begun, also when the time of faults is over. */
+  /** Runs `action` once after `delayMs`, even if the faults have ended. Used to undo a fault. */
   after(delayMs: number, action: () => void): void;
-  /** A machine whose node runs; more often than not the leader when `leader` is asked for. */
+  /** Picks a host with a running node. `preferLeader` biases the choice towards the leader. */
   victim(preferLeader?: number): Host | null;
 }
 
-/** One kind of fault. A seed has it or not, and draws its rates in `start`. */
+/** One kind of fault. A seed enables it or not, and `start` draws its rates. */
 export interface FaultKind {
   readonly name: string;
   /** Share of the seeds that have it. */

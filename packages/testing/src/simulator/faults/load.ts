@@ -11,7 +11,7 @@ export const bursts: FaultKind = {
   },
 };
 
-/** The leader is taken away, by whatever is at hand: every seed has it, so that leaders change. */
+/** Removes the leader by any available means. On in every seed, so that leaders change. */
 export const handovers: FaultKind = {
   name: 'handovers',
   chance: 1,
@@ -37,8 +37,8 @@ export const handovers: FaultKind = {
 };
 
 /**
- * A leader is cut off with many commands that nobody else has, and is back when its successor is gone: the longer log is the
- * older one then (§5.4.1).
+ * Isolates a leader with many unreplicated commands, and reconnects it when its successor is gone. The longer log is
+ * then the less up-to-date one (§5.4.1).
  */
 export const strandings: FaultKind = {
   name: 'strandings',
@@ -61,8 +61,8 @@ export const strandings: FaultKind = {
 };
 
 /**
- * A follower stays with a leader that is cut off, and its disk is slow: what it was sent is replaced before it is written,
- * and must not be acknowledged any more.
+ * Isolates the leader together with a follower that has a slow disk. The follower's entries are replaced before they
+ * are written, and must not be acknowledged.
  */
 export const companions: FaultKind = {
   name: 'companions',
@@ -89,7 +89,7 @@ export const companions: FaultKind = {
   },
 };
 
-/** Nothing reaches the leader, or it and its companion, and nothing that they send arrives. Gives what ends that. */
+/** Isolates the leader, optionally with one follower, in both directions. Returns a function that heals the cut. */
 function cutOff(world: World, leader: Host, companion = leader): () => void {
   const others = world.hosts.filter((host) => host !== leader && host !== companion);
   const cuts = [...new Set([leader, companion])].flatMap(({ id }) =>

@@ -4,7 +4,7 @@ import type { Rng } from '../engine/random.js';
 import type { Host, World } from '../model.js';
 import type { FaultKind } from './kind.js';
 
-/** Members come and go, change their roles, and hand leadership to each other, asked for on any node. */
+/** Adds, removes, promotes and demotes members, through any node. */
 export const membership: FaultKind = {
   name: 'membership',
   chance: 0.6,
@@ -18,7 +18,7 @@ export const membership: FaultKind = {
       world.touch(asked, asked.run!);
       world.trace.line('', () => `on ${asked.id}: ${change.what}`);
       const call = change.run(asked.run!.node, options).then((result) => {
-        // What the leader has committed in this very step is known after it.
+        // A commit made in this step is recorded only after it.
         if (!asked.run?.dead) world.schedule(1, () => checkDone(world, change, result));
       });
       begin(world, asked, change.what, call);
@@ -26,7 +26,7 @@ export const membership: FaultKind = {
   },
 };
 
-/** Leadership is handed over again and again. */
+/** Repeated leadership transfers. */
 export const transfers: FaultKind = {
   name: 'transfers',
   chance: 0.5,
@@ -45,7 +45,7 @@ export const transfers: FaultKind = {
 
 interface Change {
   readonly what: string;
-  /** What is so once it is done. */
+  /** The postcondition of the change. */
   isDone(configuration: Configuration): boolean;
   run(node: RaftNode, options: { readonly timeoutMs: number }): Promise<MembershipResult>;
 }
@@ -68,7 +68,7 @@ function drawChange(world: World, rng: Rng, asked: Host): Change {
     };
   }
   if (stranger !== null && draw < 0.55) {
-    // A node that knows no members yet may be asked to put one in its own place.
+    // A node that knows no members yet may be asked to replace itself.
     const change = { add: [stranger.address], remove: member === stranger ? [] : [member.id] };
     return {
       what: `replace ${member.id} by ${stranger.id}`,
@@ -89,7 +89,7 @@ function drawChange(world: World, rng: Rng, asked: Host): Change {
   return { what: `demote ${id}`, isDone: learns, run: (node, options) => node.demoteNode(id, options) };
 }
 
-/** Whoever is told that a change is done finds it committed. */
+/** A change that is reported as done must be committed. */
 function checkDone(world: World, { what, isDone }: Change, { index }: MembershipResult): void {
   const configuration = world.ledger.configurations.get(index);
   if (configuration === undefined) world.violate('done is committed', `${what}: entry ${index} is not committed`);

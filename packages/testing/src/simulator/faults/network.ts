@@ -71,7 +71,7 @@ export const partitions: FaultKind = {
     every(rng.scaled(10_000, 60_000), () => {
       const name = rng.pick(names);
       const ids = rng.shuffle(world.hosts.map((host) => host.id));
-      // The node that a shape is about comes first: often the leader.
+      // The first node is the centre of the topology, and is often the leader.
       const leader = world.leader?.id;
       const order = leader !== undefined && rng.chance(0.5) ? [leader, ...ids.filter((id) => id !== leader)] : ids;
       const cuts = topologies[name]!(order, rng);

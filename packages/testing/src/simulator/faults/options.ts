@@ -1,7 +1,7 @@
 import type { Host } from '../model.js';
 import type { FaultKind } from './kind.js';
 
-/** Nodes are given another timing while they run: one for itself, or all of them at once. */
+/** Changes the timing options of one running node, or of all. */
 export const retimings: FaultKind = {
   name: 'retimings',
   chance: 0.25,

@@ -28,7 +28,7 @@ export const boundaryCrashes: FaultKind = {
   },
 };
 
-/** A node that comes up and goes down again before it is up. */
+/** Crashes a node during its start. */
 export const recoveryCrashes: FaultKind = {
   name: 'recovery-crashes',
   chance: 0.5,

@@ -1,11 +1,11 @@
 import { bootOf } from '../disk/records.js';
-import { hasIntactQuorum, isBeyondBudget } from '../harm.js';
+import { hasIntactQuorum, isBeyondBudget } from '../fault-budget.js';
 import type { Host, World } from '../model.js';
 import type { FaultContext, FaultKind } from './kind.js';
 
 /*
- * Faults that destroy storage. Within the budget they have struck, at any time, so few machines that are not well again that
- * every committed entry is on enough of the others. Beyond it they strike any, and again.
+ * Faults that destroy storage. Within the budget, so few hosts are unrepaired at any time that every committed entry
+ * survives on enough others. Beyond it, any host can be hit, repeatedly.
  */
 
 function mayHarm(world: World, host: Host): boolean {
@@ -45,8 +45,8 @@ export const damage: FaultKind = {
 };
 
 /**
- * The leader crashes with commands that few others have, and loses a record of its log. It is back before it has a
- * successor, or soon after, and may crash again while it is sent what it lacks.
+ * The leader crashes with barely replicated commands and loses a log record. It restarts before or soon after a
+ * successor is elected, and may crash again during its repair.
  */
 export const lostLogs: FaultKind = {
   name: 'lost-logs',
@@ -71,7 +71,7 @@ export const lostLogs: FaultKind = {
   },
 };
 
-/** A record becomes unreadable while the node runs: the next reader finds it, the scrubber, or the next start. */
+/** Corrupts a record while the node runs. The next read, the scrubber or the next start finds it. */
 export const rot: FaultKind = {
   name: 'rot',
   chance: 0.5,
@@ -80,7 +80,7 @@ export const rot: FaultKind = {
     every(rng.between(30_000, 150_000), () => {
       const host = anyHost(context);
       if (!mayHarm(world, host) || !host.isUp) return;
-      // Beyond the budget, one at a time on each machine: so it is known when all of it is good again.
+      // Beyond the budget, one record at a time per host, so that the end of the repair is known.
       if (world.plan.beyondBudget && host.rotten !== null) return;
       const key = host.disk.somethingKept(rng);
       if (key === undefined) return;
@@ -101,7 +101,7 @@ export const wipes: FaultKind = {
     every(rng.between(60_000, 300_000), () => {
       const host = anyHost(context);
       if (!mayHarm(world, host)) return;
-      // Where nobody has anything left, nobody can know that there ever was a cluster.
+      // If every disk were empty, no node could know that the cluster ever existed.
       const others = world.hosts.filter((other) => other !== host);
       if (others.every(({ harm }) => harm === 'wiped' || harm === 'replaced')) return;
       host.crash('and is wiped');
@@ -115,8 +115,8 @@ export const wipes: FaultKind = {
 };
 
 /**
- * A copy of a machine's data is made at some time, and put back much later: only where docs/internals/identity.md says that this is
- * certain to be noticed.
+ * Copies a host's data and restores the copy much later, but only where docs/internals/identity.md guarantees
+ * detection.
  */
 export const oldCopies: FaultKind = {
   name: 'old-copies',
@@ -140,7 +140,7 @@ export const oldCopies: FaultKind = {
   },
 };
 
-/** So many of the others know a later boot number that one of them is in every majority. */
+/** Whether every majority includes a node that knows a later boot epoch. */
 function isKnownToBeOld({ id, copy, world }: Host): boolean {
   const boot = bootOf(copy!.image.get('i'));
   const knowing = world.hosts.filter(

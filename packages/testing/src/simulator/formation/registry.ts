@@ -3,7 +3,7 @@ import type { Rng } from '../engine/random.js';
 import type { Host, World } from '../model.js';
 import type { Run } from '../run.js';
 
-/** How long registrations are kept that nobody renews, and how long news takes. Milliseconds, of the worst case. */
+/** The worst-case TTL of a registration and propagation delay, in milliseconds. */
 const longestTtlMs = 15_000;
 const longestNewsMs = 5_000;
 
@@ -13,8 +13,8 @@ interface Entry {
 }
 
 /**
- * A registry that is wrong as registries are: every node hears of a change at another time, registrations vanish and come
- * back, for all or for one, and those of dead processes stay for a while.
+ * An unreliable discovery registry. Nodes see changes at different times, registrations vanish and return for one node
+ * or for all, and those of dead processes linger.
  */
 export class Registry {
   private readonly entries = new Map<string, Entry>();
@@ -26,7 +26,7 @@ export class Registry {
     this.rng = world.rng.stream('registry');
   }
 
-  /** Begins to forget, and to hide. */
+  /** Starts losing and hiding registrations. */
   disturb(): void {
     const meanMs = this.rng.scaled(100, 5_000);
     const again = (): void => {
@@ -46,7 +46,7 @@ export class Registry {
     again();
   }
 
-  /** From now on everybody soon sees what there is. */
+  /** Ends the faults: every view converges to the true state. */
   calm(): void {
     this.isCalm = true;
     for (const view of this.views.values()) view.showAll();
@@ -71,7 +71,7 @@ export class Registry {
     };
   }
 
-  /** Now and then it is away. */
+  /** The registry is sometimes unavailable. */
   private answer(host: Host, run: Run): Promise<void> {
     const isAway = !this.isCalm && this.rng.chance(0.2);
     return new Promise((resolve, reject) => {
@@ -122,7 +122,7 @@ class View {
     return [...this.shown.values()];
   }
 
-  /** Learns what is true of this registration by then. */
+  /** Updates this view of a registration after `afterMs`. */
   look(id: string, afterMs: number): void {
     if (id !== this.host.id) this.host.post(this.run, afterMs, () => this.compare(id));
   }

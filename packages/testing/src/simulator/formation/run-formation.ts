@@ -7,7 +7,7 @@ import { faultKinds } from '../faults/index.js';
 import { contextOf } from '../faults/kind.js';
 import { heal, livenessPhase } from '../liveness.js';
 import type { Host, World } from '../model.js';
-import { objects, runToVerdict, type SeedResult } from '../run-seed.js';
+import { objects, runAndCheck, type SeedResult } from '../run-seed.js';
 import { SimulatedWorld } from '../world.js';
 import { Registry } from './registry.js';
 
@@ -21,11 +21,11 @@ export interface FormationOptions {
 export interface FormationResult {
   readonly seed: number;
   readonly violation: SeedResult['violation'];
-  /** The cluster was there before the faults ended. */
+  /** The cluster formed before the faults ended. */
   readonly formedEarly: boolean;
-  /** Times that a node had accepted founding members and left them, because the first could not found a cluster any more. */
+  /** How often a node abandoned an accepted set of initial members because it could no longer bootstrap. */
   readonly changedMinds: number;
-  /** Two different proposals were accepted at one time, by some nodes each. */
+  /** Two different proposals were accepted at the same time, by different nodes. */
   readonly wasSplit: boolean;
   readonly crashes: number;
   readonly steps: number;
@@ -34,7 +34,7 @@ export interface FormationResult {
 }
 
 const founders = 5;
-/** Everything that can happen to messages, slow disks, and crashes around each write and message. */
+/** All network faults, slow disks, and crashes around each write and message. */
 const faults = [
   'delays',
   'drops',
@@ -47,12 +47,13 @@ const faults = [
   'slow-disks',
   'boundary-crashes',
 ];
-/** Within this time of the end of all faults, everybody is a member. Virtual milliseconds. */
+/** Every node must be a member within this many virtual milliseconds after the faults end. */
 const boundMs = 120_000;
 
 /**
- * Five founders are expected, and six nodes come up in any order, see different registrations at different times, and
- * crash: there is one cluster or none. Once everybody is up and sees everybody, there is one, with all six.
+ * Simulates a bootstrap through discovery. Five initial members are expected; six nodes start in any order, see
+ * different registrations, and crash. At most one cluster may form. Once the faults end, there must be one, with all
+ * six nodes.
  */
 export async function runFormation(seed: number, options: FormationOptions): Promise<FormationResult> {
   const { engine, wire = null, trace = false } = options;
@@ -82,7 +83,7 @@ export async function runFormation(seed: number, options: FormationOptions): Pro
       host?.startLater(rng.scaled(20, 30_000));
     });
     every(rng.scaled(500, 10_000), () => victim()?.armCrash(['afterWrite', 'afterSync', 'afterSend'], rng.int(0, 10)));
-    // Some hear a proposal, or that it was accepted, and others do not.
+    // Makes a proposal or its acceptance reach only some nodes.
     every(rng.scaled(100, 5_000), () => {
       const [from, to] = rng.shuffle(world.hosts.map(({ id }) => id));
       world.network.filter(from!, to!, 'formation', rng.scaled(50, 20_000));
@@ -96,14 +97,14 @@ export async function runFormation(seed: number, options: FormationOptions): Pro
     yield* untilComplete(world);
     yield* livenessPhase(world, clients);
   }
-  const violation = await runToVerdict(world, clients, steps());
+  const violation = await runAndCheck(world, clients, steps());
   const { hash, lines } = world.trace;
   const { changedMinds, wasSplit } = acceptances;
   const counts = { crashes: world.coverage.crashes, steps: world.steps, traceHash: hash, trace: lines };
   return { seed, violation, formedEarly, changedMinds, wasSplit, ...counts };
 }
 
-/** All nodes are members of one cluster, also those that came too late to found it. */
+/** Waits until all nodes are members of one cluster, including those too late for the bootstrap. */
 function* untilComplete(world: World): Generator<void, void> {
   const deadline = world.now + boundMs;
   for (;;) {
@@ -121,7 +122,7 @@ function* untilComplete(world: World): Generator<void, void> {
   }
 }
 
-/** Looks at what the nodes have accepted, on their disks: proves that runs were as hard as they were meant to be. */
+/** Tracks the accepted proposals on the nodes' disks, to show that the runs reached the hard cases. */
 class Acceptances {
   changedMinds = 0;
   wasSplit = false;

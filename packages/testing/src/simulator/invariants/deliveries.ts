@@ -1,24 +1,24 @@
 import type { AppendRequest, Message, VoteRequest } from '@raft/core';
 import { blockOf } from '../disk/records.js';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
-import { missingOf } from '../harm.js';
+import { missingOf } from '../fault-budget.js';
 import type { Host } from '../model.js';
 import type { Run } from '../run.js';
-import { ReadIndexWatch } from './read-indexes.js';
-import { StickinessWatch } from './stickiness.js';
+import { ReadIndexChecker } from './read-indexes.js';
+import { StickinessChecker } from './stickiness.js';
 
-/** Compares a node before and after each message: what it may have changed, and what it may be answered with. */
-export class DeliveryWatch {
-  /** The candidates, by term, that this node could judge when they asked, and whose log was complete enough: at least once. */
+/** Compares a node before and after each message, to check what the message may change and how it may be answered. */
+export class DeliveryChecker {
+  /** By term, the candidates whose log was up to date in at least one request that this node could evaluate. */
   private readonly eligible = new Map<number, Set<string>>();
-  private readonly stickiness: StickinessWatch;
-  /** In which life of the node each of its questions was numbered. */
+  private readonly stickiness: StickinessChecker;
+  /** The run in which each request id was used. */
   private readonly questions = new Map<number, Run>();
-  readonly reads: ReadIndexWatch;
+  readonly reads: ReadIndexChecker;
 
   constructor(private readonly host: Host) {
-    this.stickiness = new StickinessWatch(host);
-    this.reads = new ReadIndexWatch(host);
+    this.stickiness = new StickinessChecker(host);
+    this.reads = new ReadIndexChecker(host);
   }
 
   receiving(run: Run, from: string, message: Message, deliver: () => void): void {
@@ -35,11 +35,11 @@ export class DeliveryWatch {
     if (message.type === 'readIndexRequest' || message.type === 'proposeRequest') this.asking(run, message.id);
   }
 
-  /** An answer to an earlier life of the node must not be taken for one of now. */
+  /** A response to an earlier boot must not be mistaken for one to this boot. */
   private asking(run: Run, id: number): void {
     const before = this.questions.get(id);
     this.questions.set(id, run);
-    if (before !== undefined && before !== run) this.violate('questions differ', `numbers a question ${id} again`);
+    if (before !== undefined && before !== run) this.violate('questions differ', `reuses request id ${id}`);
   }
 
   private deliver(run: Run, from: string, message: Message, deliver: () => void): void {
@@ -60,7 +60,7 @@ export class DeliveryWatch {
 
   private asked(replica: ReplicaView | undefined, candidate: string, { term, lastIndex, lastTerm }: VoteRequest): void {
     if (replica !== undefined) {
-      // With a damaged log it votes for nobody.
+      // A node with a corrupt log does not vote.
       if (missingOf(this.host, replica.log) !== null) return;
       const own = replica.log;
       if (lastTerm < own.lastTerm || (lastTerm === own.lastTerm && lastIndex < own.lastIndex)) return;
@@ -69,7 +69,7 @@ export class DeliveryWatch {
     this.eligible.set(term, eligible.add(candidate));
   }
 
-  /** To be asked before an election changes nothing (thesis 9.6). */
+  /** A pre-vote request changes nothing (thesis 9.6). */
   private askedBefore(run: Run, deliver: () => void): void {
     const before = inspect(run.node)?.replica;
     const { term, vote } = before ?? { term: 0, vote: null };
@@ -79,7 +79,7 @@ export class DeliveryWatch {
     this.violate('pre-vote changes nothing', `went from term ${term} to ${after.term}`);
   }
 
-  /** A follower commits no further than the entries that this very append has compared with its own (§5.3). */
+  /** A follower commits no further than the entries that this append has matched (§5.3). */
   private appending(run: Run, { commit, prevIndex, blocks }: AppendRequest, deliver: () => void): void {
     const before = inspect(run.node)?.replica.commit;
     deliver();

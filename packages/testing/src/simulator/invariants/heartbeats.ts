@@ -13,12 +13,12 @@ interface Round {
 }
 
 /**
- * A leader that was held up for too long does not go on as if nothing had happened. A heartbeat that was due before may
- * still leave in the turn in which it steps down.
+ * A leader that was stalled for too long must step down. It may still send an overdue heartbeat in the iteration in
+ * which it does.
  */
-export class HeartbeatWatch {
+export class HeartbeatChecker {
   private last: Round | null = null;
-  /** What is wrong unless leadership is over after this turn. */
+  /** The violation to report if the node is still leader after this step. */
   private late: string | null = null;
 
   constructor(private readonly host: Host) {}
@@ -33,7 +33,7 @@ export class HeartbeatWatch {
     if (last?.run !== run || last.term !== term || round !== last.round + 1) return;
     // The timing may have been changed in between.
     if (at - last.at < Math.max(limitMs, last.limitMs)) return;
-    this.late = `${host.id} leads on in term ${term}, ${Math.round(at - last.at)} ms after its last heartbeat`;
+    this.late = `${host.id} is still leader in term ${term}, ${Math.round(at - last.at)} ms after its last heartbeat`;
   }
 
   /** After every step. */

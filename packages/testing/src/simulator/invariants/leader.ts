@@ -1,5 +1,5 @@
 import type { Configuration } from '@raft/core';
-import { lifeOf } from '../disk/records.js';
+import { bootIdOf } from '../disk/records.js';
 import { inspect, type ProgressView, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../model.js';
 import type { Run } from '../run.js';
@@ -9,25 +9,25 @@ interface Leading {
   readonly term: number;
   lastIndex: number;
   uncommitted: number;
-  /** In effect when it was last looked at. */
+  /** The configuration at the last check. */
   configuration: Configuration;
   readonly matches: Map<string, { readonly progress: ProgressView; readonly match: number }>;
 }
 
-/** What a leader must keep while it leads. */
-export class LeaderWatch {
+/** The invariants of a leader. */
+export class LeaderChecker {
   private leading: Leading | null = null;
 
   constructor(private readonly host: Host) {}
 
-  /** Notices a new leadership: one per term, with everything that was committed before it (§5.4). */
+  /** Checks a new leader: one per term, with every entry committed before it (§5.4). */
   elected(run: Run, { leadership, term, log }: ReplicaView): void {
     if (leadership === null) {
       this.leading = null;
       return;
     }
     if (this.leading !== null && this.leading.run === run && this.leading.term === term) return;
-    // What it has appended since is looked at like everything later.
+    // Entries appended since the election go through the regular checks.
     const lastIndex = leadership.firstIndex - 1;
     const { configuration } = log.configurationAt(lastIndex);
     this.leading = { run, term, lastIndex, configuration, uncommitted: 0, matches: new Map() };
@@ -39,7 +39,7 @@ export class LeaderWatch {
     const own = log.termAt(last.index);
     const isThere = last.index < log.start.index || own === last.term;
     if (isThere) return;
-    const what = `leads in term ${term} without entry ${last.index} of term ${last.term}, which was committed before`;
+    const what = `is leader in term ${term} without entry ${last.index} of term ${last.term}, which was committed before`;
     this.violate('leader completeness', what);
   }
 
@@ -60,7 +60,7 @@ export class LeaderWatch {
     );
   }
 
-  /** Whether this run led when it was looked at last: it may have committed and stepped down in one step. */
+  /** Whether this run was leader at the last check. It may have committed and stepped down in one step. */
   hasLed(run: Run): boolean {
     return this.leading?.run === run;
   }
@@ -79,7 +79,7 @@ export class LeaderWatch {
     for (const [peer, progress] of leadership!.progress) {
       this.checkProgress(leading, replica, peer, progress);
       if (progress.round <= leadership!.round) continue;
-      this.violate('progress', `has an answer of ${peer} to round ${progress.round}, which has not begun`);
+      this.violate('progress', `has a response from ${peer} for round ${progress.round}, which has not begun`);
     }
     this.checkUncommitted(leading, leadership!.uncommittedBytes);
     if (replica.commit === log.lastIndex && leadership!.uncommittedBytes > 0)
@@ -95,7 +95,7 @@ export class LeaderWatch {
     if (2 * granted.length > voters.length) return;
     this.violate(
       'elected by a majority',
-      `leads in term ${term} with the votes of ${granted.join(', ') || 'nobody'} of ${voters.join(', ')}`,
+      `is leader in term ${term} with the votes of ${granted.join(', ') || 'nobody'} of ${voters.join(', ')}`,
     );
   }
 
@@ -110,7 +110,7 @@ export class LeaderWatch {
     return this.host.world.host(id)?.holds(index, term) === true;
   }
 
-  /** Proposals are let in only below the limit, except one alone; what the leader appends itself is small. */
+  /** Proposals are accepted only below the limit, except a single one. The leader's own entries are small. */
   private checkUncommitted(leading: Leading, bytes: number): void {
     const { uncommitted } = leading;
     leading.uncommitted = bytes;
@@ -120,8 +120,8 @@ export class LeaderWatch {
   }
 
   /**
-   * A leader has appended a configuration: one change at a time, after an entry of its own term, and none of the voters but
-   * through both sets (thesis 4.3).
+   * Checks an appended configuration: one change at a time, only after an entry of the leader's term, and voters change
+   * only through a joint configuration (thesis 4.3).
    */
   private checkConfiguration({ log, commit, leadership }: ReplicaView): void {
     const { configurationIndex: index, configuration } = log;
@@ -141,38 +141,38 @@ export class LeaderWatch {
     this.violate('joint consensus', `ends a change to ${isAsked(before.configuration)} in ${isAsked(configuration)}`);
   }
 
-  /** Whoever leads completes a change as soon as its joint configuration is committed, and so is an entry of its own. */
+  /** The leader must leave a joint configuration as soon as it and an entry of the leader's term are committed. */
   private checkCompletion({ log, commit, leadership }: ReplicaView): void {
     const { configurationIndex: index, configuration } = log;
     if (configuration.oldVoters === null || index > commit || commit < leadership!.firstIndex) return;
-    // Whoever takes over completes it.
+    // During a transfer, the next leader completes it.
     if (leadership!.transfer?.sent === true) return;
     this.violate('joint consensus', `has committed the joint configuration ${index}, and does not leave it`);
   }
 
-  /** What a follower has acknowledged in an earlier life may be lost since: only what it has in this one counts. */
-  private checkLife(term: number, peer: string, { life, match }: ProgressView): void {
+  /** Entries that a follower acknowledged in an earlier boot may have been lost, so only this boot counts. */
+  private checkBoot(term: number, peer: string, { life, match }: ProgressView): void {
     const follower = this.host.world.host(peer);
     if (follower?.harm !== 'damaged' || follower.run === null) return;
     const replica = inspect(follower.run.node)?.replica;
     if (replica === undefined || replica.term !== term || match <= replica.log.lastIndex) return;
-    if (lifeOf(follower.disk.durably('i')!) !== life) return;
+    if (bootIdOf(follower.disk.durably('i')!) !== life) return;
     this.violate('match is durable', `counts ${match} entries for ${peer}, which has ${replica.log.lastIndex} left`);
   }
 
   private checkProgress(leading: Leading, { log }: ReplicaView, peer: string, progress: ProgressView): void {
     const { match, next, window, state } = progress;
-    // One that was removed and added again begins anew.
+    // A member that was removed and added again starts over.
     const known = leading.matches.get(peer);
     const before = known?.progress === progress ? known.match : 0;
     if (match > next - 1) this.violate('progress', `has match ${match} and next ${next} for ${peer}`);
     if (match < before) this.violate('match never regresses', `moved the match of ${peer} from ${before} to ${match}`);
-    this.checkLife(leading.term, peer, progress);
+    this.checkBoot(leading.term, peer, progress);
     if (match > before) {
       leading.matches.set(peer, { progress, match });
       const term = log.termAt(match);
       const follower = this.host.world.host(peer);
-      // What it has acknowledged to this leader, one of a later term may have replaced by now.
+      // A later leader may since have replaced the acknowledged entries.
       const hasMovedOn = (follower?.disk.durableLog.hardState.term ?? 0) > leading.term;
       if (term !== undefined && !hasMovedOn && follower?.holds(match, term) === false) {
         this.violate(
@@ -193,12 +193,12 @@ export class LeaderWatch {
   }
 }
 
-/** Each voter and its data: with others it is another voter. */
+/** Each voter with its incarnation. A new incarnation is a different voter. */
 function votersOf({ members, voters }: Configuration): string[] {
   return voters.map((id) => `${id}@${members.find((member) => member.id === id)?.incarnation ?? ''}`);
 }
 
-/** Data that were not known before may be those that were there. */
+/** A previously unknown incarnation matches any. */
 function areSame(now: readonly string[], then: readonly string[]): boolean {
   const isSame = (voter: string, i: number): boolean => voter === then[i] || `${voter.split('@')[0]}@` === then[i];
   return now.length === then.length && now.every(isSame);

@@ -20,7 +20,7 @@ interface Committed {
   readonly inTerm: number;
 }
 
-/** What has been seen of the whole cluster: every entry, everything committed, everything applied, every leader. */
+/** The global record of every entry, commit, apply and leader observed in the cluster. */
 export class Ledger {
   /** By index and term. */
   private readonly entries = new Map<number, EntrySeen>();
@@ -28,12 +28,12 @@ export class Ledger {
   /** By index; the first is the position before the log. */
   private readonly committed: Committed[] = [{ term: 0, inTerm: 0 }];
   private readonly leaders = new Map<number, string>();
-  /** The last term in which somebody has led. */
+  /** The last term that had a leader. */
   newestTerm = 0;
   private readonly chains = new Map<number, number>();
   private readonly commandIndexes = new Map<number, number>();
   private readonly definitelyFailed = new Set<number>();
-  /** Those that were committed, by their entries. */
+  /** The committed configurations, by index. */
   readonly configurations = new Map<number, Configuration>();
   private readonly snapshotChecksums = new Map<number, number>();
   /** The terms of a recovered cluster are too large to share one number with an index. */
@@ -41,7 +41,7 @@ export class Ledger {
 
   constructor(private readonly world: LedgerContext) {}
 
-  /** Takes over what a lost cluster had committed up to `last`: the recovered one must have exactly that. */
+  /** Inherits a lost cluster's committed entries up to `last`. The recovered cluster must have exactly those. */
   inherit(old: Ledger, last: number): void {
     for (const entry of old.committed.slice(1, last + 1)) this.committed.push(entry);
     for (const [command, index] of old.commandIndexes) if (index <= last) this.commandIndexes.set(command, index);
@@ -62,7 +62,7 @@ export class Ledger {
     return this.commandIndexes.get(id);
   }
 
-  /** One leader per term (§5.2), however it shows itself. */
+  /** Records a leader, and checks that there is one per term (§5.2). */
   leads(id: string, term: number): void {
     const known = this.leaders.get(term);
     this.newestTerm = Math.max(this.newestTerm, term);
@@ -75,9 +75,9 @@ export class Ledger {
   }
 
   /**
-   * Entries seen in a log or a message, after an entry of `previousTerm`. The same index and term mean the same entry
-   * and the same term before it, and so, step by step, the same log up to there (§5.3). Where the entry before was damaged,
-   * `previousTerm` is undefined.
+   * Records entries seen in a log or message after an entry of `previousTerm`. Equal index and term imply an equal
+   * entry and previous term, and by induction an equal log (§5.3). `previousTerm` is undefined if the previous entry
+   * was corrupt.
    */
   seen(block: BlockRecord, previousTerm: number | undefined, where: string): void {
     if (this.checkedBlocks.has(block) && this.checkedBlocks.get(block) === previousTerm) return;
@@ -103,24 +103,24 @@ export class Ledger {
     return index * 2 ** 22 + this.termNumbers.get(term)!;
   }
 
-  /** Whether the entry brings a configuration; undefined when nobody has seen it. */
+  /** Whether the entry is a configuration; undefined if it was never seen. */
   isConfiguration(index: number, term: number): boolean | undefined {
     return this.entries.get(this.keyOf(index, term))?.isConfiguration;
   }
 
-  /** A node takes `index` with `term` for committed. True when nobody had before. */
+  /** Records that a node considers `index` with `term` committed. Returns true if it is the first. */
   commit(id: string, index: number, term: number, inTerm: number, byLeader: boolean): boolean {
     const known = this.committed[index];
     if (known !== undefined) {
       if (known.term === term) return false;
-      const what = `${id} takes entry ${index} of term ${term} for committed, but term ${known.term} was committed there`;
+      const what = `${id} considers entry ${index} of term ${term} committed, but term ${known.term} was committed there`;
       this.world.violate('committed never changes', what);
       return false;
     }
     if (!byLeader) {
       this.world.violate(
         'leaders commit',
-        `${id} takes entry ${index} for committed before any leader has committed it`,
+        `${id} considers entry ${index} committed before any leader has committed it`,
       );
     }
     this.committed.push({ term, inTerm });

@@ -3,10 +3,10 @@ import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 
-/** By so much a follower's clock may be faster, and end its promise earlier: the default of `maxClockDrift`. */
+/** The default `maxClockDrift`: a faster follower clock ends its lease promise this much earlier. */
 const maxClockDrift = 0.01;
 
-/** What one leadership has shown on the wire. */
+/** The heartbeat rounds observed during one leadership. */
 interface Rounds {
   readonly run: Run;
   readonly term: number;
@@ -14,19 +14,21 @@ interface Rounds {
   readonly begun: Map<number, number>;
   /** The newest round that each follower has answered. */
   readonly answered: Map<string, number>;
-  /** Until when each follower has promised at least to help nobody else: counted from the question, which it heard later. */
+  /**
+   * The earliest time at which each follower may help elect another leader, counted from when the heartbeat was sent.
+   */
   readonly promised: Map<string, number>;
-  /** Another node was told to take over. */
+  /** A transfer target was told to campaign. */
   handedOver: boolean;
 }
 
 /**
- * What a leader must know before it says what a read has to see. It tells another node an index only when it knows what is committed, and when a majority has answered a
- * round that began after the question (thesis 6.4).
+ * Checks read indexes. A leader may give one only when it knows the commit index, and a majority has answered a round
+ * that began after the request (thesis 6.4).
  */
-export class ReadIndexWatch {
+export class ReadIndexChecker {
   private rounds: Rounds | null = null;
-  /** When each question arrived. */
+  /** When each request arrived. */
   private readonly asked = new Map<string, number>();
 
   constructor(private readonly host: Host) {}
@@ -52,20 +54,20 @@ export class ReadIndexWatch {
     if (message.type === 'readIndexResponse' && message.index > 0) this.answering(run, to, message);
   }
 
-  /** While its lease lasts, a leader answers reads without asking anybody: nobody else can lead meanwhile (thesis 6.4.1). */
+  /** During its lease a leader serves reads locally, so no other node may be leader then (thesis 6.4.1). */
   checkLease(run: Run, { leadership, commit, log, term, leaseUntil }: ReplicaView): void {
     const { host, rounds } = this;
     if (leadership === null || log.configuration.voters.length < 2) return;
     if (leaseUntil <= host.clock.now(host.world.now)) return;
     const fail = (what: string): void => host.world.violate('lease', `${host.id} has a lease, and ${what}`);
     if (commit < leadership.firstIndex) fail('has committed nothing of its own term');
-    if (host.world.ledger.newestTerm > term) fail('another node leads already');
+    if (host.world.ledger.newestTerm > term) fail('another node is already leader');
     if (rounds?.run !== run || rounds.term !== term) return;
     if (rounds.handedOver) fail('has told another node to take over');
     const endsAt = host.world.now + leaseUntil - host.clock.now(host.world.now);
     const keeps = (voter: string): boolean => voter === host.id || (rounds.promised.get(voter) ?? 0) >= endsAt - 1;
     for (const voters of [log.configuration.voters, log.configuration.oldVoters ?? []]) {
-      if (voters.length > 0 && 2 * voters.filter(keeps).length <= voters.length) fail('no majority has promised that');
+      if (voters.length > 0 && 2 * voters.filter(keeps).length <= voters.length) fail('no majority has granted it');
     }
   }
 
@@ -90,7 +92,7 @@ export class ReadIndexWatch {
       voter === host.id || (rounds.begun.get(rounds.answered.get(voter) ?? 0) ?? -1) >= askedAt;
     for (const voters of [log.configuration.voters, log.configuration.oldVoters ?? []]) {
       const confirmed = voters.filter(confirms);
-      if (voters.length > 0 && 2 * confirmed.length <= voters.length) fail('no majority has confirmed that it leads');
+      if (voters.length > 0 && 2 * confirmed.length <= voters.length) fail('no majority has confirmed its leadership');
     }
   }
 }

@@ -1,11 +1,11 @@
 import type { Configuration } from '@raft/core';
 import type { ReplicaView, RuntimeView } from '../engine/inspect.js';
-import { missingOf } from '../harm.js';
+import { missingOf } from '../fault-budget.js';
 import type { Host } from '../model.js';
 import type { Run } from '../run.js';
-import { LeaderWatch } from './leader.js';
+import { LeaderChecker } from './leader.js';
 
-/** What a node was when it was last looked at. */
+/** A node's state at the last check. */
 interface Seen {
   readonly run: Run;
   term: number;
@@ -15,12 +15,12 @@ interface Seen {
 }
 
 /** Term, vote, commit and applied index of one node, and their order, after every step. */
-export class StateWatch {
+export class StateChecker {
   private seen: Seen | null = null;
-  private readonly leader: LeaderWatch;
+  private readonly leader: LeaderChecker;
 
   constructor(private readonly host: Host) {
-    this.leader = new LeaderWatch(host);
+    this.leader = new LeaderChecker(host);
   }
 
   check(run: Run, runtime: RuntimeView): void {
@@ -38,7 +38,7 @@ export class StateWatch {
     this.leader.check(run, replica);
   }
 
-  /** The first look at a run: nothing that was durable is forgotten. */
+  /** The first check of a run: all durable state was recovered. */
   private recovered(run: Run, replica: ReplicaView): Seen {
     const { term, vote, commit } = replica;
     if (this.host.harm === null) this.checkDurable(replica);
@@ -48,14 +48,14 @@ export class StateWatch {
     return this.seen;
   }
 
-  /** A log that has lost a part of what it had promised to keep is not taken for a whole one. */
+  /** A log that has lost acknowledged entries must not be treated as complete. */
   private checkDamage({ log }: ReplicaView): void {
     const missing = missingOf(this.host, log);
     if (missing === null) this.host.promised = null;
     else if (log.isWhole)
       this.violate(
         'damage is noticed',
-        `starts with ${log.lastIndex} entries, and takes them for all ${missing.lastIndex}`,
+        `starts with ${log.lastIndex} entries and treats the log as complete, although it had ${missing.lastIndex}`,
       );
   }
 
@@ -69,7 +69,7 @@ export class StateWatch {
     }
   }
 
-  /** What the node takes for durable of its own log is: a leader counts itself by that. */
+  /** What the node considers durable must be durable, because a leader counts its own copy by that. */
   private checkDurableIndex({ writes, log, installing }: ReplicaView): void {
     const { durableIndex } = writes;
     if (installing !== null || durableIndex < log.start.index) return;
@@ -111,7 +111,7 @@ export class StateWatch {
   private configured(index: number, configuration: Configuration): void {
     const { ledger, coverage, hosts } = this.host.world;
     ledger.configurations.set(index, configuration);
-    // A repair changes the membership too, of the harmed node alone.
+    // A repair also changes the membership, but only for the repaired node.
     const isAsked = this.host.world.plan.faults.includes('membership');
     if (isAsked && hosts.some(({ harm }) => harm !== null)) coverage.changesWhileHarmed++;
   }
@@ -131,7 +131,10 @@ export class StateWatch {
     const { configurationIndex } = log;
     const term = log.termAt(configurationIndex);
     if (term !== undefined && this.host.world.ledger.isConfiguration(configurationIndex, term) === false)
-      this.violate('order', `takes entry ${configurationIndex} for its configuration, which brings none`);
+      this.violate(
+        'order',
+        `uses entry ${configurationIndex} as its configuration, but it is not a configuration entry`,
+      );
     if (log.configurationIndex > log.lastIndex)
       this.violate(
         'order',

@@ -4,17 +4,17 @@ import type { Host } from '../model.js';
 import type { Run } from '../run.js';
 
 /**
- * By answering a heartbeat a follower promises for how long it helps nobody else to lead, and leases rest on that (thesis
- * 6.4.1): until then it neither stands for election nor votes, unless the leader itself has asked for the election.
+ * Leader stickiness, which leases depend on (thesis 6.4.1). After answering a heartbeat, a follower neither campaigns
+ * nor votes for the time that it stated, unless the leader asked for the election.
  */
-export class StickinessWatch {
+export class StickinessChecker {
   private run: Run | null = null;
   /** By the machine's own clock. */
   private until = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly host: Host) {}
 
-  /** The node has just been given a message; `before` is what it had promised until then. */
+  /** Called after a message was delivered. `before` is the previous end of the stickiness period. */
   received(run: Run, from: string, message: Message, before: Pick<ReplicaView, 'term' | 'vote'>): void {
     if (message.type !== 'heartbeatRequest' && message.type !== 'voteRequest') return;
     const replica = inspect(run.node)?.replica;
@@ -27,18 +27,18 @@ export class StickinessWatch {
   sending(run: Run, { preVote, transfer, term }: VoteRequest): void {
     if (transfer) return;
     const replica = inspect(run.node)?.replica;
-    // One that follows a leader of the term already still sends what had to wait for its disk.
-    const stands = preVote || (replica?.role === 'candidate' && replica.term === term);
-    if (stands) this.check(run, `stands for election in term ${term}`);
+    // A node that already follows this term's leader still sends the requests that waited for its disk.
+    const campaigns = preVote || (replica?.role === 'candidate' && replica.term === term);
+    if (campaigns) this.check(run, `campaigns in term ${term}`);
   }
 
-  /** It leads, in a later term: whom it followed before has handed over, or lost its lease. */
+  /** The node is leader in a later term, so its previous leader has transferred leadership or lost its lease. */
   leads(): void {
     this.until = Number.NEGATIVE_INFINITY;
   }
 
   private promised(run: Run, leader: string, { leader: followed, leaderHeardAt, options }: ReplicaView): void {
-    // What an earlier life of the leader still says is not heard, and gets no answer.
+    // Messages from an earlier boot of the leader are ignored and get no response.
     if (followed !== leader || leaderHeardAt !== this.now) return;
     const stickinessMs = Math.min(options.leaderStickinessMs, options.promisedStickinessMs);
     this.until = Math.max(this.run === run ? this.until : Number.NEGATIVE_INFINITY, this.now + stickinessMs);

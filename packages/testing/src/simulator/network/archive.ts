@@ -1,7 +1,7 @@
 import type { Message, Sender } from '@raft/core';
 import type { Rng } from '../engine/random.js';
 
-export interface Letter {
+export interface ArchivedMessage {
   readonly sender: Sender;
   readonly to: string;
   readonly message: Message;
@@ -9,7 +9,7 @@ export interface Letter {
 
 const capacity = 2_000;
 
-/** Messages of consensus must be safe however late and often they come; calls of clients are carried at most once. */
+/** Consensus messages must be safe to delay and duplicate; client requests are delivered at most once. */
 export function isReplayable({ type }: Message): boolean {
   switch (type) {
     case 'proposeRequest':
@@ -24,19 +24,19 @@ export function isReplayable({ type }: Message): boolean {
   }
 }
 
-/** What was sent, to be sent again much later: a sample over the whole run. */
+/** A sample of the messages of the whole run, for replaying much later. */
 export class Archive {
-  private readonly letters: Letter[] = [];
+  private readonly messages: ArchivedMessage[] = [];
   private seen = 0;
 
-  keep(letter: Letter): void {
+  keep(letter: ArchivedMessage): void {
     const at = this.seen++;
-    if (at < capacity) this.letters.push(letter);
+    if (at < capacity) this.messages.push(letter);
     // Every seventh takes the place of an older one: old and new stay mixed.
-    else if (at % 7 === 0) this.letters[(at / 7) % capacity] = letter;
+    else if (at % 7 === 0) this.messages[(at / 7) % capacity] = letter;
   }
 
-  draw(rng: Rng): Letter | undefined {
-    return this.letters.length === 0 ? undefined : rng.pick(this.letters);
+  draw(rng: Rng): ArchivedMessage | undefined {
+    return this.messages.length === 0 ? undefined : rng.pick(this.messages);
   }
 }

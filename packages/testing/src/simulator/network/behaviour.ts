@@ -1,7 +1,7 @@
-/** How the network behaves at the moment. Changed by the faults of a seed, and put right for the liveness phase. */
+/** The current behaviour of the network. Faults change it, and the liveness phase resets it. */
 export interface NetworkBehaviour {
   minDelayMs: number;
-  /** Of an exponential part that is added. */
+  /** Mean of the additional, exponentially distributed delay. */
   meanDelayMs: number;
   dropRate: number;
   /** Share of losses that the sender's transport notices. */

@@ -3,8 +3,8 @@ import type { Rng } from '../engine/random.js';
 import type { World } from '../model.js';
 
 /**
- * Bytes that were changed on the way. The checksum of the frame keeps them from ever being delivered; the codec is
- * handed them all the same, and must refuse them with its one error or read something, and do nothing else.
+ * Corrupts a message's bytes. A frame checksum would drop them, but the codec gets them anyway: it must decode them or
+ * throw only its documented error.
  */
 export function damaged(world: World, message: Message, rng: Rng): void {
   const wire = world.options.wire!;

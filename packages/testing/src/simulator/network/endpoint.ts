@@ -5,7 +5,7 @@ import type { Run } from '../run.js';
 export class SimulatedEndpoint implements Endpoint {
   context: TransportContext | null = null;
   private readonly peers = new Map<string, PeerAddress>();
-  /** The addresses that others stated when they connected: where a peer is answered that was never added. */
+  /** The addresses that peers advertised, for responding to a peer that was never added. */
   private readonly heard = new Map<string, PeerAddress>();
 
   constructor(

@@ -1,6 +1,6 @@
 import type { Lane, Message, MessageType } from '@raft/core';
 
-/** The lanes of the contract, in the simulator's own words. */
+/** The simulator's own copy of the contract's lanes. */
 const lanes: Partial<Record<MessageType, Lane>> = {
   appendRequest: 'log',
   appendResponse: 'log',

@@ -7,14 +7,14 @@ import { describe } from './describe.js';
 import { laneOf } from './lanes.js';
 import type { Cut } from './topology.js';
 
-/** A connection whose messages take longer than this is given up when the network is put right. */
+/** When the network heals, a connection with a longer delay than this is reset. */
 const sluggishMs = 1_000;
 
-/** The way from one node to another. */
+/** A directed link between two nodes. */
 interface Link {
-  /** Cuts that lie on it. */
+  /** The number of active cuts on this link. */
   cuts: number;
-  /** Moves on when connections are reset: what was sent before is lost. */
+  /** Incremented by a connection reset, which drops earlier messages. */
   epoch: number;
   /** Nothing arrives before this. */
   cloggedUntil: number;
@@ -132,7 +132,7 @@ export class SimulatedNetwork implements Network {
       link.cloggedUntil = 0;
       const isBehind = Object.values(link.lastArrival).some((at) => at > this.world.now + sluggishMs);
       if (!isBehind) continue;
-      // What is stuck in a clogged connection would hold everything up behind it: it breaks instead.
+      // Reset a clogged connection, or its backlog would delay everything after it.
       Object.assign(link.lastArrival, { control: 0, log: 0, snapshot: 0 });
       const [from, to] = key.split('>');
       this.reset(from!, to!);
@@ -193,7 +193,7 @@ export class SimulatedNetwork implements Network {
     this.report(from, to, link, reason);
   }
 
-  /** Tells the sender once for the losses of a moment. */
+  /** Reports simultaneous losses to the sender once. */
   private report(from: Endpoint, to: string, link: Link, reason: string): void {
     if (link.lossReported) return;
     link.lossReported = true;

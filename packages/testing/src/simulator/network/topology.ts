@@ -19,7 +19,7 @@ function allBut(ids: readonly string[], connected: (i: number, j: number) => boo
   return cuts;
 }
 
-/** How a network falls apart. Each takes the nodes in random order. */
+/** Partition shapes. Each takes the nodes in random order. */
 export const topologies: Readonly<Record<string, (ids: readonly string[], rng: Rng) => Cut[]>> = Object.freeze({
   oneWay: ([a, b]) => [[a!, b!]],
   oneLink: ([a, b]) => both(a!, b!),
@@ -32,12 +32,12 @@ export const topologies: Readonly<Record<string, (ids: readonly string[], rng: R
   },
   chain: (ids) => allBut(ids, (i, j) => j === i + 1),
   star: (ids) => allBut(ids, (i) => i === 0),
-  /** Everybody sees a majority, and no two the same one. */
+  /** Every node sees a different majority. */
   ring: (ids) => {
     const reach = Math.floor(ids.length / 4) + 1;
     return allBut(ids, (i, j) => Math.min(j - i, ids.length - (j - i)) <= reach);
   },
-  /** Two halves that only one node sees both of. */
+  /** Two halves, connected only through one node. */
   bridge: (ids) => {
     const half = (ids.length - 1) / 2;
     return allBut(ids, (i, j) => i === 0 || i <= half === j <= half);

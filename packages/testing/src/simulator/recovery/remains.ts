@@ -10,9 +10,9 @@ export interface StoredHost {
   readonly machine: DurableMachine | null;
 }
 
-/** What is left of a cluster that is lost for good, and from which another one is made. */
+/** The surviving data of a lost cluster, from which a new one is recovered. */
 export interface Remains {
-  /** The node that goes on. */
+  /** The surviving node. */
   readonly id: string;
   readonly source: { readonly backup: Backup } | { readonly survivor: StoredHost };
   /** The last entry that the old cluster had committed and that the new one must have. */
@@ -53,7 +53,7 @@ function lastCommittedOn({ disk: { durableLog }, world: { ledger } }: Host): num
   return index;
 }
 
-/** Former members that are a quorum by themselves are a cluster of their own, which nothing can prevent. */
+/** Former members that form a quorum by themselves would be a separate cluster, which cannot be prevented. */
 function needsOthers({ id, run, isUp, disk }: Host): boolean {
   if (!isUp) return false;
   const { log } = inspect(run!.node)!.replica;

@@ -11,8 +11,8 @@ import type { Remains, StoredHost } from './remains.js';
 const safetyMs = 30_000;
 
 /**
- * The world of the cluster that is made from the remains of another. It has the same machines and the same invariants, and its
- * ledger begins with what it must have kept of the old cluster.
+ * The world of a recovered cluster. It has the same hosts and invariants, and its ledger starts with the old cluster's
+ * entries that must survive.
  */
 export function successorOf(old: World, remains: Remains): World {
   // The operator alone changes the membership, and until the cluster has grown it cannot lose any storage.
@@ -62,7 +62,7 @@ function* recoverFrom(host: Host, { disk, machine }: StoredHost): Generator<void
   yield* recover(host);
 }
 
-/** It must never take part. Later the operator empties it and adds it. */
+/** Restarts a former member, which must never be admitted. Later the operator empties it and adds it. */
 function comeBack(host: Host, { disk }: StoredHost): void {
   host.disk.restore(disk);
   host.isFormerMember = true;

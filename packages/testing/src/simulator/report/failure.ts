@@ -2,7 +2,7 @@ import type { Shrunk } from '../shrink.js';
 
 const tailLines = 60;
 
-/** A failing seed for a person to read: what broke, with how little, and the last things that happened. */
+/** Formats a failing seed: the violation, the shrunk plan, and the end of the trace. */
 export function describeFailure({ overrides, result, runs }: Shrunk, lines = tailLines): string {
   const { seed, violation, plan, trace } = result;
   const { only = [], safetyMs = plan.safetyMs } = overrides;

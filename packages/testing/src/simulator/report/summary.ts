@@ -1,7 +1,7 @@
 import { type Coverage, type CoverageName, coverageNames, emptyCoverage } from '../engine/coverage.js';
 import type { SeedResult } from '../run-seed.js';
 
-/** What one seed came to, small enough to be sent between processes. */
+/** The result of one seed, small enough to send between processes. */
 export interface SeedReport {
   readonly seed: number;
   readonly nodes: number;
@@ -18,7 +18,7 @@ export function reportOf(result: SeedResult, cpuMs: number): SeedReport {
   return { seed, nodes: result.plan.nodes, violation, rejected, steps, cpuMs, traceHash, coverage };
 }
 
-/** Figures over many seeds. */
+/** Statistics over many seeds. */
 export interface Summary {
   /** Seeds that count. */
   readonly seeds: number;

@@ -22,9 +22,9 @@ export class Clients implements Workload {
   pending = 0;
   calls = 0;
   private nextCommand: number;
-  /** The highest index of a write that some client knows to be done. */
+  /** The highest index acknowledged to any client. */
   private acknowledged = 0;
-  /** How that index grew, for reads that may be somewhat old. */
+  /** The history of that index, for checking bounded-staleness reads. */
   private readonly acknowledgements: { readonly at: number; readonly index: number }[] = [];
   private stopped = false;
   private readonly rng: Rng;
@@ -81,7 +81,7 @@ export class Clients implements Workload {
       (host) => host.isUp && !host.isPaused && host.harm !== 'wiped' && host.harm !== 'copied' && !host.isFormerMember,
     );
     const members = intact.filter((host) => host.isMember);
-    // Now and then one that is not a member: it has to refuse, or to wait.
+    // Sometimes pick a non-member, which must reject the call or wait.
     const up = members.length > 0 && this.rng.chance(0.97) ? members : intact;
     return up.length === 0 ? null : this.rng.pick(up);
   }
@@ -106,7 +106,7 @@ export class Clients implements Workload {
     return { id, op: 'write', key, value: id, ...pad };
   }
 
-  /** A write that the caller sees through to its end. */
+  /** One write, awaited to its outcome. */
   write(client: number, host: Host, then: () => void, timeoutMs = this.rng.scaled(300, 8_000), plain = false): void {
     const { world } = this;
     const command = this.command(plain);
@@ -120,7 +120,7 @@ export class Clients implements Workload {
     const node = run!.node;
     if (node.leader !== null && node.leader !== host.id) world.coverage.forwards++;
     world.touch(host, run!);
-    // Now and then only the present leader is to do it.
+    // Sometimes fence the write to the current term.
     const fence = !plain && this.rng.chance(0.05) ? { term: node.term } : {};
     node.apply(command, { timeoutMs, ...fence }).then(
       (result) =>
@@ -153,7 +153,7 @@ export class Clients implements Workload {
     world.trace.line('', () => `client ${client}: #${command.id} ${error.code}${error.indeterminate ? ', maybe' : ''}`);
     if (error.code === 'RAFT_COMMAND_REJECTED') {
       world.coverage.rejectedCommands++;
-      if (command.op !== 'refuse') world.violate('results', `command ${command.id} was rejected and is none to reject`);
+      if (command.op !== 'refuse') world.violate('results', `command ${command.id} was rejected although it is valid`);
       return;
     }
     if (error.indeterminate) {
@@ -168,7 +168,7 @@ export class Clients implements Workload {
       world.violate('typed failures', `a write failed with ${error.code} ${error.message}`);
   }
 
-  /** What a node has appended and applied itself, it tells its callers without delay. */
+  /** A node must respond without delay to a command that it has appended and applied itself. */
   private checkSilence({ id, run, maxApplyMs }: Host, command: Command): void {
     const { world } = this;
     const appliedAt = run!.appliedOwn.get(command.id);
@@ -176,10 +176,7 @@ export class Clients implements Workload {
     // A whole batch may be applied first.
     const silentMs = world.now - appliedAt;
     if (silentMs <= 1_000 + 200 * maxApplyMs) return;
-    world.violate(
-      'answers come',
-      `${id} applied command ${command.id}, and had not told its caller ${silentMs} ms later`,
-    );
+    world.violate('answers come', `${id} applied command ${command.id}, and had not responded ${silentMs} ms later`);
   }
 
   /** The entry that was reported is this very command. */
@@ -234,7 +231,7 @@ export class Clients implements Workload {
     );
   }
 
-  /** A read that may be old, but not older than it says. Asked for only where clocks run true. */
+  /** A bounded-staleness read. Used only without clock faults. */
   private readBounded(client: number, host: Host, then: () => void): void {
     const { world, rng } = this;
     const maxStalenessMs = rng.scaled(10, 5_000);
@@ -268,7 +265,7 @@ export class Clients implements Workload {
     this.acknowledgements.push({ at: this.world.now, index });
   }
 
-  /** Keeps a call settled exactly once, also when the node it was made on is gone. */
+  /** Settles a call exactly once, even if its node crashes. */
   begin(host: Host, then: () => void, lost: () => void): { settle(outcome: () => void): void } {
     const { run } = host;
     let settled = false;

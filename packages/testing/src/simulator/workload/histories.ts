@@ -17,7 +17,7 @@ import type { Command, Value } from './objects.js';
 
 export type Kind = 'register' | 'list' | 'counter';
 
-/** What to tell about one call, whatever its kind. */
+/** Records the outcome of one call, of any kind. */
 export interface Recorded {
   ok(output: Value | boolean): void;
   failed(): void;

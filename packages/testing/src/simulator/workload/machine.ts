@@ -12,8 +12,8 @@ interface Image {
 }
 
 /**
- * The state machine of one run of a node: objects, and a hash over everything that was ever applied, so that two nodes
- * which applied different commands, or in another order, differ for ever.
+ * The state machine of one run of a node: the objects, and a hash of every applied command, so that any divergence is
+ * permanent and detectable.
  */
 export class Machine implements SimulatedMachine {
   protected objects = new Objects();
@@ -22,7 +22,7 @@ export class Machine implements SimulatedMachine {
   chain = 0;
   /** The cluster time of the last entry. */
   protected time = 0;
-  /** A change is under way that takes several steps: nobody may see the half of it. */
+  /** A multi-step change is in progress; no reader may observe it. */
   private isChanging = false;
 
   constructor(
@@ -77,7 +77,7 @@ export class Machine implements SimulatedMachine {
     return result;
   }
 
-  /** The change is made: a state machine that is durable by itself has it on the disk now. */
+  /** Hook after a change, where a persistent state machine writes it to disk. */
   protected keep(_index: number, _command: Command, _result: Value | boolean): void {}
 
   state(): string {
@@ -103,7 +103,7 @@ export class Machine implements SimulatedMachine {
 
   private looked(who: string): void {
     if (!this.isChanging || this.run.dead) return;
-    this.host.world.violate('whole changes', `${who} on ${this.host.id} saw the half of a change`);
+    this.host.world.violate('whole changes', `${who} on ${this.host.id} saw a partial change`);
   }
 
   snapshot(): AsyncIterable<Uint8Array> {

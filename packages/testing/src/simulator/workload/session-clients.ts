@@ -1,20 +1,20 @@
 import type { ApplyResult, RaftError } from '@raft/core';
 import type { Rng } from '../engine/random.js';
-import { checkAnswer } from '../invariants/answers.js';
+import { checkResultStored } from '../invariants/session-results.js';
 import type { Host, World } from '../model.js';
 import type { ClientContext } from './client-context.js';
 import type { Recorded } from './histories.js';
 import type { Command, Value } from './objects.js';
 
 /** Attempts after which a client gives a command up. */
-const mostAttempts = 12;
+const maxAttempts = 12;
 
 interface Client {
   readonly number: number;
-  /** Another one after each that has expired. */
+  /** Replaced whenever the session expires. */
   id: string;
   sequence: number;
-  /** When the last attempt began that was answered: the session was alive since. */
+  /** The start of the last answered attempt. The session was alive at or after that time. */
   heardAt: number;
 }
 
@@ -25,7 +25,7 @@ interface Task {
   readonly command: Command;
   readonly recorded: Recorded;
   attempts: number;
-  /** An attempt had no definite end: the command may be applied, now or later. */
+  /** An attempt had an unknown outcome: the command may be applied, now or later. */
   uncertain: boolean;
   /** The first answer. */
   answer: string | null;
@@ -33,8 +33,8 @@ interface Task {
 }
 
 /**
- * Clients that number their commands and repeat each, on any node, until they know what became of it. However often that
- * is, it is applied once, and every answer is the same (invariant 17).
+ * Clients that number their commands and retry each on any node until they know its outcome. A command must be applied
+ * once, and every attempt must get the same result.
  */
 export class SessionClients {
   private readonly rng: Rng;
@@ -42,7 +42,7 @@ export class SessionClients {
   private sessions = 0;
   /** Sessions that a `ClientSession` has asked to open: that request may come late, and open them again. */
   private readonly opened = new Set<string>();
-  /** Sessions that are known to have ended, and the last number that was given out before. */
+  /** Sessions known to have ended, with the last sequence number used before that. */
   private readonly ended = new Map<string, number>();
 
   constructor(
@@ -113,7 +113,7 @@ export class SessionClients {
       (result) =>
         call.settle(() => {
           const answer = result as ApplyResult<Value | boolean>;
-          checkAnswer(host, answer.index);
+          checkResultStored(host, answer.index);
           this.answered(task, begunAt, answer);
         }),
       (error: RaftError) => call.settle(() => this.failed(task, begunAt, error)),
@@ -153,7 +153,7 @@ export class SessionClients {
     if (client.id === id) client.heardAt = Math.max(client.heardAt, begunAt);
   }
 
-  /** Every answer to one command is the same. Now and then a client asks again although it knows. */
+  /** Every attempt must get the same result. Sometimes a client retries although it already has one. */
   private settled(task: Task, answer: string): void {
     const { world, rng } = this;
     if (task.answer !== null && task.answer !== answer) {
@@ -175,7 +175,7 @@ export class SessionClients {
       case 'RAFT_COMMAND_REJECTED':
         this.heard(task, begunAt);
         if (command.op !== 'refuse')
-          world.violate('results', `command ${command.id} was rejected and is none to reject`);
+          world.violate('results', `command ${command.id} was rejected although it is valid`);
         this.settled(task, JSON.stringify(error.details));
         return;
       case 'RAFT_SESSION_EXPIRED':
@@ -195,14 +195,14 @@ export class SessionClients {
     }
   }
 
-  /** No attempt had another end than a definite refusal: the command is never applied. */
+  /** Every attempt was definitely rejected, so the command must never be applied. */
   private notDone({ command, recorded, then }: Task): void {
     recorded.failed();
     this.world.ledger.failed(command.id);
     then();
   }
 
-  /** What was not known by then stays so; a command that was never on its way is certainly not applied. */
+  /** An unknown outcome stays unknown; a command that was never sent is certainly not applied. */
   private expired(task: Task): void {
     const { world } = this;
     const { client, id, recorded } = task;
@@ -225,16 +225,16 @@ export class SessionClients {
     task.then();
   }
 
-  /** Every third client goes on once more in a session that has lived and ended. Nothing may come of that. */
+  /** Every third client sends one more command in a session that has ended. It must not be applied. */
   private insists({ number, id, heardAt }: Client): boolean {
     return number % 3 === 2 && Number.isFinite(heardAt) && !this.opened.has(id) && !this.ended.has(id);
   }
 
-  /** Later, on whatever node. When time is up, or patience, the outcome stays unknown. */
+  /** Retries later on any node. If time or attempts run out, the outcome stays unknown. */
   private again(task: Task): void {
     const { world, rng } = this;
     world.schedule(rng.scaled(10, 5_000), () => {
-      if (!this.stopped && task.attempts < mostAttempts) {
+      if (!this.stopped && task.attempts < maxAttempts) {
         this.attempt(task);
         return;
       }

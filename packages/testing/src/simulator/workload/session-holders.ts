@@ -7,12 +7,12 @@ import { expectedFailures } from './expected-failures.js';
 import type { Recorded } from './histories.js';
 import type { Command, Value } from './objects.js';
 
-/** Times that a client asks what became of a command before it gives up. */
-const mostQuestions = 5;
+/** How often a client retries to learn a command's outcome. */
+const maxRetries = 5;
 
 interface Holder {
   readonly number: number;
-  /** One for its whole life: it goes on under it also when the session has expired. */
+  /** The client keeps this id for good, even after the session has expired. */
   readonly id: string;
   current: { readonly host: Host; readonly run: Run; readonly session: ClientSession<AnyCommand, unknown> } | null;
 }
@@ -24,8 +24,8 @@ interface Task {
 }
 
 /**
- * Clients that leave the numbering to a `ClientSession` and have several commands under way in it. When its node is gone, and
- * now and then without need, they go on under the same id on another one, and ask there for what was left open.
+ * Clients that use a `ClientSession` with several concurrent commands. When their node is gone, and sometimes at
+ * random, they resume the session on another node and retry the unresolved commands there.
  */
 export class SessionHolders {
   private readonly rng: Rng;
@@ -102,7 +102,7 @@ export class SessionHolders {
     const { code, indeterminate, details } = error;
     world.trace.line('', () => `${holder.id}: #${command.id} ${code}${indeterminate ? ', maybe' : ''}`);
     if (code === 'RAFT_COMMAND_REJECTED') {
-      if (command.op !== 'refuse') world.violate('results', `command ${command.id} was rejected and is none to reject`);
+      if (command.op !== 'refuse') world.violate('results', `command ${command.id} was rejected although it is valid`);
       return;
     }
     const isOver = code === 'RAFT_SESSION_EXPIRED' || code === 'RAFT_SESSION_CONFLICT';
@@ -113,7 +113,7 @@ export class SessionHolders {
       world.coverage.failed++;
       recorded.failed();
       world.ledger.failed(command.id);
-    } else if (typeof details.sequence === 'number' && rng.chance(0.6)) this.ask(task, details.sequence, mostQuestions);
+    } else if (typeof details.sequence === 'number' && rng.chance(0.6)) this.ask(task, details.sequence, maxRetries);
     else recorded.indeterminate();
   }
 

@@ -44,7 +44,7 @@ export function batchCases(test: DefineCase): void {
     assert.deepEqual(await contents(store), ['a=1', 'd=1']);
   });
 
-  test('a set after a deleteRange stays, one before it goes', async ({ store }) => {
+  test('a set after a deleteRange is kept, and one before it is deleted', async ({ store }) => {
     await store.batch([put('a', 'old'), put('b', 'old')]);
     await store.batch([put('c', 'new'), removeRange('a', 'z'), put('b', 'new')]);
     assert.deepEqual(await contents(store), ['b=new']);
@@ -85,7 +85,7 @@ export function batchCases(test: DefineCase): void {
     ['a value that is not bytes', { type: 'set', key: bytes('x'), value: 'text' }],
     ['a range without an end', { type: 'deleteRange', start: bytes('x') }],
   ] as const) {
-    test(`a batch with ${what} at its end is refused whole, and the store goes on`, async ({ store }) => {
+    test(`a batch that ends with ${what} is rejected entirely, and the store keeps working`, async ({ store }) => {
       await store.set(bytes('a'), bytes('1'));
       // Deliberately not what the type says.
       await refusal(store.batch([put('a', '2'), put('b', '2'), remove('a'), wrong as unknown as BatchOp]));

@@ -36,7 +36,7 @@ export function concurrencyCases(test: DefineCase): void {
     assert.deepEqual(await contents(store), ['a=1', 'b=2', 'c=2']);
   });
 
-  test('reads between writes see whole batches', async ({ store }) => {
+  test('reads between writes see only complete batches', async ({ store }) => {
     const operations: Promise<unknown>[] = [];
     const ranges: Promise<string[]>[] = [];
     for (let n = 0; n < 50; n++) {
@@ -50,7 +50,7 @@ export function concurrencyCases(test: DefineCase): void {
     }
   });
 
-  test('a refused batch between others neither stops nor reorders them', async ({ store }) => {
+  test('a rejected batch between others neither stops nor reorders them', async ({ store }) => {
     const before = store.set(bytes('a'), bytes('1'));
     const refused = store.set(new Uint8Array(0), bytes('x'));
     const after = store.set(bytes('a'), bytes('2'));

@@ -10,7 +10,7 @@ import { itWhereAvailable, type TestRunner } from '../runner.js';
 const mebibyte = 1024 * 1024;
 const value = new Uint8Array(64 * 1024).fill(0x5a);
 
-/** Two records to a batch, so that half of one would show. */
+/** Two records per batch, so that a partial batch is visible. */
 function writePair(store: Storage, n: number): Promise<void> {
   return store.batch([set(numbered('n', 2 * n), value), set(numbered('n', 2 * n + 1), value)], { sync: true });
 }
@@ -19,13 +19,13 @@ async function pairsIn(store: Storage): Promise<number> {
   const records = await store.getRange(numbered('n', 0), bytes('o'));
   assert.ok(
     records.every((record) => Buffer.compare(record.value, value) === 0),
-    'a record has other bytes',
+    'a record has the wrong bytes',
   );
   assert.equal(records.length % 2, 0, 'half a batch was written');
   return records.length / 2;
 }
 
-/** Writes until the disk is full. Answers how many pairs were acknowledged, and the error. */
+/** Writes until the disk is full. Returns the number of acknowledged pairs, and the error. */
 async function fill(store: Storage): Promise<{ readonly acknowledged: number; readonly error: RaftError }> {
   for (let acknowledged = 0; acknowledged < 2000; acknowledged++) {
     const written = writePair(store, acknowledged);
@@ -60,7 +60,7 @@ async function fullDisk(open: (directory: string) => Storage): Promise<void> {
         await store.close();
         await store.open();
       } else {
-        assert.equal(await pairsIn(store), acknowledged, 'nothing of the refused batch may be there');
+        assert.equal(await pairsIn(store), acknowledged, 'no part of the rejected batch may be stored');
       }
       await writePair(store, acknowledged);
       assert.equal(await pairsIn(store), acknowledged + 1);
@@ -82,7 +82,7 @@ async function readOnlyDisk(open: (directory: string) => Storage): Promise<void>
     disk.makeReadOnly();
     for (const store of [known, open(join(disk.path, 'new'))]) {
       const { message } = await rejection(store.open(), 'RAFT_STORAGE_UNAVAILABLE');
-      assert.ok(message.includes(disk.path), `the message must name the place: ${message}`);
+      assert.ok(message.includes(disk.path), `the message must name the path: ${message}`);
       await store.close();
     }
   });
@@ -94,29 +94,29 @@ async function fileInTheWay(open: (directory: string) => Storage): Promise<void>
     const file = join(directory, 'file');
     writeFileSync(file, 'not a directory');
     const { message } = await rejection(open(join(file, 'store')).open(), 'RAFT_STORAGE_UNAVAILABLE');
-    assert.ok(message.includes(file), `the message must name the place: ${message}`);
+    assert.ok(message.includes(file), `the message must name the path: ${message}`);
   } finally {
     rmSync(directory, { recursive: true });
   }
 }
 
-/** What a store makes of a disk that does not let it write. */
+/** How a store handles a disk that it cannot write to. */
 export function diskCases(runner: TestRunner, open: (directory: string) => Storage, timeoutMs: number): void {
   const missing = whyNoMount();
   itWhereAvailable(runner, {
-    name: 'a full disk refuses batches whole, loses nothing, and takes more once there is space',
+    name: 'a full disk rejects whole batches, loses nothing, and accepts writes once there is space',
     missing,
     run: () => fullDisk(open),
     timeoutMs,
   });
   itWhereAvailable(runner, {
-    name: 'a read-only disk is refused with a sentence that names the place',
+    name: 'a read-only disk is rejected with a message that names the path',
     missing,
     run: () => readOnlyDisk(open),
     timeoutMs,
   });
   runner.it(
-    'a file in the place of the directory is refused with a sentence that names it',
+    'a file instead of the directory is rejected with a message that names it',
     () => fileInTheWay(open),
     timeoutMs,
   );

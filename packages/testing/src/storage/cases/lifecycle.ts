@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Storage } from '@raft/core';
 import { bytes, contents, type DefineCase, everything, refusal, rejection, set } from '../fixture.js';
 
-/** Every operation of a store that is not open. */
+/** Asserts that a store that is not open rejects every operation. */
 async function assertRefusesAll(store: Storage): Promise<void> {
   await refusal(store.get(bytes('a')));
   await refusal(store.set(bytes('a'), bytes('1')));
@@ -28,7 +28,7 @@ export function lifecycleCases(test: DefineCase): void {
     }
   });
 
-  test('a store can be closed and opened again and again', async ({ store }) => {
+  test('a store can be closed and reopened repeatedly', async ({ store }) => {
     for (let n = 0; n < 10; n++) {
       await store.set(bytes('n'), bytes(String(n)), { sync: true });
       await store.close();
@@ -37,7 +37,7 @@ export function lifecycleCases(test: DefineCase): void {
     }
   });
 
-  test('closing twice, or at the same time, is closing once', async ({ store }) => {
+  test('close is idempotent, also when called concurrently', async ({ store }) => {
     await Promise.all([store.close(), store.close()]);
     await store.close();
     await store.open();
@@ -49,7 +49,7 @@ export function lifecycleCases(test: DefineCase): void {
     await another().close();
   });
 
-  test('every operation of a closed store is refused', async ({ store }) => {
+  test('every operation of a closed store is rejected', async ({ store }) => {
     await store.set(bytes('a'), bytes('1'));
     await store.close();
     await assertRefusesAll(store);
@@ -57,7 +57,7 @@ export function lifecycleCases(test: DefineCase): void {
     assert.deepEqual(await contents(store), ['a=1']);
   });
 
-  test('every operation is refused from the call of close on', async ({ store }) => {
+  test('every operation is rejected as soon as close is called', async ({ store }) => {
     const closing = store.close();
     await assertRefusesAll(store);
     await closing;
@@ -70,14 +70,14 @@ export function lifecycleCases(test: DefineCase): void {
     await assertRefusesAll(store);
   });
 
-  test('an open store cannot be opened, and is none the worse for it', async ({ store }) => {
+  test('opening an open store is rejected and does not affect it', async ({ store }) => {
     await store.set(bytes('a'), bytes('1'));
     await rejection(store.open(), 'RAFT_STORAGE_UNAVAILABLE');
     await store.set(bytes('b'), bytes('2'), { sync: true });
     assert.deepEqual(await contents(store), ['a=1', 'b=2']);
   });
 
-  test('a second store over an open place is refused, and opens once the first is closed', async ({
+  test('a second store on the same location is rejected, and opens once the first is closed', async ({
     store,
     another,
   }) => {
@@ -94,7 +94,7 @@ export function lifecycleCases(test: DefineCase): void {
     }
   });
 
-  test('of two stores opened at the same time one is refused', async ({ store, another }) => {
+  test('of two stores opened at the same time, one is rejected', async ({ store, another }) => {
     await store.close();
     const results = await Promise.allSettled([store.open(), another().open()]);
     assert.deepEqual(results.map(({ status }) => status).sort(), ['fulfilled', 'rejected']);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { BatchOp, Storage } from '@raft/core';
 import { bytes, type DefineCase, everything, hex, randomNumbers } from '../fixture.js';
 
-/** The contract in its simplest form: keys in hex, whose order is that of the bytes. */
+/** The reference model of the contract. Keys are hex strings, which sort like their bytes. */
 class Model {
   readonly #values = new Map<string, string>();
 
@@ -21,10 +21,10 @@ class Model {
 const asHex = async (store: Storage, start: Uint8Array, end: Uint8Array): Promise<string[]> =>
   (await store.getRange(start, end)).map(({ key, value }) => `${hex(key)}=${hex(value)}`);
 
-/** Random batches beside the model. */
+/** Compares random batches with the model. */
 export function modelCases(test: DefineCase): void {
   for (const seed of [1, 2, 3]) {
-    test(`300 random batches leave what the contract says (seed ${seed})`, async ({ store }) => {
+    test(`300 random batches give the same content as the model (seed ${seed})`, async ({ store }) => {
       const random = randomNumbers(seed);
       const key = (): Uint8Array => Uint8Array.from({ length: 1 + (random() % 2) }, () => 0x60 + (random() % 12));
       const randomOp = (): BatchOp => {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { bytes, contents, type DefineCase, everything, set } from '../fixture.js';
 
-/** Who may change which array, and when. */
+/** Buffer ownership: when the caller and the store may modify an array. */
 export function ownershipCases(test: DefineCase): void {
-  test('what was handed in may be changed once the promise has settled', async ({ store }) => {
+  test('arguments may be modified once the promise has settled', async ({ store }) => {
     const key = bytes('key');
     const value = bytes('value');
     const ops = [set(key, value)];
@@ -25,13 +25,13 @@ export function ownershipCases(test: DefineCase): void {
     assert.deepEqual(await contents(store), ['c=1']);
   });
 
-  test('changing what get handed out changes nothing in the store', async ({ store }) => {
+  test('modifying a result of get does not affect the store', async ({ store }) => {
     await store.set(bytes('a'), bytes('value'));
     (await store.get(bytes('a')))?.fill(0);
     assert.deepEqual(await contents(store), ['a=value']);
   });
 
-  test('changing what getRange handed out changes nothing in the store', async ({ store }) => {
+  test('modifying a result of getRange does not affect the store', async ({ store }) => {
     await store.batch([set(bytes('a'), bytes('1')), set(bytes('b'), bytes('2'))]);
     for (const { key, value } of await store.getRange(...everything)) {
       key.fill(0);
@@ -40,7 +40,7 @@ export function ownershipCases(test: DefineCase): void {
     assert.deepEqual(await contents(store), ['a=1', 'b=2']);
   });
 
-  test('what was handed out is not changed by later writes', async ({ store }) => {
+  test('a result is not changed by later writes', async ({ store }) => {
     await store.set(bytes('a'), bytes('first'));
     const value = await store.get(bytes('a'));
     const [pair] = await store.getRange(...everything);

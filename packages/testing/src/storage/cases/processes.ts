@@ -4,7 +4,7 @@ import { bytes, contents, rejection, withStore } from '../fixture.js';
 import type { TestRunner } from '../runner.js';
 import { type ChildScript, defaultTimeoutMs, type StorageSubject } from '../subject.js';
 
-/** A place is open in one process at a time, by a lock that does not outlive its holder. */
+/** Only one process at a time can open a location, and its lock ends with the process. */
 export function processCases<Place>(
   { it }: TestRunner,
   subject: StorageSubject<Place>,
@@ -13,7 +13,7 @@ export function processCases<Place>(
   const timeoutMs = subject.timeoutMs ?? defaultTimeoutMs;
 
   it(
-    'a store that is open here is refused to another process',
+    'another process cannot open a store that is open here',
     () =>
       withStore(subject, async ({ store, place }) => {
         await store.set(bytes('a'), bytes('1'), { sync: true });
@@ -30,7 +30,7 @@ export function processCases<Place>(
   );
 
   it(
-    'a store that is open in another process is refused here until that one is killed',
+    'a store that is open in another process cannot be opened until that process is killed',
     () =>
       withStore(subject, async ({ store, place }) => {
         await store.close();

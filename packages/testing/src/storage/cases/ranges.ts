@@ -23,7 +23,7 @@ export function rangeCases(test: DefineCase): void {
     assert.deepEqual(shown(await store.getRange(new Uint8Array(0), bytes('b'))), ['a=1']);
   });
 
-  test('an empty start needs no memory behind it, to read or to remove', async ({ store }) => {
+  test('an empty start without backing memory works for reading and deleting', async ({ store }) => {
     await fill(store);
     await store.batch([{ type: 'deleteRange', start: unbacked(), end: bytes('b') }]);
     assert.equal(await store.get(bytes('a')), undefined);
@@ -52,7 +52,7 @@ export function rangeCases(test: DefineCase): void {
     assert.deepEqual(shown(await store.getRange(bytes('b'), bytes('z'), { limit: 2 })), ['b=2', 'c=3']);
   });
 
-  test('a limit above what is there changes nothing', async ({ store }) => {
+  test('a limit above the number of keys has no effect', async ({ store }) => {
     await fill(store);
     assert.equal((await store.getRange(...everything, { limit: 1_000_000 })).length, 5);
   });
@@ -68,12 +68,12 @@ export function rangeCases(test: DefineCase): void {
     assert.deepEqual(shown(lastTwo), ['d=4', 'c=3']);
   });
 
-  test('a range over a prefix gives what has the prefix', async ({ store }) => {
+  test('a range over a prefix returns the keys with that prefix', async ({ store }) => {
     await store.batch(['lo', 'log', 'log1', 'log\u{ff}', 'loh', 'm'].map((key) => set(bytes(key))));
     assert.deepEqual(keysOf(await store.getRange(bytes('log'), bytes('loh'))), ['6c6f67', '6c6f6731', '6c6f67c3bf']);
   });
 
-  test('a range of 10,000 pairs comes whole and in order', async ({ store }) => {
+  test('a range of 10,000 pairs is complete and in order', async ({ store }) => {
     const count = 10_000;
     await store.batch(Array.from({ length: count }, (_, n) => set(numbered('n', n), bytes(String(n)))));
     const pairs = await store.getRange(numbered('n', 0), numbered('n', count));

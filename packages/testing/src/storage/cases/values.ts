@@ -34,7 +34,7 @@ export function valueCases(test: DefineCase): void {
     assert.deepEqual(await contents(store), ['a=', 'b=']);
   });
 
-  test('an empty value needs no memory behind it', async ({ store }) => {
+  test('an empty value without backing memory is stored', async ({ store }) => {
     // Beside a large value, because a store may pack small ones together.
     await store.batch([set(bytes('a'), unbacked()), set(bytes('b'), new Uint8Array(65_536))]);
     assertSameBytes(await store.get(bytes('a')), new Uint8Array(0), 'a');

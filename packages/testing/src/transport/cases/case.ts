@@ -1,7 +1,7 @@
 import type { Need } from '../fixture.js';
 import type { TestCluster } from '../test-cluster.js';
 
-/** One promise of the contract, and the test that a transport keeps it. */
+/** One guarantee of the contract, and its test. */
 export interface Case {
   readonly name: string;
   /** Left out for a transport without one of these. */

@@ -8,7 +8,7 @@ import type { Case } from './case.js';
 
 const lanes: readonly Lane[] = ['control', 'log', 'snapshot'];
 
-/** Twice the default `electionTimeoutMaxMs`: by then a cluster is to take writes again. */
+/** Twice the default `electionTimeoutMaxMs`: a cluster must accept writes again within this time. */
 const recoveryMs = 4_000;
 
 const messageIn: Readonly<Record<Lane, (round: number) => Message>> = {

@@ -5,7 +5,7 @@ import type { Case } from './case.js';
 
 export const deliveryCases: readonly Case[] = [
   {
-    name: 'delivers every type of message exactly as it was',
+    name: 'delivers every type of message unchanged',
     async run(cluster) {
       const [a, b] = await cluster.pair();
       const sent = Object.values(sampleMessages);
@@ -16,7 +16,7 @@ export const deliveryCases: readonly Case[] = [
     },
   },
   {
-    name: 'says who sent a message',
+    name: 'identifies the sender of a message',
     async run(cluster) {
       const [a, b] = await cluster.pair();
       a.transport.send('b', heartbeat(1));

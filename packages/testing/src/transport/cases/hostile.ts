@@ -13,16 +13,16 @@ const mebibyte = 1024 * 1024;
 async function dial(node: TestNode): Promise<Socket> {
   const { address, port } = node.transport.address();
   const socket = connect({ host: address, port });
-  // The node may hang up while bytes are still on their way.
+  // The node may close the connection while bytes are in flight.
   socket.on('error', () => socket.destroy());
   await once(socket, 'connect');
   return socket.resume();
 }
 
-/** How long somebody who has said everything waits for the other side to hang up. */
+/** How long a client waits for the node to close the connection after it has sent everything. */
 const patienceMs = 200;
 
-/** Says `bytes` to a node, and that there is nothing more to come. Resolves once the connection is closed. */
+/** Sends `bytes` to a node and ends the stream. Resolves once the connection is closed. */
 async function say(bytes: Buffer, node: TestNode): Promise<void> {
   const socket = await dial(node);
   const closed = new Promise((resolve) => socket.once('close', resolve));
@@ -30,7 +30,7 @@ async function say(bytes: Buffer, node: TestNode): Promise<void> {
   await closed;
 }
 
-/** What a node says to another one in a healthy conversation, as bytes. */
+/** Records the bytes of a healthy connection between two nodes. */
 async function conversation(cluster: TestCluster): Promise<Buffer> {
   const { a, b, proxy } = await cluster.pairWithProxy();
   for (const message of Object.values(sampleMessages)) await a.sendUntilReceived(b, message);
@@ -39,7 +39,7 @@ async function conversation(cluster: TestCluster): Promise<Buffer> {
   return recorded;
 }
 
-/** The ways in which a stream of bytes goes wrong. */
+/** Ways to corrupt a byte stream. */
 const damages: readonly ((bytes: Buffer) => Buffer)[] = [
   // Bits that flip.
   (bytes) => {
@@ -51,7 +51,7 @@ const damages: readonly ((bytes: Buffer) => Buffer)[] = [
   (bytes) => bytes.subarray(0, randomInt(bytes.length)),
   // The beginning is missing.
   (bytes) => bytes.subarray(randomInt(bytes.length)),
-  // Something is said twice.
+  // A part is repeated.
   (bytes) => {
     const from = randomInt(bytes.length);
     const until = from + randomInt(bytes.length - from);
@@ -72,7 +72,7 @@ const damages: readonly ((bytes: Buffer) => Buffer)[] = [
 
 export const hostileCases: readonly Case[] = [
   {
-    name: 'hangs up on bytes that make no sense, and goes on with its peers',
+    name: 'closes a connection that sends garbage, and keeps serving its peers',
     needs: ['tcp'],
     async run(cluster) {
       const [a, b] = await cluster.pair();
@@ -83,7 +83,7 @@ export const hostileCases: readonly Case[] = [
     },
   },
   {
-    name: 'survives damaged copies of what its peers say',
+    name: "survives corrupt copies of its peers' traffic",
     needs: ['tcp'],
     async run(cluster) {
       const bytes = await conversation(cluster);
@@ -92,14 +92,14 @@ export const hostileCases: readonly Case[] = [
       for (let round = 0; round < 10 * cluster.effort; round++) {
         await Promise.all(damages.map((damage) => say(damage(bytes), node)));
       }
-      assert.ok(bytesInUse() - before < 32 * mebibyte, 'what strangers have said is still in memory');
+      assert.ok(bytesInUse() - before < 32 * mebibyte, 'data from unidentified clients is still in memory');
       const peer = await cluster.start('c');
       peer.knows(node);
       await peer.sendUntilReceived(node, heartbeat(1));
     },
   },
   {
-    name: 'hangs up on those who say nothing, or stop in the middle',
+    name: 'closes connections that are silent or stop midway',
     needs: ['tcp'],
     async run(cluster) {
       const bytes = await conversation(cluster);
@@ -111,7 +111,7 @@ export const hostileCases: readonly Case[] = [
     },
   },
   {
-    name: 'stays available for its peers while strangers keep it busy with connections',
+    name: 'stays available to its peers during a connection flood',
     needs: ['tcp'],
     async run(cluster) {
       const [a, b] = await cluster.pair();
@@ -119,7 +119,7 @@ export const hostileCases: readonly Case[] = [
       const strangers = await Promise.all(Array.from({ length: 100 * cluster.effort }, () => dial(b)));
       await a.sendUntilReceived(b, heartbeat(1));
       for (const stranger of strangers) stranger.write(randomBytes(10));
-      assert.ok(bytesInUse() - before < 32 * mebibyte, 'strangers take too much memory');
+      assert.ok(bytesInUse() - before < 32 * mebibyte, 'unidentified connections take too much memory');
       await a.sendUntilReceived(b, heartbeat(2));
       for (const stranger of strangers) stranger.destroy();
     },

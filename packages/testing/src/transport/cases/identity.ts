@@ -3,7 +3,7 @@ import { heartbeat } from '../messages.js';
 import type { TestNode } from '../test-node.js';
 import type { Case } from './case.js';
 
-/** Whatever `sender` says to the address of `receiver` is lost, and `receiver` hears nothing. */
+/** Asserts that messages from `sender` to the address of `receiver` are reported lost and never delivered. */
 async function isRefused(sender: TestNode, targetId: string, receiver: TestNode): Promise<void> {
   sender.transport.addPeer({ id: targetId, ...receiver.transport.address() });
   sender.transport.send(targetId, heartbeat(1));
@@ -18,7 +18,7 @@ async function isRefused(sender: TestNode, targetId: string, receiver: TestNode)
 
 export const identityCases: readonly Case[] = [
   {
-    name: 'refuses a node of another cluster',
+    name: 'rejects a node of another cluster',
     needs: ['handshake'],
     async run(cluster) {
       const stranger = await cluster.start('a', { clusterId: 'another' });
@@ -27,7 +27,7 @@ export const identityCases: readonly Case[] = [
     },
   },
   {
-    name: 'refuses a node that looks for another one at this address',
+    name: 'rejects a node that expects another node at this address',
     needs: ['handshake'],
     async run(cluster) {
       const a = await cluster.start('a');
@@ -36,7 +36,7 @@ export const identityCases: readonly Case[] = [
     },
   },
   {
-    name: 'refuses a node that bears its own id',
+    name: 'rejects a node with its own id',
     needs: ['ownIdRefused'],
     async run(cluster) {
       const twin = await cluster.start('b', { incarnation: 'other data' });
@@ -45,7 +45,7 @@ export const identityCases: readonly Case[] = [
     },
   },
   {
-    name: 'goes on with its own cluster while it refuses others',
+    name: 'keeps serving its own cluster while it rejects others',
     needs: ['handshake'],
     async run(cluster) {
       const [a, b] = await cluster.pair();

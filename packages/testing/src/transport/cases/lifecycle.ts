@@ -4,7 +4,7 @@ import type { Case } from './case.js';
 
 export const lifecycleCases: readonly Case[] = [
   {
-    name: 'knows its address once it was started, also when any port was asked for',
+    name: 'knows its address after the start, also with port 0',
     async run(cluster) {
       const a = await cluster.start('a');
       const b = await cluster.start('b');
@@ -15,7 +15,7 @@ export const lifecycleCases: readonly Case[] = [
     },
   },
   {
-    name: 'takes peers before it is started',
+    name: 'accepts peers before it is started',
     async run(cluster) {
       const b = await cluster.start('b');
       const a = cluster.make('a');
@@ -51,7 +51,7 @@ export const lifecycleCases: readonly Case[] = [
     },
   },
   {
-    name: 'stops more than once, and calls nothing afterwards',
+    name: 'can be stopped twice, and makes no callbacks afterwards',
     async run(cluster) {
       const [a, b] = await cluster.pair();
       await a.sendUntilReceived(b, heartbeat(1));

@@ -5,7 +5,7 @@ import type { Case } from './case.js';
 
 export const limitCases: readonly Case[] = [
   {
-    name: 'learns the limits of a peer from a handshake in either direction, and keeps the latest while it is away',
+    name: 'learns the limits of a peer from a handshake in either direction, and keeps the latest while it is down',
     needs: ['handshake', 'messageLimit'],
     async run(cluster) {
       const a = await cluster.start('a');

@@ -13,7 +13,7 @@ export const pressureCases: readonly Case[] = [
     async run(cluster) {
       const { a, b, proxy } = await cluster.pairWithProxy();
       await a.sendUntilReceived(b, heartbeat(1));
-      // Connections of other lanes than control are made from here on, and read nothing.
+      // From here on, new connections (those of the other lanes) are not read.
       proxy.stallNew();
       for (let i = 0; i < 20; i++) a.transport.send('b', snapshotChunk(i, maxMessageBytes - 2_048));
       await a.sendUntilReceived(b, heartbeat(2));

@@ -14,7 +14,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'reports a peer that nobody answers for, and never throws',
+    name: 'reports an unreachable peer, and never throws',
     async run(cluster) {
       const a = await cluster.start('a');
       const b = await cluster.start('b');
@@ -26,7 +26,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'reports a peer that it has no address of, and not from within send',
+    name: 'reports a peer with an unknown address, but not from within send',
     async run(cluster) {
       const a = await cluster.start('a');
       a.transport.send('nobody', heartbeat(1));
@@ -35,7 +35,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'reports an address that is none, and finds the peer at the next one',
+    name: 'reports an invalid address, and reaches the peer once it is corrected',
     async run(cluster) {
       const a = await cluster.start('a');
       const b = await cluster.start('b');
@@ -59,7 +59,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'notices a peer that vanished without a word, and finds another way',
+    name: 'detects a silently dead connection, and reconnects',
     needs: ['tcp'],
     async run(cluster) {
       const { a, b, proxy } = await cluster.pairWithProxy();
@@ -70,7 +70,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'finds a peer again that was restarted',
+    name: 'reconnects to a restarted peer',
     async run(cluster) {
       const [a, b] = await cluster.pair();
       await a.sendUntilReceived(b, heartbeat(1));
@@ -96,7 +96,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'answers a peer of unknown address where that peer says it can be dialled',
+    name: 'responds to a peer without a configured address at its advertised address',
     async run(cluster) {
       const a = await cluster.start('a');
       const b = await cluster.start('b');

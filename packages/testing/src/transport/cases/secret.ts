@@ -6,7 +6,7 @@ const clusterSecret = 'correct horse battery staple';
 
 export const secretCases: readonly Case[] = [
   {
-    name: 'lets nodes talk that know the same one',
+    name: 'connects nodes with the same secret',
     needs: ['clusterSecret'],
     async run(cluster) {
       const [a, b] = await cluster.pair({ clusterSecret });
@@ -21,7 +21,7 @@ export const secretCases: readonly Case[] = [
     ] as const
   ).map(
     ([which, secret]): Case => ({
-      name: `keeps a node that knows ${which} from speaking and from hearing`,
+      name: `exchanges no messages with a node that knows ${which}`,
       needs: ['clusterSecret'],
       async run(cluster) {
         const [a, b] = await cluster.pair({ clusterSecret });

@@ -13,7 +13,7 @@ async function startWith(cluster: TestCluster, nodeId: string, credentials: TlsC
   return cluster.start(nodeId, {}, { tls: { credentials } });
 }
 
-/** `a` says something to `b` again and again, until it is told that this is in vain. */
+/** Sends from `a` to `b` repeatedly until `a` reports the loss. */
 async function isNotHeard(a: TestNode, b: TestNode, at = b.transport.address()): Promise<void> {
   a.knows(b, at);
   for (let round = 1; round <= 3; round++) {
@@ -25,7 +25,7 @@ async function isNotHeard(a: TestNode, b: TestNode, at = b.transport.address()):
   assert.ok(a.reachability.every(({ reachable }) => !reachable));
 }
 
-/** What a program writes when it is told nothing. */
+/** A program's output when it gets no input. */
 async function output(program: string, options: readonly string[]): Promise<string> {
   const child = execFile(program, options);
   child.stdin?.end();
@@ -56,7 +56,7 @@ const renewalMs = 5_000;
 
 export const tlsCases: readonly Case[] = [
   {
-    name: 'lets nodes talk whose certificates bear their ids',
+    name: 'connects nodes whose certificates have their ids',
     needs: ['certificates'],
     async run(cluster) {
       const { trusted } = await cluster.certificates();
@@ -79,18 +79,18 @@ export const tlsCases: readonly Case[] = [
     ])[]
   ).map(
     ([which, choose]): Case => ({
-      name: `hears nothing from a node with a certificate ${which}, and says why`,
+      name: `rejects a node with a certificate ${which}, and logs why`,
       needs: ['certificates'],
       async run(cluster) {
         const all = await cluster.certificates();
         const b = await startWith(cluster, 'b', all.trusted.b!);
         await isNotHeard(await startWith(cluster, 'a', choose(all)), b);
-        assert.notEqual(cluster.logger.at('warn').length, 0, 'nobody can find out why');
+        assert.notEqual(cluster.logger.at('warn').length, 0, 'the reason was not logged');
       },
     }),
   ),
   {
-    name: 'hears nothing from a node without a certificate',
+    name: 'rejects a node without a certificate',
     needs: ['certificates', 'tcp'],
     async run(cluster) {
       const { trusted } = await cluster.certificates();
@@ -102,7 +102,7 @@ export const tlsCases: readonly Case[] = [
     },
   },
   {
-    name: 'says nothing to a node that shows the certificate of another one',
+    name: 'sends nothing to a node that presents the certificate of another one',
     needs: ['certificates'],
     async run(cluster) {
       const { trusted } = await cluster.certificates();
@@ -110,7 +110,7 @@ export const tlsCases: readonly Case[] = [
     },
   },
   {
-    name: 'speaks TLS 1.2 and 1.3 and nothing older, and asks for a certificate, as openssl sees it',
+    name: 'supports only TLS 1.2 and 1.3 and requests a certificate, according to openssl',
     needs: ['certificates', 'tcp'],
     missing: () => (spawnSync('openssl', ['version']).status === 0 ? undefined : 'openssl is not installed'),
     async run(cluster) {
@@ -127,7 +127,7 @@ export const tlsCases: readonly Case[] = [
     },
   },
   {
-    name: 'wants to see the certificate again of somebody who was there before',
+    name: 'requires the certificate again from a returning client',
     needs: ['certificates', 'tcp'],
     async run(cluster) {
       const { trusted } = await cluster.certificates();
@@ -146,7 +146,7 @@ export const tlsCases: readonly Case[] = [
     },
   },
   {
-    name: 'goes over to new certificates without losing a message or a connection',
+    name: 'rotates certificates without losing a message or a connection',
     needs: ['certificates'],
     async run(cluster) {
       const { trusted } = await cluster.certificates();
@@ -161,7 +161,7 @@ export const tlsCases: readonly Case[] = [
       const renewed = () => cluster.logger.at('info').filter((line) => /renewed its connection/.test(line)).length;
       credentials.change({ ...trusted.a! });
       let round = 0;
-      // Whoever speaks of it in other words, or goes over in another way, is given some time for it.
+      // A transport that logs the renewal differently, or rotates in another way, gets a fixed time instead.
       const end = performance.now() + renewalMs;
       while (renewed() < 2 && performance.now() < end) {
         a.transport.send('b', heartbeat(++round));

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 const tickMs = 10;
 
 /**
- * Milliseconds for which a process has had a processor: a busy machine makes it slower, not older. Where the system does
- * not tell, those of the clock.
+ * The CPU time of a process in milliseconds, which a busy machine does not inflate. Falls back to elapsed time where
+ * `/proc` is missing.
  */
-export function computedMs(pid: number): number {
+export function cpuTimeMs(pid: number): number {
   try {
     // The name in parentheses may hold anything; user and system time are the 12th and 13th field after it.
     const fields = readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ').at(-1)!.split(' ');

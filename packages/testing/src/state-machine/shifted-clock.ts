@@ -1,6 +1,6 @@
 const shiftMs = 36 * 3_600_000;
 
-/** `Date`, but it is another time: dates are the same dates, and those that were made before are dates too. */
+/** A `Date` class with a shifted current time. Explicit dates and `instanceof` work as before. */
 function shifted(present: DateConstructor): DateConstructor {
   const now = (): number => present.now() + shiftMs;
   return new Proxy(present, {
@@ -10,10 +10,10 @@ function shifted(present: DateConstructor): DateConstructor {
   });
 }
 
-/** Runs something while the clock of the machine says another time, as it may on another member. */
-export function atAnotherTime<T>(run: () => Promise<T>): Promise<T>;
-export function atAnotherTime<T>(run: () => T): T;
-export function atAnotherTime<T>(run: () => T | Promise<T>): T | Promise<T> {
+/** Runs a function with a shifted wall clock, as on another member. */
+export function withShiftedClock<T>(run: () => Promise<T>): Promise<T>;
+export function withShiftedClock<T>(run: () => T): T;
+export function withShiftedClock<T>(run: () => T | Promise<T>): T | Promise<T> {
   const present = globalThis.Date;
   const back = (): void => {
     globalThis.Date = present;

@@ -3,30 +3,30 @@ import { type BlockRecord, formationOf, incarnationOf, type SnapshotRecord } fro
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host, HostChecks } from '../model.js';
 import type { Run, SimulatedMachine } from '../run.js';
-import { DeliveryWatch } from './deliveries.js';
-import { HeartbeatWatch } from './heartbeats.js';
-import { checkPromise } from './promises.js';
-import { StateWatch } from './state.js';
+import { DeliveryChecker } from './deliveries.js';
+import { checkDurableBeforeSend } from './durable-before-send.js';
+import { HeartbeatChecker } from './heartbeats.js';
+import { StateChecker } from './state.js';
 
-/** The record of the founding members that a node has accepted. */
+/** The key of the initial members that a node has accepted. */
 const formationKey = 'f';
 
-/** Everything that one machine does, on its way to the invariants. */
-export class HostWatch implements HostChecks {
+/** Passes everything that one host does to the invariants. */
+export class HostChecker implements HostChecks {
   /** By term and incarnation. */
   private readonly votes = new Map<number, Map<string, string>>();
-  readonly deliveries: DeliveryWatch;
-  /** The life and term in which the node was last asked for its vote. */
+  readonly deliveries: DeliveryChecker;
+  /** The run and term in which the node's vote was last checked. */
   private remembered: { readonly run: Run; readonly term: number } | null = null;
-  /** Entries that the node has given up and may still have on its disk, and what was committed then. */
+  /** Truncated entries that may still be on disk, and the commit index at that time. */
   private givenUp: { readonly run: Run; readonly from: number; readonly committed: number; removedAt: number }[] = [];
-  private readonly state: StateWatch;
-  private readonly heartbeats: HeartbeatWatch;
+  private readonly state: StateChecker;
+  private readonly heartbeats: HeartbeatChecker;
 
   constructor(private readonly host: Host) {
-    this.deliveries = new DeliveryWatch(host);
-    this.state = new StateWatch(host);
-    this.heartbeats = new HeartbeatWatch(host);
+    this.deliveries = new DeliveryChecker(host);
+    this.state = new StateChecker(host);
+    this.heartbeats = new HeartbeatChecker(host);
   }
 
   check(run: Run): void {
@@ -50,19 +50,19 @@ export class HostWatch implements HostChecks {
   sending(run: Run, to: string, message: Message): void {
     if (message.type === 'heartbeatRequest') this.heartbeats.sending(run, message);
     this.deliveries.sending(run, to, message);
-    checkPromise(this.host, to, message);
+    checkDurableBeforeSend(this.host, to, message);
   }
 
-  /** Data that were replaced behind the node's back never take part (docs/internals/identity.md). */
+  /** A node whose storage was replaced must never be admitted (docs/internals/identity.md). */
   private checkAdmission(): void {
     const { id, harm, world } = this.host;
     if (harm !== 'wiped' && harm !== 'copied') return;
-    // Without a vote it has promised nothing, and may be taken in anew.
+    // A non-voter has no votes to lose, and may be readmitted as a learner.
     if (!this.isCounted()) this.host.harm = 'replaced';
     else world.violate('old data are refused', `${id} takes part although its storage was ${harm}`);
   }
 
-  /** Whoever takes part still knows how it has voted, or is somebody else by now. */
+  /** An admitted node must still have its vote, or else have a new incarnation. */
   private checkMemory(run: Run, { term, vote }: ReplicaView): void {
     if (this.remembered?.run === run && this.remembered.term === term) return;
     this.remembered = { run, term };
@@ -118,7 +118,7 @@ export class HostWatch implements HostChecks {
     const { ledger } = world;
     ledger.state(id, index, run.machine.chain, 'applied');
     ledger.command(id, command, index);
-    // It has appended the entry itself, and nothing can be lost between it and its caller.
+    // The node appended the entry itself, so no response to its caller can be lost.
     if (ledger.leaderOf(ledger.termCommittedAt(index) ?? 0) === id) run.appliedOwn.set(command, world.now);
   }
 
@@ -140,9 +140,9 @@ export class HostWatch implements HostChecks {
 
   removed(index: number, term: number): void {
     const { ledger } = this.host.world;
-    // What follows a damaged record is replaced by what the leader sends.
+    // The leader replaces the entries after a corrupt record.
     if (this.host.harm !== null || ledger.termCommittedAt(index) !== term) return;
-    // Nobody counted on an entry that was given up before it was committed: one write may remove it then.
+    // An entry truncated before it was committed counted towards no quorum, so a write may remove it.
     const { run, world } = this.host;
     this.givenUp = this.givenUp.filter((one) => one.run === run && one.removedAt >= world.now);
     const known = this.givenUp.find(({ from, committed }) => from <= index && index > committed);
@@ -157,7 +157,7 @@ export class HostWatch implements HostChecks {
   }
 
   gap(message: string): void {
-    // What was damaged is missing until it is written again.
+    // Corrupt entries are missing until they are repaired.
     if (this.host.harm !== null) return;
     this.host.world.violate('no gap', `on the disk of ${this.host.id}, ${message}`);
   }

@@ -6,23 +6,20 @@ interface SessionTable {
 }
 
 /**
- * A state machine that is durable by itself is not asked again after a restart: what a command of a session came to is on
- * the disk before its client is told, until a snapshot has it.
+ * A persistent state machine does not replay commands after a restart. So a session command's result must be on disk
+ * before the client gets it, and stay there until a snapshot covers it.
  */
-export function checkAnswer(host: Host, index: number): void {
+export function checkResultStored(host: Host, index: number): void {
   const { disk, run, wasHarmed, id, world } = host;
   if (run!.machine.lastApplied === undefined || wasHarmed) return;
   if (index <= (disk.durableLog.snapshot?.index ?? 0) || disk.durably(outcomeKey(index)) !== undefined) return;
-  world.violate(
-    'answers are kept',
-    `${id} has told what entry ${index} came to, and would not know it after a restart`,
-  );
+  world.violate('answers are kept', `${id} returned the result of entry ${index}, but would lose it in a restart`);
 }
 
-/** Every answer that a client may still ask for. */
-export function checkAnswers(host: Host): void {
+/** Checks every result that a client may still request. */
+export function checkResultsStored(host: Host): void {
   const { sessions } = JSON.parse(inspect(host.run!.node)!.sessions.serialize()) as SessionTable;
-  for (const { outcomes } of sessions) for (const [, { index }] of outcomes) checkAnswer(host, index);
+  for (const { outcomes } of sessions) for (const [, { index }] of outcomes) checkResultStored(host, index);
 }
 
 function outcomeKey(index: number): string {

@@ -1,19 +1,19 @@
 import type { Message, VoteRequest } from '@raft/core';
 import { blockOf } from '../disk/records.js';
 import { inspect } from '../engine/inspect.js';
-import { missingOf } from '../harm.js';
+import { missingOf } from '../fault-budget.js';
 import type { Host } from '../model.js';
 
 type Fail = (what: string) => void;
 
-/** Compares a message with the durable records of its sender as it leaves: what it promises is on the disk already. */
-export function checkPromise(host: Host, to: string, message: Message): void {
+/** Checks an outgoing message against its sender's durable records: what it acknowledges must already be on disk. */
+export function checkDurableBeforeSend(host: Host, to: string, message: Message): void {
   const fail = (what: string): void => {
     host.world.violate('durable before sent', `${host.id} sent a ${message.type} to ${to}, but ${what}`);
   };
   switch (message.type) {
     case 'voteRequest':
-      checkMayStand(host, message);
+      checkMayCampaign(host, message);
       if (!message.preVote) checkCandidacy(host, message, fail);
       return;
     case 'voteResponse':
@@ -51,16 +51,16 @@ function checkTerm(host: Host, term: number, fail: Fail): void {
   if (durable < term) fail(`its durable term is ${durable}, not ${term}`);
 }
 
-/** Learners have no vote and do not lead; one that is being demoted may still have to finish that. */
-function checkMayStand(host: Host, { preVote, term }: VoteRequest): void {
+/** Learners do not vote or campaign, except one whose demotion is not yet committed. */
+function checkMayCampaign(host: Host, { preVote, term }: VoteRequest): void {
   const { id, run, world } = host;
   const { log, commit, role, term: own } = inspect(run!.node)!.replica;
   const isStanding = preVote || (role === 'candidate' && own === term);
   if (isStanding && missingOf(host, log) !== null)
-    world.violate('damage is noticed', `${id} stands, and its log lacks what it has promised to keep`);
+    world.violate('damage is noticed', `${id} campaigns although its log lacks acknowledged entries`);
   const { learners, voters, oldVoters } = log.configuration;
   const isLearner = learners.includes(id) && !voters.includes(id) && oldVoters?.includes(id) !== true;
-  if (isLearner && log.configurationIndex <= commit) world.violate('voters lead', `${id} stands, and is a learner`);
+  if (isLearner && log.configurationIndex <= commit) world.violate('voters lead', `${id} campaigns as a learner`);
 }
 
 function checkCandidacy(host: Host, message: { term: number; lastIndex: number; lastTerm: number }, fail: Fail): void {
@@ -68,11 +68,11 @@ function checkCandidacy(host: Host, message: { term: number; lastIndex: number; 
   const { hardState, lastIndex, lastTerm } = host.disk.durableLog;
   if (hardState.term === message.term && hardState.vote !== host.id) fail('its vote for itself is not durable');
   const replica = inspect(host.run!.node)?.replica;
-  // One that follows a leader of the term already may have a longer log; nobody can be elected by this any more.
-  const stillStands = replica?.role === 'candidate' && replica.term === message.term;
-  // What rotted since may still be in memory.
+  // A node that already follows this term's leader may have a longer log, but its request can no longer win.
+  const stillCampaigns = replica?.role === 'candidate' && replica.term === message.term;
+  // A record corrupted since then may still be in memory.
   if (host.harm !== null && host.holds(message.lastIndex, message.lastTerm)) return;
-  if (stillStands && (lastIndex !== message.lastIndex || lastTerm !== message.lastTerm)) {
+  if (stillCampaigns && (lastIndex !== message.lastIndex || lastTerm !== message.lastTerm)) {
     fail(`its durable log ends at ${lastIndex}/${lastTerm}, not ${message.lastIndex}/${message.lastTerm}`);
   }
 }

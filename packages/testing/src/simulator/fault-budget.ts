@@ -9,24 +9,30 @@ export function promisedBy(disk: Host['disk']): Promised {
   return { lastIndex, lastTerm, incarnation: incarnationOf(disk.durably('i')) };
 }
 
-/** What the node had promised to keep, while a part of it is missing. Under another incarnation nobody counts on it. */
+/**
+ * The log end that the node had acknowledged, while part of that log is missing. It no longer counts under a new
+ * incarnation.
+ */
 export function missingOf({ promised, disk }: Host, log: Pick<LogImage, 'lastIndex' | 'lastTerm'>): Promised | null {
   if (promised === null || log.lastTerm > promised.lastTerm) return null;
   if (log.lastTerm === promised.lastTerm && log.lastIndex >= promised.lastIndex) return null;
   return incarnationOf(disk.durably('i')) === promised.incarnation ? promised : null;
 }
 
-/** The node takes part again, and its disk has everything that is committed: it may be counted on, and be harmed again. */
+/**
+ * Whether the node participates again and has every committed entry on disk. It then counts as intact, and may be
+ * harmed again.
+ */
 export function isHealed(host: Host): boolean {
   const { ledger, leader } = host.world;
   if (!host.isUp || leader === null) return false;
   const { replica } = inspect(host.run!.node)!;
   const { term, log } = inspect(leader.run!.node)!.replica;
-  // One that was replaced and does not know it may not know who was removed either.
+  // A deposed leader may not know of a removal yet.
   if (term < ledger.newestTerm) return false;
   const { members, voters, oldVoters } = log.configuration;
   const member = members.find(({ id }) => id === host.id);
-  // A learner that nobody has asked to promote stays one.
+  // A learner stays one unless its promotion was requested.
   const isSettled = voters.includes(host.id) || (member !== undefined && member.promote !== true);
   const takesPart = replica.admitted && replica.log.isWhole && oldVoters === null && isSettled;
   const { rotten } = host;
@@ -42,8 +48,8 @@ export function hasIntactQuorum(world: World, { voters, oldVoters }: Configurati
 }
 
 /**
- * Whether the cluster may have stopped serving for good. A change of the membership can bring that about after the storage was
- * harmed within the budget: by removing intact voters.
+ * Whether the cluster may be permanently unavailable. Even within the budget, a later membership change can cause that
+ * by removing intact voters.
  */
 export function isBeyondBudget(world: World): boolean {
   const { plan, ledger, hosts } = world;

@@ -13,18 +13,20 @@ function recordValue(n: number): Uint8Array {
   return Uint8Array.from({ length: 6000 + n * 100 }, () => random() % 256);
 }
 
-/** Rejections are reports, as long as they say what they are. */
+/** A rejection counts as a report if it is a fatal `RaftError`. */
 async function reported<T>(operation: Promise<T>, reports: RaftError[]): Promise<T | undefined> {
   try {
     return await operation;
   } catch (error) {
-    assert.ok(error instanceof RaftError && error.fatal, `damage must be reported as a fatal RaftError: ${error}`);
+    assert.ok(error instanceof RaftError && error.fatal, `corruption must be reported as a fatal RaftError: ${error}`);
     reports.push(error);
     return undefined;
   }
 }
 
-/** Reads every record in both ways. A report excuses a missing record; nothing excuses a wrong one. */
+/**
+ * Reads every record with `get` and `getRange`. A record may be missing only after a report, and may never be wrong.
+ */
 async function readAll(store: Storage, expected: ReadonlyMap<string, string>): Promise<void> {
   const reports: RaftError[] = [];
   if (
@@ -37,12 +39,18 @@ async function readAll(store: Storage, expected: ReadonlyMap<string, string>): P
   try {
     const pairs = (await reported(store.getRange(...everything), reports)) ?? [];
     for (const { key, value } of pairs) {
-      assert.ok(expected.get(hex(key)) === hex(value), `getRange invented the record ${hex(key)}`);
+      assert.ok(
+        expected.get(hex(key)) === hex(value),
+        `getRange returned a record that was never written: ${hex(key)}`,
+      );
     }
     for (let n = 0; n < records; n++) {
       const value = await reported(store.get(numbered('n', n)), reports);
       if (value !== undefined)
-        assert.ok(expected.get(hex(numbered('n', n))) === hex(value), `get invented record ${n}`);
+        assert.ok(
+          expected.get(hex(numbered('n', n))) === hex(value),
+          `get returned a value that was never written for record ${n}`,
+        );
       else assert.ok(reports.length > 0, `record ${n} is gone without a report`);
     }
     assert.ok(pairs.length === records || reports.length > 0, 'records are gone without a report');
@@ -51,8 +59,8 @@ async function readAll(store: Storage, expected: ReadonlyMap<string, string>): P
   }
 }
 
-/** A closed store whose files are damaged in the middle reports that, or returns what was written. */
-export function damageCases<Place>(
+/** A store whose files were corrupted while it was closed must report that, or return what was written. */
+export function corruptionCases<Place>(
   { it }: TestRunner,
   subject: StorageSubject<Place>,
   files: (place: Place) => readonly string[],
@@ -77,5 +85,9 @@ export function damageCases<Place>(
       }
       await readAll(another(), expected);
     });
-  it('a damaged file is reported or read right, never made up', run, subject.timeoutMs ?? defaultTimeoutMs);
+  it(
+    'a corrupt file is reported or read correctly, and never gives wrong data',
+    run,
+    subject.timeoutMs ?? defaultTimeoutMs,
+  );
 }
