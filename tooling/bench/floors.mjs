@@ -1,5 +1,5 @@
 /**
- * What the speed must not fall below, and which figure of which suite tells.
+ * The performance floors, and the suite and metric that each is checked against.
  *
  * @typedef {object} Floor
  * @property {string} suite
@@ -15,7 +15,7 @@
  * @property {number} growth
  * @property {import('./suites/observing.mjs').Cost[]} costs
  *
- * @typedef {{ suite: string, what: string, figure: number, bound: string, met: boolean }} Verdict
+ * @typedef {{ suite: string, what: string, figure: number, bound: string, met: boolean }} FloorResult
  */
 
 const writes = 'tcp + sqlite';
@@ -45,7 +45,7 @@ export const floors = [
   },
   {
     suite: 'failover',
-    what: 'median ms without a write while leadership is handed over, where it is longest',
+    what: 'median ms without a write during a leadership transfer, on the slowest member',
     figure: ({ transfers }) => Math.max(...Object.values(transfers).map(({ median }) => median)),
     most: 50,
   },
@@ -57,7 +57,7 @@ export const floors = [
 /**
  * @param {string} suite
  * @param {object} data what the suite has measured
- * @returns {Verdict[]}
+ * @returns {FloorResult[]}
  */
 export function judge(suite, data) {
   return floors

@@ -1,17 +1,16 @@
-/**
- * Measures.
+/** Runs benchmarks.
  *
  *   npm run bench                                    lists the suites
  *   npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
  *     --json                                         prints one object instead
- *     --write                                        keeps figures, a page and charts in .cache/bench/reports
- *     --quick                                        a few short windows: shows that it works, proves nothing
+ *     --write                                        saves results, a page and charts in .cache/bench/reports
+ *     --quick                                        a few short windows: a smoke test, not a measurement
  *     --clients 1,64  --bytes 16,256                 other loads
  *     --rounds 5  --seconds 2                        how many windows each, and how long
  *     --transport tcp  --storage sqlite              other parts, several separated by commas
  *     --data /mnt/disk                               where the members keep their data: the disk to measure
  *     --against ../other                             the build of another checkout beside this one
- *     --profile                                      where the CPU's time goes, by file and by function
+ *     --profile                                      CPU time by file and by function
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
@@ -31,11 +30,11 @@ import { writeQuotes, writeReport } from './report/write.mjs';
  * @property {string} suite its name
  * @property {string} folder for data; empty, and removed afterwards
  * @property {{ suffix: string, root: string }[]} checkouts whose builds are measured, this one first
- * @property {string[] | undefined} transports as asked for, or else the suite decides
+ * @property {string[] | undefined} transports from the command line; otherwise the suite decides
  * @property {string[] | undefined} storages likewise
- * @property {number[] | undefined} clients as asked for, or else the suite decides
+ * @property {number[] | undefined} clients from the command line; otherwise the suite decides
  * @property {number[] | undefined} bytes of a command, likewise
- * @property {boolean} quick as little as shows that it works
+ * @property {boolean} quick a smoke test
  * @property {number | undefined} seconds as asked for
  * @property {number} rounds
  * @property {number} windowMs
@@ -73,7 +72,7 @@ const suites = readdirSync(new URL('suites', import.meta.url)).map((file) => bas
 const wanted = values.suite?.split(',') ?? [];
 const unknown = wanted.filter((suite) => !suites.includes(suite));
 if (unknown.length > 0) {
-  process.stderr.write(`there is no suite "${unknown.join(', ')}"; known: ${suites.join(', ')}\n`);
+  process.stderr.write(`unknown suite "${unknown.join(', ')}"; choose from: ${suites.join(', ')}\n`);
   process.exitCode = 1;
 } else if (wanted.length === 0) {
   for (const suite of suites) process.stdout.write(`${suite.padEnd(10)} ${(await load(suite)).about}\n`);
@@ -128,7 +127,7 @@ async function removeLeftovers() {
 }
 
 /**
- * What measures one suite again like this; where the figures go is left out.
+ * The command that repeats one suite's measurement, without the output options.
  * @param {string} suite
  */
 function commandFor(suite) {
@@ -166,7 +165,7 @@ async function contextOf(suite, folder) {
 function otherCheckout(path) {
   const other = resolve(path);
   if (!existsSync(join(other, 'packages', 'core', 'dist', 'index.js'))) {
-    throw new Error(`${other} is no built checkout: run 'npm run build' there first`);
+    throw new Error(`${other} is not a built checkout: run 'npm run build' there first`);
   }
   return { suffix: ` (${basename(other)})`, root: other };
 }
@@ -175,6 +174,6 @@ function otherCheckout(path) {
 function numbers(list) {
   const values = list?.split(',').map(Number);
   if (values?.some((value) => !Number.isInteger(value) || value < 0))
-    throw new Error(`"${list}" is no list of numbers`);
+    throw new Error(`"${list}" is not a list of numbers`);
   return values;
 }

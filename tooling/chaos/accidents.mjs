@@ -1,4 +1,4 @@
-// What operators do, on purpose and by accident.
+// Operator actions and mistakes.
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -123,7 +123,7 @@ export const accidents = {
   async 'wrong-address'({ cluster, victim }) {
     const { id, host } = victim;
     const wrongPort = await cluster.network.deadEnd(host);
-    // A running node may correct its address at any time, so the answer is the only evidence.
+    // A running node may correct its address at any time, so the response is the only evidence.
     await eventually(`${id} gets a wrong address`, async () => {
       return (await (await cluster.leader()).call('updateNode', [id, host, wrongPort])).value;
     });

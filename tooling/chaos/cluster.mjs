@@ -9,7 +9,7 @@ export const ELECTION_TIMEOUT_MAX_MS = 2_000;
 const BIND_PORT = 17_946;
 
 /**
- * The first truthy result of `check`. The limit only ends a run that is stuck; it is no measure of speed.
+ * Polls for the first truthy result of `check`. The timeout only ends a stuck run; it does not test speed.
  * @template T
  * @param {string} what
  * @param {() => Promise<T>} check
@@ -20,21 +20,27 @@ export async function eventually(what, check) {
     const found = await check();
     if (found) return found;
   }
-  throw new Error(`not within 60 s: ${what}`);
+  throw new Error(`timed out after 60 s waiting for: ${what}`);
 }
 
-/** The nodes, their network, and the operator who looks after them. */
+/** The nodes, their network, and the operator's actions. */
 export class Cluster {
   network = new Network();
   /** Nodes whose data a fault of this round has harmed. No other node may need replacing. @type {Set<NodeProcess>} */
   harmed = new Set();
-  /** Nodes with a damaged file: they may read the damaged part, and report it, many rounds later. @type {Set<NodeProcess>} */
+  /**
+   * Nodes with a corrupt file, which they may read and report many rounds later.
+   * @type {Set<NodeProcess>}
+   */
   damaged = new Set();
   /** Nodes whose disk was full. No other node may need a restart. @type {Set<NodeProcess>} */
   starved = new Set();
   /** Also nodes that are members for one round only. @type {NodeProcess[]} */
   processes = [];
-  /** What was wrong, but does not keep the run from going on. @type {string[]} */
+  /**
+   * Violations that do not end the run.
+   * @type {string[]}
+   */
   violations = [];
   replacements = 0;
   encryptionKey = randomBytes(32).toString('base64');
@@ -54,7 +60,7 @@ export class Cluster {
   /** @param {string} id @param {number} slot decides the node's address and disk */
   create(id, slot) {
     const { smallDisks, folder, records } = this.options;
-    // Loopback addresses derived from the process id, so that runs at the same time do not meet.
+    // Loopback addresses derived from the process id, so that concurrent runs do not collide.
     const host = `127.${1 + ((process.pid >> 8) % 250)}.${process.pid & 255}.${slot + 1}`;
     const disk = smallDisks[slot];
     const place = { id, host, disk, data: join(disk ?? folder, id), logPath: records.logOf(id) };

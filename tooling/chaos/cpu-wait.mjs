@@ -11,8 +11,8 @@ function waitedMs(pid) {
 }
 
 /**
- * Measures how long the machine holds up this process or one of `pids`, whichever it holds up most. Time that a node
- * spends computing or waiting for a timer is not counted, so a slow product cannot hide behind it.
+ * Measures the longest CPU wait of this process or one of `pids`. Time spent computing or waiting for a timer is not
+ * counted, so it cannot hide a slow node.
  * @param {number[]} pids
  * @returns {() => number} ends the measurement, and returns milliseconds
  */

@@ -55,7 +55,7 @@ const damagedFile =
       .filter((name) => !/ballast$/i.test(name))
       .map((name) => join(victim.data, name))
       .filter((path) => statSync(path).isFile() && statSync(path).size > 0);
-    // Every byte is equally likely, so that the damage seldom hits a lock file or a text log.
+    // Every byte is equally likely, so that the corruption seldom hits a lock file or a text log.
     let at = dice.int(files.reduce((sum, file) => sum + statSync(file).size, 0));
     const path = /** @type {string} */ (
       files.sort().find((file) => {
@@ -66,7 +66,9 @@ const damagedFile =
     const before = readFileSync(path);
     const after = damage(Buffer.from(before), dice);
     writeFileSync(path, after);
-    cluster.note(`${path} is damaged at byte ${before.findIndex((byte, i) => byte !== after[i])} of ${before.length}`);
+    cluster.note(
+      `${path} is corrupted at byte ${before.findIndex((byte, i) => byte !== after[i])} of ${before.length}`,
+    );
     const isChanged = !readFileSync(path).equals(before);
     cluster.harmed.add(victim);
     cluster.damaged.add(victim);
@@ -146,7 +148,7 @@ export const faults = {
   async 'low-disks'({ cluster, load, victim }) {
     const low = cluster.nodes.filter(({ disk }) => disk);
     await eventually('a write is rejected for lack of disk space', async () => {
-      // Again each time: a node that is low compacts its storage.
+      // Refill each time, because a node that is low on space compacts its storage.
       for (const node of low) fill(node, BELOW_RESERVE_BYTES);
       const { error } = await load.append(victim);
       return error?.code === 'RAFT_STORAGE_UNAVAILABLE' && !error.indeterminate;

@@ -19,7 +19,7 @@ export function lostWrites(acknowledged, found) {
 }
 
 /**
- * Everything that is wrong with a run.
+ * Returns all violations of a run.
  * @param {{ history: import('@raft/testing/linearizability').Operation<Input, Output>[], epochs: Epoch[], rounds: Round[] }} run
  * @param {{ healLimitMs: number, allowCpuWait?: boolean }} limits
  * @returns {string[]}

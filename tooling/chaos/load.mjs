@@ -11,7 +11,7 @@ const OPERATIONS_PER_KEY = 60;
 /** Or after this many indeterminate writes: each one can double the search. */
 const INDETERMINATE_PER_KEY = 3;
 
-/** Clients that contend for one key at a time, and write keys that are never overwritten, by which a loss shows. */
+/** Clients that contend for one key at a time, and also write unique keys to detect lost writes. */
 export class Load {
   /** @type {HistoryRecorder<import('./judge.mjs').Input, import('./judge.mjs').Output>} */
   recorder = new HistoryRecorder();

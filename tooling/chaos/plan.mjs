@@ -42,8 +42,8 @@ function extrasFor(name) {
 }
 
 /**
- * Endless rounds, as names of faults. Every fault has its turn before any has a second one. Half of the rounds add a pause,
- * a kill or a partition, so a round harms the data of at most one node.
+ * Yields rounds of fault names for ever. Every fault runs once before any repeats. Half of the rounds add a pause, a
+ * kill or a partition, so a round harms the data of at most one node.
  * @param {number} seed
  * @param {string[]} names
  * @returns {Generator<string[], never>}

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 const parent = fileURLToPath(new URL('../../.cache/chaos', import.meta.url));
 
-/** What it takes to diagnose a run. Logs and schedule are written as they happen, so they also survive an interrupted run. */
+/** The files for diagnosing a run. Logs and schedule are written as they happen, so they survive an interruption. */
 export class Records {
   /** @param {number} seed */
   constructor(seed) {

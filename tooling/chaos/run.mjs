@@ -139,7 +139,7 @@ async function run() {
   load.start(cluster.nodes);
   const end = performance.now() + seconds * 1_000;
   for (const faults of plan(seed, names)) {
-    // Faults that were asked for by name all get their turn, however slow the machine is.
+    // Explicitly selected faults all run, however slow the machine is.
     if (performance.now() >= end && rounds.length >= (options.faults?.length ?? 1)) break;
     const name = `round ${rounds.length + 1} (${faults.join(' + ')})`;
     const round = await stage(name, () => runRound(cluster, load, faults, `${seed}/${rounds.length}`));

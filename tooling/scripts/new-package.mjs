@@ -77,7 +77,7 @@ function manifest() {
 }
 
 /**
- * Writes a file of the new package, unless someone has begun it already.
+ * Writes a file of the new package, unless it exists.
  * @param {string} path
  * @param {string} text
  */
@@ -108,7 +108,7 @@ function addReference(project, path) {
   project.references.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-/** Lays out what was written as the linter wants it, where the linter is installed. */
+/** Formats the new files, if the linter is installed. */
 function format() {
   const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
   if (!existsSync(biome)) return;

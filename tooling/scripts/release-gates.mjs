@@ -1,6 +1,6 @@
 /**
- * What must hold before the packages are published: each one, packed as users will get it, is well-formed (publint) and
- * its types resolve (attw), and the workspace has no unused files, exports or dependencies (knip).
+ * Checks before publishing: each packed package is well-formed (publint) and its types resolve (attw), and the
+ * workspace has no unused files, exports or dependencies (knip).
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,10 +1,10 @@
 /**
- * The one door to everything that the workspace can do; every root script goes through it.
+ * The entry point of every root script.
  *
  *   node tooling/scripts/run.mjs <what> [arguments]
  *
  * `pnpm` runs the pinned pnpm itself, to change dependencies; everything else is a target of lib/targets.mjs.
- * It needs nothing but Node and npm: it installs what the lockfile names when that is due, builds, and runs the target
+ * It needs nothing but Node and npm: it installs what the lockfile names if necessary, builds, and runs the target
  * with the terminal handed through.
  */
 import { build } from './lib/build.mjs';

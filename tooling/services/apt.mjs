@@ -12,7 +12,7 @@ const neededLibrary = /^(?!libc6|libc-bin|libcrypt1|libjs-|libllvm|libz3)(lib.*|
  */
 async function output(file, args, options) {
   const { code, output: text } = await runCaptured({ file, args, ...options });
-  if (code !== 0) throw new Error(`${file} ${args.join(' ')} ended with code ${code}: ${text.trim().slice(-2_000)}`);
+  if (code !== 0) throw new Error(`${file} ${args.join(' ')} exited with code ${code}: ${text.trim().slice(-2_000)}`);
   return text;
 }
 
@@ -25,8 +25,8 @@ async function mirror() {
 }
 
 /**
- * Settings under which apt-get knows one release of Debian only and keeps what it learns in `folder`: the machine's own
- * package sources and lists stay as they are.
+ * apt-get settings for one Debian release, with all state in `folder`. The machine's own sources and lists stay
+ * unchanged.
  * @param {string} folder
  * @param {string} suite
  * @returns {Promise<NodeJS.ProcessEnv>}
@@ -67,7 +67,7 @@ export async function unpack({ packages, suite }, { target, scratch }) {
   if (!updated.has(suite)) await output('apt-get', ['update', '--error-on=any'], { env });
   updated.add(suite);
   const exact = packages.map((name) => `${name}/${suite}`);
-  // It only looks; where packages of the machine are in its way, the search for missing libraries afterwards tells.
+  // Only a simulation. If installed packages conflict, the later check for missing libraries reports it.
   const plan = await runCaptured({
     file: 'apt-get',
     args: ['-s', 'install', '--no-install-recommends', ...exact],

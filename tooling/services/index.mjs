@@ -10,8 +10,8 @@ export { serveRecords, zone } from './servers/dns.mjs';
 /** @typedef {import('./catalog.mjs').ProgramName} ProgramName */
 
 /**
- * Whether a test can have a program: installs it when that is due. `undefined` when it can. Otherwise the reason, also
- * printed, with which the test is to be skipped; with `RAFT_REQUIRE_SERVICES=1` that is an error instead.
+ * Installs a program if necessary. Returns `undefined` if it is available; otherwise prints and returns the reason to
+ * skip the test. With `RAFT_REQUIRE_SERVICES=1`, it throws instead.
  * @param {ProgramName} name
  * @returns {Promise<string | undefined>}
  */
@@ -25,7 +25,7 @@ export async function whyNoService(name) {
 }
 
 /**
- * A server of one's own, ready to answer. Whoever starts it stops it; when this process ends before, it is killed.
+ * Starts a private server and waits until it responds. The caller stops it; it is killed if this process exits first.
  * @param {import('./catalog.mjs').ServiceName} name
  * @param {import('./instance.mjs').ServiceOptions} [options]
  */

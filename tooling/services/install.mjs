@@ -10,7 +10,7 @@ import { catalog } from './catalog.mjs';
 
 const cache = join(root, '.cache', 'services');
 
-/** How long a failure is remembered: every test file would wait for the same dead network. */
+/** How long a failure is cached, so that not every test file waits for the same dead network. */
 const retryAfterMs = 10 * 60_000;
 
 /** @param {ProgramName} name */
@@ -53,7 +53,7 @@ export function locate(name) {
 }
 
 /**
- * Unpacks a program below `.cache/services` unless it is there: one process at a time, and whole or not at all.
+ * Unpacks a program into `.cache/services` if it is missing, atomically and under a lock.
  * @param {ProgramName} name
  * @param {{ onWait?: (holder: string) => void }} [options]
  */
@@ -69,13 +69,13 @@ async function installAlone(name) {
   const draft = `${folder}.partial`;
   const failure = `${folder}.failed`;
   const attempt = () => {
-    // Whoever left it is gone, or would hold the lock.
+    // A leftover draft is stale, since its owner would hold the lock.
     rmSync(draft, { recursive: true, force: true });
     mkdirSync(draft, { recursive: true });
     return unpack(catalog[name], { target: draft, scratch: join(cache, 'apt') });
   };
   try {
-    // The network may have had a bad moment.
+    // Retry once, in case of a transient network error.
     await attempt().catch(attempt);
     renameSync(draft, folder);
     assertComplete(name);
@@ -98,7 +98,7 @@ function assertComplete(name) {
 }
 
 /**
- * Why a program cannot be had here; `undefined` when it is there, which may mean that it was installed just now.
+ * Why a program is unavailable; `undefined` if it is available. Installs it if necessary.
  * @param {ProgramName} name
  * @returns {Promise<string | undefined>}
  */

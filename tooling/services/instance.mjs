@@ -76,7 +76,7 @@ export class Service {
     });
     closeSync(log);
     child.once('error', () => {
-      // Seen as a process that has ended.
+      // A spawn error shows as an exited process.
     });
     child.unref();
     this.process = child.pid === undefined ? undefined : statusOf(child.pid);
@@ -87,7 +87,7 @@ export class Service {
     return this.process !== undefined && isAlive(this.process);
   }
 
-  /** Ends it in an orderly way; its data stay. */
+  /** Stops it gracefully and keeps its data. */
   async halt() {
     const { process: main } = this;
     if (main === undefined || !isAlive(main)) return;
@@ -138,7 +138,7 @@ export class Service {
       const path = join(this.folder, name);
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, content);
-      // PostgreSQL takes no key that others can read.
+      // PostgreSQL rejects a key that others can read.
       chmodSync(path, 0o600);
       if (this.#dropsRoot) chownSync(path, nobody, nobody);
     }
@@ -156,7 +156,7 @@ export class Service {
     const deadline = Date.now() + readyWithinMs;
     const program = locate(this.name);
     while (!(await this.#server.isReady(this, program))) {
-      if (!this.isRunning) throw new Error(`${this.name} ended while it started:\n${this.log()}`);
+      if (!this.isRunning) throw new Error(`${this.name} exited during its start:\n${this.log()}`);
       if (Date.now() > deadline) throw new Error(`${this.name} does not answer on port ${this.port}:\n${this.log()}`);
       await sleep(50);
     }

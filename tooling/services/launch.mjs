@@ -21,7 +21,7 @@ export async function launch(name, options = {}) {
       return service;
     } catch (error) {
       await service.stop();
-      // Another process may have taken a port between the look and the start.
+      // Another process may have taken a port since it was found free.
       if (attempt === 3) throw error;
     }
   }

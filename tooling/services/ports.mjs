@@ -1,8 +1,8 @@
 import { createServer } from 'node:net';
 
 /**
- * Below the range from which systems hand out ports by themselves (Linux from 32,768, others from 49,152): what a server
- * leaves when it is killed, nobody else is given until it starts again.
+ * Below the ephemeral port range (from 32,768 on Linux, 49,152 elsewhere), so that a killed server's port stays free
+ * until it restarts.
  */
 const first = 20_000;
 const last = 32_000;

@@ -32,7 +32,7 @@ export function familyOf(pid) {
 }
 
 /**
- * Whether a process still is there: not one that has ended and waits to be collected, nor another one with its number.
+ * Whether a process is alive: not a zombie, and not another process with the same pid.
  * @param {ProcessStatus} status
  */
 export function isAlive({ pid, born }) {
@@ -49,12 +49,12 @@ export async function gone(status) {
 }
 
 /**
- * Kills a process with its children, as if the machine had lost its power, and waits until none is left. PostgreSQL's
- * children outlive it for a moment, and hold its memory: one that starts again before they are gone is refused.
+ * Kills a process and its children, as in a power cut, and waits until all are gone. PostgreSQL cannot restart while
+ * its old children hold its shared memory.
  * @param {number} pid
  */
 export async function killFamily(pid) {
-  // Stopped, it makes no more of them.
+  // Stop it first, so that it forks no more children.
   signal(pid, 'SIGSTOP');
   const family = familyOf(pid);
   for (const member of family) signal(member.pid, 'SIGKILL');

@@ -1,9 +1,9 @@
 /**
- * Real servers for tests and for trying things out, without a change to the system.
+ * Real servers for tests and experiments, without changing the system.
  *
  *   npm run services -- install [NAME…]   unpacks them below .cache/services
- *   npm run services -- start [NAME…]     starts each on a free port and says where; it goes on by itself
- *   npm run services -- stop [NAME…]      ends it and removes its data
+ *   npm run services -- start [NAME…]     starts each on a free port in the background, and prints its address
+ *   npm run services -- stop [NAME…]      stops each and removes its data
  *   npm run services -- status [NAME…]
  *
  * Without a name: all of them.

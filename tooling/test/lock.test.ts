@@ -49,7 +49,7 @@ test('a lock that nobody has touched for long is taken over, whatever runs under
   await expect(withLock(path, () => Promise.resolve('done'))).resolves.toBe('done');
 });
 
-test('one that waits is told for whom', async () => {
+test('a waiting process learns who holds the lock', async () => {
   const waits: string[] = [];
   let finish = () => {};
   const first = withLock(path, () => new Promise<void>((resolve) => (finish = resolve)));

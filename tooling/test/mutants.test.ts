@@ -49,7 +49,7 @@ test('the seed that killed a mutant last time is tried first, and then all the o
   expect(step.value).toMatchObject({ killed: true, seed: 3, invariant: 'one vote', seeds: 3 });
 });
 
-test('a seed that breaks the engine without the mutant, too, has killed nobody', async () => {
+test('a seed that also fails without the mutant does not count as a kill', async () => {
   const killed = { killed: true, invariant: 'one vote', seeds: 1, plan: {}, at: 5 };
   const verdicts = [1, 2, 2].map((seed, i) => ({ ...killed, name: `mutant ${i}`, seed }));
   const tried: number[] = [];

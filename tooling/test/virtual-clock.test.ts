@@ -13,7 +13,7 @@ test('until fails at its virtual deadline, with the text of the condition', asyn
   await expect(until(() => hasLeader, { step: () => after(1_000) })).rejects.toThrow(/121000 virtual ms.*hasLeader/);
 });
 
-test('until fails also when virtual time stands still, and says what was awaited', async () => {
+test('until also fails when virtual time does not advance, and says what was awaited', async () => {
   await expect(until(() => false, { what: 'a leader', withinRealMs: 5 })).rejects.toThrow(
     /after 0 virtual ms.*a leader/,
   );

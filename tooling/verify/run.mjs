@@ -21,7 +21,7 @@ if (name === undefined) {
 } else if (suiteNames().includes(name)) {
   process.exitCode = (await verify(name)) ? 0 : 1;
 } else {
-  process.stderr.write(`there is no check "${name}"; known: ${suiteNames().join(', ')}\n`);
+  process.stderr.write(`unknown check "${name}"; choose from: ${suiteNames().join(', ')}\n`);
   process.exitCode = 1;
 }
 

@@ -5,23 +5,24 @@ import type { Service } from '../services/index.mjs';
 
 interface Outage {
   readonly service: Service;
-  /** How long a registration lives that nobody renews. */
+  /** The TTL of a registration. */
   readonly ttlMs: number;
-  /** Another discovery of the registry that the service is. */
+  /** Creates another discovery on the service's registry. */
   discover(): Discovery;
 }
 
 /** The nodes listen on these ports of 127.0.0.1, on a network of their own. */
 export const clusterPorts = [7_001, 7_002, 7_003];
 
-/** So long that a busy machine is no reason for an election. */
+/** Long enough that a busy machine causes no election. */
 const patience = { electionTimeoutMinMs: 5_000, electionTimeoutMaxMs: 10_000 };
 
 const events = ['leader.elected', 'leader.stepdown', 'leader.lost', 'cluster.updated'] as const;
 
 /**
- * A cluster that found itself in a registry goes on when that is killed, for longer than registrations live: every write
- * succeeds, nobody is elected, and the members stay. When it is back, all are registered within that time, and stay so.
+ * A cluster keeps working while its registry is down for longer than the TTL: every write succeeds, and there is no
+ * election or membership change. After the registry returns, all nodes register again within the TTL and stay
+ * registered.
  */
 export async function outageGoesUnnoticed({ service, ttlMs, discover }: Outage): Promise<void> {
   const network = new MemoryNetwork();

@@ -7,15 +7,15 @@ import { watchLatency } from './watch-latency.ts';
 interface Registry {
   readonly name: string;
   service(): Service;
-  /** How long a registration lives that nobody renews. */
+  /** The TTL of a registration. */
   readonly ttlMs: number;
-  /** A part of the registry that is empty, and a way into it. */
+  /** An empty part of the registry, and a factory of discoveries for it. */
   setup(): { create(): Discovery };
 }
 
 const self = { id: 'a', address: '127.0.0.1', port: 7_000 };
 
-/** What holds for a registry in which nodes register themselves, with its real server. */
+/** Tests for a registry in which nodes register themselves, against its real server. */
 export function selfRegistrationTests({ name, service, ttlMs, setup }: Registry): void {
   const two = async (): Promise<[Discovery, Discovery]> => {
     const { create } = setup();
@@ -24,18 +24,18 @@ export function selfRegistrationTests({ name, service, ttlMs, setup }: Registry)
     return [a, b];
   };
 
-  it('a watch tells of a new node within two seconds', async () => {
+  it('a watch reports a new node within two seconds', async () => {
     const [a, b] = await two();
     const register = () => a.register(self).then(() => undefined);
     expect(await watchLatency(name, b, register)).toBeLessThan(2_000);
     await Promise.all([a.stop(), b.stop()]);
   });
 
-  it('a cluster does not notice that it is killed, and is registered again when it is back', async () => {
+  it('a cluster keeps working while the registry is down, and registers again when it is back', async () => {
     await outageGoesUnnoticed({ service: service(), ttlMs, discover: setup().create });
   }, 180_000);
 
-  it('registrations return by themselves when it has been killed, and a watch goes on', async () => {
+  it('registrations and watches recover after the registry was killed', async () => {
     const [a, b] = await two();
     await a.register(self);
     await service().kill();

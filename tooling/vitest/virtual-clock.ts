@@ -5,12 +5,12 @@ interface Armed {
   readonly callback: () => void;
 }
 
-/** Turns of the event loop in which nothing new happened before time moves on. */
+/** Idle event-loop iterations before time advances. */
 const quietTurns = 3;
 
 /**
- * Time that moves only when everything that follows from the last event has happened: from timer to timer, without
- * waiting for any. What a test sees does not depend on how busy the machine is.
+ * Virtual time that jumps to the next timer once all pending work is done. Test results do not depend on the machine's
+ * load.
  */
 class VirtualClock implements Clock {
   private time = 0;
@@ -73,7 +73,10 @@ export interface UntilOptions {
   readonly what?: string;
   /** In the nodes' time. Default two minutes. */
   readonly withinMs?: number;
-  /** In real time, for when no timer is armed and the nodes' time stands still. Default: shortly before the test's timeout. */
+  /**
+   * In real time, for when no timer is armed and virtual time cannot advance. Default: shortly before the test's
+   * timeout.
+   */
   readonly withinRealMs?: number;
   /** Runs between two checks. Default: one iteration of the event loop. */
   readonly step?: () => Promise<unknown>;

@@ -1,11 +1,11 @@
 import type { Discovery } from '@raft/core';
 
-/** A registry may need a moment to wait for news after it has said what there is. */
+/** A registry may need a moment to start watching after its first listing. */
 const settlingMs = 500;
 
 /**
- * Milliseconds from the registration of a first node until `watcher` tells of it. Printed, because it is promised. Where
- * the node is there only some time after the call, `register` says since when.
+ * Measures and prints the milliseconds from a first node's registration until `watcher` reports it. If the node appears
+ * some time after the call, `register` returns when it did.
  */
 export async function watchLatency(
   name: string,

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { discoveryConformance } from '@raft/testing/discovery';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
-import { nonsenseIsAnError } from '../../../tooling/vitest/nonsense.ts';
+import { invalidResponseIsAnError } from '../../../tooling/vitest/invalid-responses.ts';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { consulDiscovery } from '../src/index.js';
 
@@ -66,14 +66,14 @@ it.each(Object.keys(nonsense))('%s is an error, and the request is retried', asy
   const server = createServer((_, response) => answer(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  await nonsenseIsAnError({
+  await invalidResponseIsAnError({
     discover: (logger) => consulDiscovery({ url, timeoutMs: 500, logger }),
-    speak: (makesSense) => {
+    setValid: (isValid) => {
       // Invalid entries are skipped.
       const sense = (response: ServerResponse) => {
         response.writeHead(200, json).end(JSON.stringify([null, 1, {}, { Service: service }]));
       };
-      answer = makesSense ? sense : nonsense[name]!;
+      answer = isValid ? sense : nonsense[name]!;
     },
   });
   server.closeAllConnections();

@@ -3,7 +3,7 @@ import { discoveryConformance } from '@raft/testing/discovery';
 import { Etcd3 } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
-import { nonsenseIsAnError } from '../../../tooling/vitest/nonsense.ts';
+import { invalidResponseIsAnError } from '../../../tooling/vitest/invalid-responses.ts';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { etcdDiscovery } from '../src/index.js';
 import { type Answer, fakeEtcd, message, sense } from './support/fake-etcd.js';
@@ -75,10 +75,10 @@ const nonsense: Readonly<Record<string, Answer>> = {
 
 it.each(Object.keys(nonsense))('%s is an error, and the request is retried', async (name) => {
   const fake = await fakeEtcd(sense);
-  await nonsenseIsAnError({
+  await invalidResponseIsAnError({
     discover: (logger) => etcdDiscovery({ endpoints: [fake.url], timeoutMs: 500, logger }),
-    speak: (makesSense) => {
-      fake.answer = makesSense ? sense : nonsense[name]!;
+    setValid: (isValid) => {
+      fake.answer = isValid ? sense : nonsense[name]!;
     },
   });
   await fake.stop();

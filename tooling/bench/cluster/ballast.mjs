@@ -2,7 +2,7 @@ import { Counter } from './counter.mjs';
 
 const pieceBytes = 1024 * 1024;
 
-/** A counter whose snapshots have any size, while it needs no memory for it. */
+/** A counter with snapshots of any size, which it does not hold in memory. */
 export class Ballast extends Counter {
   #pieces;
 

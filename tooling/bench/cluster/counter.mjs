@@ -1,7 +1,7 @@
 /** @typedef {import('@raft/core').StateMachine<Uint8Array, number, null, number>} CounterMachine */
 
 /**
- * A state machine that only counts, so that what is measured is everything else.
+ * A state machine that only counts, so that its own cost is negligible.
  * @implements {CounterMachine}
  */
 export class Counter {

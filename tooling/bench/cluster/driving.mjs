@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { breather, runLoad } from '../lib/load.mjs';
+import { runLoad, yielder } from '../lib/load.mjs';
 
 /**
  * @typedef {import('@raft/core').RaftNode<Uint8Array, number, null, number>} CounterNode
  * @typedef {keyof typeof operations} Operation
  */
 
-/** What a client does, again and again. */
+/** The operations that a client can repeat. */
 const operations = {
   write: (/** @type {CounterNode} */ node, /** @type {Uint8Array} */ command) => node.apply(command),
   linearizable: (/** @type {CounterNode} */ node) => node.read(null),
@@ -16,18 +16,18 @@ const operations = {
   mixed: (/** @type {CounterNode} */ node, /** @type {Uint8Array} */ command, /** @type {number} */ turn) =>
     turn % 10 === 0 ? node.apply(command) : node.read(null),
 };
-const breathe = breather();
+const yieldIfDue = yielder();
 
 /** @param {Promise<unknown>} read */
 async function breathing(read) {
   await read;
-  await breathe();
+  await yieldIfDue();
 }
 
 /**
- * Closed-loop clients in the node's own process. Resolves once every member has everything, so that nothing of one
- * window is left to do in the next, unless `settles` is false; with null when leadership moved meanwhile, as on a machine that has stalled: then
- * nothing was measured.
+ * Runs closed-loop clients in the node's own process. Unless `settles` is false, resolves once every member has caught
+ * up, so that no work spills into the next window. Resolves with null if leadership moved, which invalidates the
+ * window.
  * @param {CounterNode} node
  * @param {import('../lib/load.mjs').Load & { bytes: number, operation: Operation, settles?: boolean }} load
  */
@@ -43,7 +43,10 @@ export async function drive(node, load) {
   return isUndisturbed() ? window : null;
 }
 
-/** Whether any member is, as the leader sees it. @param {CounterNode} node */
+/**
+ * Whether any member lags, according to the leader.
+ * @param {CounterNode} node
+ */
 function isBehind(node) {
   return node.clusterInfo().nodes.some(({ lag }) => lag !== 0);
 }

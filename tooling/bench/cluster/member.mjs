@@ -12,7 +12,7 @@ import { firstWrite, longestGap } from './recovery.mjs';
  * @property {string} root the checkout whose build is measured
  * @property {string} id
  * @property {number} port
- * @property {import('@raft/core').PeerAddress[]} peers the founding members; none for one that is added later
+ * @property {import('@raft/core').PeerAddress[]} peers the initial members; none for one that is added later
  * @property {string} folder
  * @property {string} transport a name of `transports`
  * @property {string} storage a name of `storages`
@@ -21,7 +21,7 @@ import { firstWrite, longestGap } from './recovery.mjs';
  * @property {number} [snapshotBytes] the size of the state; by default a number
  */
 
-/** A slow machine takes its time with a large snapshot: that is a figure, not a failure. */
+/** A large snapshot can take long on a slow machine. That is a result, not a failure. */
 const addTimeoutMs = 600_000;
 
 /** @type {import('./driving.mjs').CounterNode | undefined} */

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { loadObservability } from './parts.mjs';
 
-/** A good deal more often than a Prometheus asks. */
+/** Much more often than Prometheus scrapes by default. */
 const scrapeEveryMs = 1_000;
 
 /**
@@ -10,11 +10,14 @@ const scrapeEveryMs = 1_000;
  * @typedef {import('./driving.mjs').CounterNode} CounterNode
  */
 
-/** Each gives a function that ends it. */
+/** Each returns a function that stops it. */
 const ways = {
   /** @returns {Promise<() => void>} */
   nothing: async () => () => {},
-  /** All metrics, read again and again. @param {string} root @param {CounterNode} node @returns {Promise<() => void>} */
+  /**
+   * Scrapes all metrics repeatedly.
+   * @param {string} root @param {CounterNode} node @returns {Promise<() => void>}
+   */
   async metrics(root, node) {
     const { instrument } = await loadObservability(root);
     const { metrics, stop } = instrument(node);
@@ -25,7 +28,7 @@ const ways = {
     };
   },
   /**
-   * Everything is ready for traces, and no SDK is there to take them.
+   * Tracing is instrumented, but no SDK is registered.
    * @param {string} root
    * @param {CounterNode} node
    * @returns {Promise<() => void>}
@@ -39,7 +42,7 @@ const ways = {
   },
 };
 
-/** Has a node observed in one way at a time. */
+/** Applies one kind of instrumentation to a node at a time. */
 export class Observation {
   /** @type {Way} */
   #way = 'nothing';

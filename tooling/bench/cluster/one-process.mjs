@@ -1,4 +1,4 @@
-/** Three members in one process over memory: what the engine costs by itself. */
+/** Three in-memory members in one process, to measure the engine alone. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { serve } from '../lib/worker.mjs';
 import { Counter } from './counter.mjs';

@@ -91,7 +91,7 @@ async function level(root, { folder }, engine) {
  */
 export function partOf(parts, name) {
   const part = parts[name];
-  if (part === undefined) throw new Error(`there is no "${name}"; known: ${Object.keys(parts).join(', ')}`);
+  if (part === undefined) throw new Error(`unknown name "${name}"; choose from: ${Object.keys(parts).join(', ')}`);
   return part;
 }
 

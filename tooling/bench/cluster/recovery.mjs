@@ -6,8 +6,8 @@ const command = Buffer.alloc(256, 7);
 const everyMs = 5;
 
 /**
- * Begins a write every few milliseconds, as callers would who know nothing of each other, and resolves when the first is
- * acknowledged. Those that a dead leader was given may take longer to fail.
+ * Starts an independent write every few milliseconds, and resolves when the first is acknowledged. Writes sent to a
+ * dead leader may take longer to fail.
  * @param {CounterNode} node
  */
 export async function firstWrite(node) {

@@ -7,7 +7,10 @@ import { serve } from '../lib/worker.mjs';
 let leader;
 
 const methods = {
-  /** Connects to the leader: on another member, each write would take one more step. @param {string[]} urls */
+  /**
+   * Connects to the leader, because a follower would add a hop to each write.
+   * @param {string[]} urls
+   */
   async start(urls) {
     for (const url of urls) {
       const client = new Etcd3({ hosts: url });
@@ -18,7 +21,7 @@ const methods = {
       }
       client.close();
     }
-    throw new Error('no member of the etcd cluster leads');
+    throw new Error('the etcd cluster has no leader');
   },
   /** @param {import('../lib/load.mjs').Load & { bytes: number }} load */
   load(load) {

@@ -28,7 +28,10 @@ const packages = [
   'golang-golang-x-sys-dev',
 ];
 
-/** The member's program, compiled from Debian's packages when that is due. @returns {Promise<string>} its path */
+/**
+ * The member's program, compiled from Debian's packages if necessary.
+ * @returns {Promise<string>} its path
+ */
 export async function buildMember() {
   const program = join(cache, 'member');
   await withLock(`${cache}.lock`, async () => {

@@ -20,7 +20,7 @@ import { prepare } from './warm-up.mjs';
  * @typedef {object} Turns
  * @property {number} rounds
  * @property {number} windowMs
- * @property {boolean} [quick] nobody is warmed up: what is measured proves nothing
+ * @property {boolean} [quick] skips the warm-up, so the results mean nothing
  *
  * @typedef {Record<'operationsPerSecond' | 'p50Micros' | 'p99Micros' | 'cpuMicrosPerOperation', number>} Ratios
  */
@@ -44,8 +44,8 @@ export async function compare(subjects, points, { log, ...turns }) {
 }
 
 /**
- * Short windows that alternate: what disturbs the machine disturbs all subjects, and each round gives ratios of windows that
- * lie side by side.
+ * Measures the subjects in short alternating windows, so that machine noise affects all alike. Each round gives ratios
+ * of adjacent windows.
  * @param {readonly Subject[]} subjects
  * @param {Point} point
  * @param {Turns} options
@@ -56,7 +56,7 @@ export async function takeTurns(subjects, point, { rounds, windowMs, quick = fal
   /** @type {Map<Subject, Sample[]>} */
   const samples = new Map(subjects.map((subject) => [subject, []]));
   for (let round = 0; round < rounds; round++) {
-    // Whoever was last is first in the next round: neighbours in time are compared both ways round.
+    // Reverse the order in every second round, to cancel order effects.
     const order = round % 2 === 0 ? subjects : subjects.toReversed();
     for (const subject of order) samples.get(subject)?.push(await measure(subject, point, durationMs));
   }

@@ -15,7 +15,7 @@ import { allocatedBytes, profile } from './profiling.mjs';
  */
 
 /**
- * Compares what `start` starts, under the loads of the command line or else `defaults`, and stops it in any case.
+ * Starts the subjects, compares them under the loads from the command line or `defaults`, and always stops them.
  * @param {ComparisonContext} context
  * @param {Defaults} defaults
  * @param {() => AsyncIterable<Subject>} start
@@ -25,7 +25,7 @@ export async function runComparison(context, defaults, start) {
 }
 
 /**
- * As `runComparison`, without a result to show yet: for those that compare one group after the other.
+ * Like `runComparison`, but returns the raw rows, for suites that compare several groups.
  * @param {ComparisonContext} context
  * @param {Defaults} defaults
  * @param {() => AsyncIterable<Subject>} start

@@ -4,7 +4,7 @@ const unitsPerMicrosecond = 16;
 const halfRow = 64;
 const rowBits = Math.log2(2 * halfRow);
 
-/** Durations in buckets that grow with them: constant memory, and no allocation and hardly any time per value. */
+/** A log-linear histogram of durations: constant memory, and no allocation per value. */
 export class Histogram {
   #counts = new Uint32Array((32 - rowBits + 2) * halfRow);
   #total = 0;

@@ -5,7 +5,7 @@ import { Histogram } from './histogram.mjs';
  * @property {number} clients how many callers there are, each with one operation under way at a time
  * @property {number} durationMs
  *
- * @typedef {object} Window what a load came to
+ * @typedef {object} Window the result of a load
  * @property {number} operations
  * @property {number} failures
  * @property {string | undefined} failure the first one
@@ -14,10 +14,10 @@ import { Histogram } from './histogram.mjs';
  */
 
 /**
- * For operations that settle without any input or output: after a few hundred of them, everybody waits for one turn of
- * the event loop, as a service does that has to take its requests from somewhere. Otherwise no timer would ever run.
+ * Yields to the event loop every few hundred operations, as a service with real requests would. Without it, operations
+ * that need no I/O would starve the timers.
  */
-export function breather() {
+export function yielder() {
   const operationsPerTurn = 256;
   let operations = 0;
   /** @type {Promise<void> | undefined} */
@@ -36,7 +36,7 @@ export function breather() {
   };
 }
 
-/** With many clients, the clock is read for one operation in this many: reading it costs as much as a client. */
+/** With many clients, only one operation in this many is timed, because reading the clock is as costly as a client. */
 const maxTimedEvery = 8;
 
 /**

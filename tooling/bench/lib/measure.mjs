@@ -1,5 +1,5 @@
 /**
- * Something that takes writes: a cluster of one kind, running.
+ * A running system under test.
  *
  * @typedef {object} Subject
  * @property {string} name
@@ -30,7 +30,7 @@
  */
 
 /**
- * One window, after a fifth of it in which the subject takes the machine over from the one before.
+ * Measures one window, after a lead-in of a fifth of its length.
  * @param {Subject} subject
  * @param {Point} point
  * @param {number} durationMs
@@ -42,7 +42,7 @@ export async function measure(subject, point, durationMs) {
   const before = await usageOf(subject);
   const { operations, failures, failure, durationMs: took, latencyMicros } = await subject.load(load);
   const after = await usageOf(subject);
-  if (operations === 0) throw new Error(`${subject.name} answered nothing within ${durationMs} ms: ${failure}`);
+  if (operations === 0) throw new Error(`${subject.name} completed no operation within ${durationMs} ms: ${failure}`);
   return {
     operationsPerSecond: (1_000 * operations) / took,
     p50Micros: latencyMicros.p50,

@@ -1,7 +1,10 @@
 /** @param {number} value */
 export const whole = (value) => (Number.isFinite(value) ? Math.round(value).toLocaleString('en-US') : '–');
 
-/** Three digits that count. @param {number} value */
+/**
+ * Three significant digits.
+ * @param {number} value
+ */
 export function short(value) {
   if (!Number.isFinite(value)) return '–';
   return Math.abs(value) >= 100 ? whole(value) : String(Number(value.toPrecision(3)));

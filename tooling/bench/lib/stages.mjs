@@ -1,4 +1,7 @@
-/** What a write passes through, and the code that does it; the first that fits counts. @type {readonly [string, RegExp][]} */
+/**
+ * The stages of a write and their source files. The first match wins.
+ * @type {readonly [string, RegExp][]}
+ */
 const stages = [
   ['the clients that measure', /\/tooling\/bench\//],
   ['disk', /\/packages\/storage-|\/better-sqlite3\/|\/core\/dist\/(disk|storage)\//],
@@ -9,7 +12,7 @@ const stages = [
   ['the rest of the node', /\/core\/dist\//],
 ];
 
-/** Node's event loop, streams and promises, where nobody of the above has called them. */
+/** Node's event loop, streams and promises, when no stage above is the caller. */
 export const elsewhere = 'event loop';
 
 /** @param {{ functionName: string, url: string }} frame */

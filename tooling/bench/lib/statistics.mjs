@@ -12,8 +12,8 @@ export function median(values) {
 /** @typedef {{ median: number, low: number, high: number }} Interval */
 
 /**
- * The median, and between which values the true one lies in at least 95 of 100 cases, whatever the distribution is (the sign
- * test). Fewer than six values say less than that: then it is from the first to the last.
+ * The median and its 95% confidence interval (sign test, distribution-free). With fewer than six values, the interval
+ * is the full range.
  * @param {readonly number[]} values
  * @returns {Interval}
  */
@@ -21,7 +21,7 @@ export function medianInterval(values) {
   const sorted = [...values].sort((a, b) => a - b);
   const { length } = sorted;
   let cut = 0;
-  // Of having exactly `cut` of the values on one side of the median.
+  // The probability of exactly `cut` values on one side of the median.
   let probability = 0.5 ** length;
   let outside = probability;
   while (2 * outside <= 0.05) {

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 const tickMicros = 10_000;
 
 /**
- * What Linux says that a process of any kind has used.
+ * The resource usage of any process, from `/proc`.
  * @param {number} pid
  * @returns {Promise<import('./worker.mjs').Usage>}
  */

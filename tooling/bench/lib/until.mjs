@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /**
- * Asks again and again until there is an answer; throws `what` once half a minute has passed without one.
+ * Polls until `ask` returns a value. Throws after 30 seconds, naming `what`.
  * @template T
  * @param {string} what
  * @param {() => Promise<T | undefined>} ask

@@ -4,12 +4,14 @@
  */
 
 /**
- * What each subject does once before its first window under a load, until either is reached. A write of a single client
- * passes through all code once: that takes thousands of them before it is compiled.
+ * The warm-up before a subject's first window under a load; it ends at either limit. With one client, the JIT needs
+ * thousands of writes.
  */
 export const warmUp = Object.freeze({ operations: 10_000, ms: 30_000 });
 
-/** What a window has at least, unless it would take longer than that: with few clients it is longer than was asked for. */
+/**
+ * The minimum operations per window, and the time limit for them. With few clients, a window is longer than requested.
+ */
 export const leastWindow = Object.freeze({ operations: 2_000, ms: 3_000 });
 
 const pieceMs = 250;
@@ -18,8 +20,8 @@ const pieceMs = 250;
 const warmFor = new WeakMap();
 
 /**
- * Warms all subjects up for one load, and gives the length of its windows: the same for all of them, so that whatever else
- * the machine does meets them alike.
+ * Warms up all subjects for one load. Returns one window length for all of them, so that machine noise affects them
+ * alike.
  * @param {readonly Subject[]} subjects
  * @param {Point} point
  * @param {number} windowMs as asked for
@@ -32,7 +34,10 @@ export async function prepare(subjects, point, windowMs) {
   return Math.max(windowMs, Math.min(neededMs, leastWindow.ms));
 }
 
-/** Gives the milliseconds that an operation takes in the end. @param {Subject} subject @param {Point} point */
+/**
+ * Returns the milliseconds per operation after the warm-up.
+ * @param {Subject} subject @param {Point} point
+ */
 async function warmedUp(subject, point) {
   const load = { ...point, bytes: subject.bytes ?? point.bytes, durationMs: pieceMs };
   const kind = `${point.clients} clients, batches of ${point.batch}`;

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
  */
 
 /**
- * A process of its own whose methods are called from here; see `serve`.
+ * A child process whose methods are called over IPC; see `serve`.
  * @template {Methods} M
  */
 export class WorkerProcess {

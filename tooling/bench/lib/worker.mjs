@@ -42,7 +42,7 @@ const common = {
       includeObjectsCollectedByMinorGC: true,
     });
   },
-  /** What was allocated since `startAllocations`, gone or not, by function. */
+  /** Allocations since `startAllocations`, by function, including collected ones. */
   async stopAllocations() {
     const { profile } = await session.post('HeapProfiler.stopSampling');
     session.disconnect();
@@ -54,7 +54,7 @@ const session = new Session();
 /** @typedef {typeof common} CommonMethods */
 
 /**
- * Answers the calls of the process that started this one, and ends with it.
+ * Serves the parent's calls, and exits with the parent.
  * @param {Record<string, (...args: never[]) => unknown>} methods
  */
 export function serve(methods) {

@@ -8,8 +8,8 @@ import { ProbeLog } from './log.mjs';
 /** @typedef {{ command: Uint8Array, resolve: () => void }} Waiting */
 
 /**
- * What is left of replication when nothing can fail: one batch at a time, sent to both followers and written here at the
- * same time, answered when it is on this disk and on one of theirs. The next batch gathers meanwhile.
+ * Minimal replication without failure handling. One batch at a time is sent to both followers and written locally in
+ * parallel. It is acknowledged when it is on this disk and one other. The next batch accumulates meanwhile.
  */
 class ProbeLeader {
   #log;

@@ -12,7 +12,7 @@
 const width = 760;
 const height = 420;
 const area = { left: 74, right: width - 190, top: 46, bottom: height - 52 };
-/** Okabe and Ito's colours: told apart with every kind of colour vision. */
+/** Okabe and Ito's colour-blind-safe palette. */
 const colours = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#000000'];
 const ink = '#444444';
 

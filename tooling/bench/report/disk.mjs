@@ -7,8 +7,8 @@ const blocks = 64;
 const syncs = 256;
 
 /**
- * How long the disk takes to sync 4 KiB that are overwritten, as a log does once it has its length: for one that asks, and
- * for three at a time, because the members of a measured cluster share one disk.
+ * The time to sync an overwritten 4 KiB block, as a log does at its full length. Measured with one writer and with
+ * three, because the members share one disk.
  * @param {string} folder
  */
 export async function describeDisk(folder) {
@@ -17,7 +17,7 @@ export async function describeDisk(folder) {
 }
 
 /**
- * The median time of each of those who write at the same time, in microseconds.
+ * The median sync time of each concurrent writer, in microseconds.
  * @param {string} folder
  * @param {number} writers
  */

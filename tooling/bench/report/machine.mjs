@@ -12,7 +12,7 @@ const fileSystems = {
 };
 
 /**
- * Everything that a figure depends on and that is not in the repository.
+ * Describes the machine that the results depend on.
  * @param {string} folder where the data were
  */
 export function describeMachine(folder) {

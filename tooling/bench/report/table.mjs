@@ -15,7 +15,7 @@ export function formatTable({ title, head, rows }) {
 }
 
 /**
- * A page with a table in the place of the one that has the same title there.
+ * Replaces the page's table that has the same title.
  * @param {string} page
  * @param {Table} table
  */

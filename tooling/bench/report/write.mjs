@@ -52,12 +52,15 @@ async function reportsIn(folder) {
   return Promise.all(names.map(async (name) => JSON.parse(await readFile(join(folder, name), 'utf8'))));
 }
 
-/** What has been measured, and nothing else. @param {readonly Report[]} reports */
+/**
+ * An index of the reports.
+ * @param {readonly Report[]} reports
+ */
 export function formatIndex(reports) {
   return [
     '# Measurements',
     `Written by \`npm run bench -- --suite NAME --write\`. Each page ends with the machine, the versions and the command. Compare
-within a page: its figures are medians of short windows that took turns, so that whatever else the machine did met all of them.
+within a page: its figures are medians of short alternating windows, so that machine noise affects all of them alike.
 Between pages, and more so between machines, only the ratios can be compared. What the figures mean is in
 docs/performance.md.`,
     `Before its first window with a number of clients, each subject has done ${whole(warmUp.operations)} operations with them, or as many as it can in ${warmUp.ms / 1_000} s.
@@ -88,7 +91,7 @@ export function formatPage({ suite, about, date, commit, command, machine }, tab
       `- \`${command}\``,
       `- ${date.slice(0, 10)}, commit ${commit.head.slice(0, 12)}${changed}`,
       `- ${cores} × ${cpu}, ${memoryGiB} GiB, ${system}; load average before: ${short(loadBefore)}`,
-      `- Data on ${fileSystem}, which syncs 4 KiB in ${short(syncMicros)} µs, or in ${short(syncMicrosOfThree)} µs when three ask at a time`,
+      `- Data on ${fileSystem}, which syncs 4 KiB in ${short(syncMicros)} µs, or in ${short(syncMicrosOfThree)} µs with three concurrent writers`,
       `- Node ${node}, SQLite ${sqlite}`,
       '- Everything that is acknowledged is synced to disk first, except where a store is in memory.',
     ].join('\n'),

@@ -21,7 +21,7 @@ const methods = {
   },
   /** @param {import('../lib/load.mjs').Load & { bytes: number }} load */
   load(load) {
-    // Another value each time: SQLite does not write what is there already.
+    // Vary the value, because SQLite skips a write of unchanged data.
     const noise = randomBytes(load.bytes + records);
     let written = 0;
     return runLoad(load, async () => {
@@ -30,7 +30,7 @@ const methods = {
       const from = Math.floor(written++ / records) % records;
       const value = noise.subarray(from, from + load.bytes);
       await store.batch([{ type: 'set', key, value }], { sync: true });
-      // A synchronous driver has answered within the call: the loop needs its turn.
+      // A synchronous driver never yields to the event loop by itself.
       await nextTurn();
     });
   },

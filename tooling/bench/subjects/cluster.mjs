@@ -24,7 +24,10 @@ import { killAll, membersOf } from './workers.mjs';
 /** Three members in three processes. */
 export class Cluster {
   #plan;
-  /** The founding members. @type {PeerAddress[]} */
+  /**
+   * The initial members.
+   * @type {PeerAddress[]}
+   */
   #peers;
   /** @type {import('../../services/index.mjs').Service | undefined} */
   #server;
@@ -51,7 +54,7 @@ export class Cluster {
         return cluster;
       } catch (error) {
         await cluster.stop();
-        // Another process may have taken a port between the look and the start.
+        // Another process may have taken a port since it was found free.
         if (attempt === 3 || !String(error).includes('RAFT_TRANSPORT_UNAVAILABLE')) throw error;
       }
     }
@@ -70,11 +73,11 @@ export class Cluster {
   /** The process of a member that runs. @param {string} id */
   member(id) {
     const member = this.#processes.get(id);
-    if (member === undefined) throw new Error(`${id} does not run`);
+    if (member === undefined) throw new Error(`${id} is not running`);
     return member;
   }
 
-  /** The id of the member that leads, once there is one. */
+  /** Waits for a leader and returns its id. */
   leader() {
     return until('the election of a leader', async () => {
       const leads = await Promise.all(this.ids.map((id) => this.member(id).call('leads')));
@@ -82,7 +85,10 @@ export class Cluster {
     });
   }
 
-  /** Starts a founding member, also again, or one that is about to be added. @param {PeerAddress} peer */
+  /**
+   * Starts or restarts an initial member, or starts one that is about to be added.
+   * @param {PeerAddress} peer
+   */
   async run({ id, port }) {
     const { name, root, folder, transport = 'tcp', storage = 'sqlite', tuning, snapshotBytes } = this.#plan;
     /** @type {MemberProcess} */
@@ -106,14 +112,17 @@ export class Cluster {
     await member.kill();
   }
 
-  /** Starts a founding member again. @param {string} id */
+  /**
+   * Restarts an initial member.
+   * @param {string} id
+   */
   async restart(id) {
     const peer = this.#peers.find((one) => one.id === id);
-    if (peer === undefined) throw new Error(`${id} is no founding member`);
+    if (peer === undefined) throw new Error(`${id} is not an initial member`);
     await this.run(peer);
   }
 
-  /** Resolves once everyone who runs has applied as much as the one that is furthest. */
+  /** Resolves once all running members have the same applied index. */
   async settled() {
     await until('catching up', async () => {
       const applied = await Promise.all(this.ids.map((id) => this.member(id).call('applied')));

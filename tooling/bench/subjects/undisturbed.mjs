@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const maxAttempts = 10;
 
 /**
- * Measures again while `attempt` gives null: a leader was just being elected.
+ * Repeats `attempt` while it returns null because of an election.
  * @template T
  * @param {() => Promise<T | null>} attempt
  * @returns {Promise<T>}

@@ -5,8 +5,7 @@ import { median } from '../lib/statistics.mjs';
 import { Cluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
-export const about =
-  'How long an empty node takes to join when the state is large, and what those who write meanwhile notice.';
+export const about = 'How long an empty node takes to join when the state is large, and the effect on write latency.';
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, quick, log }) {
@@ -50,7 +49,7 @@ async function addEmptyNode(cluster, leader) {
 }
 
 /**
- * The p99 of a modest load that goes on until `end` settles: the median over its windows.
+ * The p99 latency of a modest load that runs until `end` settles, as the median of its windows.
  * @param {import('../subjects/cluster.mjs').MemberProcess} leader
  * @param {Promise<unknown>} end
  */

@@ -14,7 +14,7 @@ export function run(context) {
 }
 
 /**
- * Each transport with each storage, one pair after the other, so that they are not in each other's way.
+ * Measures each transport with each storage, one pair at a time, so that they do not interfere.
  * @param {import('../run.mjs').Context} context what is asked for in it comes before `defaults`
  * @param {{ transports: string[], storages: string[], bytes: number[] }} defaults
  */

@@ -5,13 +5,13 @@ import { startProbe } from '../subjects/probe.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'The engine by itself: three members in one process, over memory, with empty commands. The probe beside it has its disks, its sockets and 256 bytes per command, as ever.';
+  'The engine alone: three in-memory members in one process, with empty commands. The probe beside it still uses disks, sockets and 256 bytes per command.';
 
 /** @param {import('../run.mjs').Context} context */
 export function run(context) {
   const defaults = { clients: [1, 64, 256, 1_024, 4_096], bytes: [0], allocations: true };
   return runComparison(context, defaults, async function* () {
-    // An empty command costs the engine least; what the probe is known by are commands of 256 bytes.
+    // The probe keeps its usual 256-byte commands, so that it stays comparable between suites.
     yield { ...(await startProbe(join(context.folder, 'probe'))), bytes: 256 };
     for (const { suffix, root } of context.checkouts) yield await startCore({ name: `core${suffix}`, root });
   });

@@ -4,8 +4,7 @@ import { distributionOf, distributionTable } from '../lib/distribution.mjs';
 import { Cluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
-export const about =
-  "How long nobody can write when the leader's process is killed, and when it hands over as planned.";
+export const about = "How long writes pause when the leader's process is killed, and during a leadership transfer.";
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, quick, log }) {
@@ -33,7 +32,7 @@ export async function run({ folder, checkouts, quick, log }) {
 }
 
 /**
- * Kills the leader, has a survivor write, and brings the dead one back.
+ * Kills the leader, writes through a survivor, and restarts the killed member.
  * @param {Cluster} cluster
  */
 async function killLeader(cluster) {
@@ -49,7 +48,7 @@ async function killLeader(cluster) {
 }
 
 /**
- * Has leadership handed over while somebody writes on the old leader and on a follower.
+ * Transfers leadership while clients write on the old leader and on a follower.
  * @param {Cluster} cluster
  * @param {number} times
  */

@@ -5,7 +5,7 @@ import { Cluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'What it costs to look: CPU per write of a cluster whose nodes show all metrics, or have a tracer without an SDK behind it, over that of the same cluster unobserved. Pairs of windows side by side, with the interval that holds their median in 95 of 100 cases.';
+  'The cost of observability: CPU per write with all metrics, or with a tracer but no SDK, relative to the same cluster without. Medians of paired windows, with 95% confidence intervals.';
 
 /** Fewer pairs tell little. */
 const minPairs = 20;
@@ -19,7 +19,7 @@ export async function run({ folder, checkouts, clients = [16, 256], bytes = [256
   const rounds = quick ? context.rounds : Math.max(context.rounds, minPairs);
   const cluster = await Cluster.start({ name: 'cluster', root, folder: join(folder, 'cluster') });
   try {
-    // The unobserved one is between the others: each has it as its neighbour.
+    // The baseline runs between the others, so that it is adjacent to each.
     const ways = /** @type {const} */ (['metrics', unobserved, 'tracing off']);
     const subjects = ways.map((way) => observed(cluster, way));
     /** @type {Cost[]} */

@@ -5,7 +5,7 @@ import { Cluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'How long a member takes to be back after `kill -9` when its log has a million small entries and no snapshot.';
+  'How long a member takes to recover after `kill -9` when its log has a million small entries and no snapshot.';
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, quick, log }) {

@@ -7,7 +7,7 @@ import { summarise } from '../lib/profile.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'The simulator on one core: steps per second, and which functions they take the time of. A step is a message, a timer or a completed disk operation, with all that the node does then and the checks after it.';
+  "The simulator on one core: steps per second, and the most expensive functions. A step is a message, a timer or a completed disk operation, including the node's work and the checks after it.";
 
 const seeds = 20;
 /** Functions in the table. */

@@ -56,7 +56,7 @@ function fifthsOf(moments) {
 }
 
 /**
- * The last fifth by the second, of the member that grew most. The first fills caches that are meant to be full.
+ * The last fifth relative to the second, for the member that grew most. The first fifth fills the caches.
  * @param {readonly Moment[]} moments
  */
 export function growthOf(moments) {

@@ -62,7 +62,7 @@ export async function measureStorages(names, { folder, durationMs, log }) {
 }
 
 /**
- * One batch of ours, one of the library's, and so on: what else the machine does hits both.
+ * Alternates batches of the store and of the library, so that machine noise affects both.
  * @param {BackendName} name
  * @param {Shape} shape
  * @param {{ places: import('../subjects/storage/places.mjs').Places, durationMs: number }} options
@@ -94,7 +94,7 @@ async function measureOne(name, shape, { places, durationMs }) {
       const spent = await time(() => write(batch));
       if (isWarm) micros.push(spent);
     }
-    // Whoever comes second finds the data in the processor's cache, and the disk busy or not.
+    // Swap the order: the second one benefits from the CPU cache, and may find the disk busy.
     subjects.reverse();
   }
   await Promise.all([storage.close(), direct.close()]);

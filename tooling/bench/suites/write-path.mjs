@@ -6,7 +6,7 @@ import { Cluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  "Where the time of a write goes: the main threads of the leader and of one follower under a sampling profiler. What Node and native code do counts for the part of the engine that has called them. Waiting for the disk's sync is part of the disk's time.";
+  "Where the time of a write goes: the main threads of the leader and one follower under a sampling profiler. Time in Node and native code is attributed to its caller. The disk's time includes waiting for the sync.";
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, clients = [1, 64, 1_024], bytes = [256], windowMs, quick }) {

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const heartbeatMs = 2_000;
-/** A holder that has not touched its lock for this long is gone, whatever its pid seems to say. */
+/** A lock that was not touched for this long is stale, even if its pid is in use. */
 const staleAfterMs = 60_000;
 const pollMs = 200;
 
@@ -39,7 +39,7 @@ export async function withLock(path, work, { onWait } = {}) {
 }
 
 /**
- * The lock appears with its content in one step, by a hard link, so that nobody ever reads a half-written one.
+ * A hard link creates the lock and its content atomically, so it is never read half-written.
  * @param {string} path
  */
 function tryAcquire(path) {
@@ -63,14 +63,14 @@ function isStale(path) {
     const { pid, host } = JSON.parse(readFileSync(path, 'utf8'));
     return host === hostname() && !isAlive(pid);
   } catch {
-    // Released between two looks, or unreadable: not provably stale.
+    // Released between two checks, or unreadable: not provably stale.
     return false;
   }
 }
 
 /**
- * Removes a stale lock. Only one process at a time may, and it looks again once it is alone: another may have taken
- * the lock over in the meantime.
+ * Removes a stale lock. Only one process at a time does this, and it checks again first, because another may have taken
+ * the lock over.
  * @param {string} path
  */
 function breakStale(path) {
@@ -98,7 +98,7 @@ function touch(path) {
     const now = new Date();
     utimesSync(path, now, now);
   } catch {
-    // The folder was cleaned under us; the work itself tells if that matters.
+    // The folder was removed. If that matters, the work itself will fail.
   }
 }
 

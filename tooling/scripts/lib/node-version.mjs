@@ -1,6 +1,6 @@
 import { manifest } from './workspace.mjs';
 
-/** Refuses a Node that is older than the root manifest's `engines` allow. */
+/** Rejects a Node that is older than the root manifest's `engines` allow. */
 export function requireNode() {
   const wanted = manifest.engines.node.replace(/^>=/, '');
   if (isOlder(process.versions.node, wanted)) {

@@ -65,7 +65,7 @@ function outcomeOf(child) {
       child.kill(signal);
     };
     for (const signal of forwarded) process.on(signal, forward);
-    // An npm that is killed takes nobody with it: what it started ends when it is gone.
+    // A killed npm does not stop its children, so watch for the parent's exit.
     const parent = process.ppid;
     const orphaned = () => process.env.npm_lifecycle_event !== undefined && process.ppid !== parent;
     const watch = setInterval(() => orphaned() && child.kill('SIGTERM'), 500);

@@ -5,7 +5,7 @@ import { withLock } from './lock.mjs';
 import { pnpm } from './pnpm.mjs';
 import { root } from './workspace.mjs';
 
-/** Says what was last installed; it lies in node_modules so that it goes when that goes. */
+/** Records the last installation. It is in node_modules, so that it is removed with it. */
 const stampFile = join(root, 'node_modules', '.setup-stamp');
 const lockFile = join(root, '.cache', 'setup.lock');
 

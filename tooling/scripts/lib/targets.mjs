@@ -58,7 +58,7 @@ function script(path) {
 }
 
 /**
- * The compiler in native code, which takes a quarter of the time; the one in JavaScript is here for its interface.
+ * The native compiler, which takes a quarter of the time. The JavaScript one is installed for its API.
  * @param {string[]} args
  */
 export function compiler(args) {

@@ -1,6 +1,9 @@
 import { answerOf } from './http.mjs';
 
-/** One server that leads itself. @type {import('../catalog.mjs').Server} */
+/**
+ * A single-node cluster.
+ * @type {import('../catalog.mjs').Server}
+ */
 export const consul = {
   ports: 4,
   url: ({ ports: [port] }) => `http://127.0.0.1:${port}`,

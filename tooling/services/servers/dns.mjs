@@ -58,7 +58,7 @@ export async function serveRecords(service, records) {
   const deadline = Date.now() + 60_000;
   for (let look = 0; (await servedSerial(service.port)) !== serial; look++) {
     if (Date.now() > deadline) throw new Error(`the DNS server does not take the new records:\n${service.log()}`);
-    // It tells a new file from an old one by the second in which it was written: once may not be enough.
+    // BIND detects a new zone file by its mtime in seconds, so one reload may not be enough.
     if (look % 25 === 0) {
       writeFileSync(join(service.folder, zoneFile), zoneText(serial, records));
       service.signal('SIGHUP');

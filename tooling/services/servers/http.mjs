@@ -1,5 +1,5 @@
 /**
- * What a server answers, `undefined` while it does not, or not with success.
+ * The body of a successful response; otherwise `undefined`.
  * @param {string} url
  * @returns {Promise<string | undefined>}
  */

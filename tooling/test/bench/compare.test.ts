@@ -33,10 +33,10 @@ test('the CPU time of every process counts for an operation', async () => {
   expect(row?.median.cpuMicrosPerOperation).toBe(10);
 });
 
-test('a subject that answers nothing is an error that says why', async () => {
+test('a subject that completes no operation is an error with the cause', async () => {
   const broken = subject('broken', [0]);
   await expect(compare([broken], [{ clients: 1, bytes: 8 }], { ...quiet, rounds: 1 })).rejects.toThrow(
-    'broken answered nothing within 1 ms: it is down',
+    'broken completed no operation within 1 ms: it is down',
   );
 });
 

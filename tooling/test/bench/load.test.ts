@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { breather, runLoad } from '../../bench/lib/load.mjs';
+import { runLoad, yielder } from '../../bench/lib/load.mjs';
 
 test('a client begins its next operation only when the last one has been answered', async () => {
   const underWay = new Set<number>();
@@ -29,8 +29,8 @@ test('operations that fail are counted apart, with the first reason', async () =
   expect(window.failures).toBe(calls >> 1);
 });
 
-test('operations that need no event loop end in time when they breathe', async () => {
-  const breathe = breather();
-  const window = await runLoad({ clients: 1_000, durationMs: 20 }, async () => breathe());
+test('operations without I/O end in time when they yield to the event loop', async () => {
+  const yieldIfDue = yielder();
+  const window = await runLoad({ clients: 1_000, durationMs: 20 }, async () => yieldIfDue());
   expect(window.operations).toBeGreaterThanOrEqual(1_000);
 });

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { Observation } from '../../bench/cluster/observing.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
-test('a node that is observed as asked is left alone, so that no window pays for setting that up', async () => {
+test('a node that already has the requested instrumentation is not set up again', async () => {
   const stop = vi.fn();
   const node = { nodeId: 'a', clusterId: 'bench', observe: vi.fn(() => stop) };
   const observation = new Observation();

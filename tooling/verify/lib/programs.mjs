@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * Runs tests of one package, and counts how they end. What they need of the machine must be there.
+ * Runs one package's tests and counts the results. The services that they need must be available.
  * @param {string} root
  * @param {string} project its folder
  * @param {string[]} filters
@@ -37,7 +37,7 @@ function failuresIn({ testResults }) {
 }
 
 /**
- * Runs a program of Node's to its end, whatever that is.
+ * Runs a Node program until it exits, with any exit code.
  * @param {string} cwd
  * @param {string[]} args
  * @param {Record<string, string>} environment

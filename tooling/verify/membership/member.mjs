@@ -8,7 +8,7 @@ import { serve } from '../../bench/lib/worker.mjs';
  * @property {string} root the workspace
  * @property {string} id
  * @property {number} port
- * @property {import('@raft/core').PeerAddress[]} peers the founding members; none for one that is added later
+ * @property {import('@raft/core').PeerAddress[]} peers the initial members; none for one that is added later
  * @property {string} folder
  *
  * @typedef {import('@raft/core').PeerAddress} PeerAddress
@@ -79,7 +79,10 @@ const methods = {
 
 serve(methods);
 
-/** Commands of a session are repeated by the node until their outcome is known: every call here succeeds. @param {Node} from */
+/**
+ * The node retries session commands until their outcome is known, so every call here succeeds.
+ * @param {Node} from
+ */
 async function write(from) {
   const session = from.session();
   const command = Buffer.alloc(100, 7);

@@ -5,7 +5,7 @@
  *
  *   node --expose-gc cluster.mjs CALLS leaderless|leader|follower
  *
- * The last word is what the third node believes itself to be when the calls come.
+ * The last argument is the third node's state when the calls arrive.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -75,8 +75,8 @@ function heapMiB() {
 }
 
 /**
- * Makes all calls at once, and measures each against its own deadline. It keeps none of them: what stays in memory is the
- * node's.
+ * Makes all calls at once, and measures each against its own deadline. It retains none of them, so the memory measured
+ * is the node's.
  * @param {Node} node
  * @returns {Promise<{ settled: Record<string, number>, indeterminate: number, latestAfterDeadlineMs: number }>}
  */

@@ -1,7 +1,7 @@
 import { storageConformance, storageSyncTest } from '@raft/testing/storage';
 
 /**
- * Runs the kit's cases one after the other, and watches the system calls of a process that syncs.
+ * Runs the kit's cases in sequence, and traces the system calls of a process that syncs.
  * @param {import('@raft/testing/storage').StorageSubject<string>} subject
  * @returns {Promise<{ passed: number, failures: string[] }>}
  */

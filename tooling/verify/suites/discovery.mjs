@@ -1,7 +1,7 @@
 /**
- * Clusters that form themselves, at full size:
+ * Full-size checks of bootstrap through discovery:
  *
- * - `seeds`: five founders out of six nodes in the simulator, with a registry that is wrong as registries are
+ * - `seeds`: five initial members out of six nodes in the simulator, with an unreliable registry
  * - `orders`: the protocol alone, with every message, write, crash and view of the registry in the worst order
  * - `starts`: real processes with each registry, started in any order, one of them killed
  * - `registries`: the tests of each registry's package against the real server, killed and restarted as well
@@ -51,7 +51,7 @@ async function seeds({ root, log }) {
     }
   };
   await Promise.all([work(), work()]);
-  // Runs in which nobody ever disagreed would prove little.
+  // Runs without any disagreement would prove little.
   return { passed: failing.length === 0 && total.split >= seedCount / 50, ...total, failing };
 }
 

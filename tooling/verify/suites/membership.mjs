@@ -22,7 +22,7 @@ import { freePorts } from '../../services/ports.mjs';
 /** The default of `electionTimeoutMaxMs`. */
 const electionTimeoutMs = 2_000;
 const writers = 32;
-/** Callers write on this member. It stays, and leads or follows as it comes. */
+/** Clients write on this member. It is never removed, and may be leader or follower. */
 const witness = 'n1';
 
 /**
@@ -71,7 +71,7 @@ async function runProcesses(root, rounds, log) {
       for (const [name, change] of Object.entries(changes)) {
         await cluster.member(witness).call('gap');
         await change(cluster);
-        // What follows from a change, such as an election, belongs to it.
+        // A change includes its after-effects, such as an election.
         await sleep(1_000);
         const gap = await cluster.member(witness).call('gap');
         gaps[name] = [...(gaps[name] ?? []), Math.round(gap)];
@@ -136,7 +136,7 @@ class Cluster {
   /** @param {string} id */
   member(id) {
     const member = this.#members.get(id);
-    if (member === undefined) throw new Error(`${id} does not run`);
+    if (member === undefined) throw new Error(`${id} is not running`);
     return member;
   }
 

@@ -1,7 +1,7 @@
 /**
- * The example cluster under a real Prometheus: every metric against the truth before and after a failover, a snapshot, a slow
- * disk and a new member; every query of the dashboard and every alert; one trace and one request id through all processes. And
- * the alerts in the cases that take longer, by promtool.
+ * Runs the example cluster under a real Prometheus. Checks every metric before and after a failover, a snapshot, a slow
+ * disk and a new member; every dashboard query and alert; and one trace and request id across all processes. Slow
+ * alerts are checked with promtool.
  */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -4,15 +4,15 @@
  *   node tooling/verify/run.mjs overload [--calls N]
  *
  * Once each on a node that knows that it has no leader, and on a leader and a follower that have not noticed yet. Passes when
- * every call settled at its deadline with a typed error, no more commands were applied than errors had left open, one more
- * call was refused at once, memory stayed bounded, the cluster worked as soon as the others were back, stopping in the middle
+ * every call settled at its deadline with a typed error, no more commands were applied than were reported as
+ * indeterminate, one more call was rejected at once, memory stayed bounded, the cluster worked as soon as the others were back, stopping in the middle
  * of everything settled everything, and the process then ended by itself: no timer, socket or handle was left.
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 
-/** A process with nothing left to do ends within a moment; with a forgotten handle, never. */
+/** An idle process exits at once, unless a handle has leaked. */
 const endsWithinMs = 10_000;
 
 /** How late any timer may be in a process that collects its garbage, on a machine that is shared. */
@@ -67,7 +67,7 @@ function measure(program, args) {
     child.on('error', reject);
     child.on('close', (code) => {
       clearTimeout(timer);
-      if (text === '') reject(new Error(`the cluster ended with code ${code} and said nothing`));
+      if (text === '') reject(new Error(`the cluster exited with code ${code} and no output`));
       else resolve({ ...JSON.parse(text), endedByItself: endedByItself && code === 0 });
     });
   });

@@ -38,7 +38,7 @@ export async function run({ root, args, log }) {
   /** @type {unknown[]} */
   const failing = [];
   let cpuSeconds = 0;
-  // In the place of those that do not count, others are run.
+  // Run more seeds to replace those that do not count.
   while (total.seeds < wanted && total.rejected + failing.length <= wanted) {
     const count = wanted - total.seeds;
     const figures = await json(root, [cli, '--seeds', String(count), '--from', String(from), '--json']);
@@ -97,7 +97,7 @@ function json(cwd, args) {
       try {
         resolve(JSON.parse(text));
       } catch (error) {
-        reject(new Error(`${args[0]} did not answer with JSON: ${text.slice(0, 500)}`, { cause: error }));
+        reject(new Error(`${args[0]} did not print JSON: ${text.slice(0, 500)}`, { cause: error }));
       }
     });
   });

@@ -1,6 +1,5 @@
 /**
- * Whether the speed is what was set out: each floor of tooling/bench/floors.mjs, as the median ratio of windows that lay
- * side by side.
+ * Checks each performance floor of tooling/bench/floors.mjs, as the median ratio of adjacent windows.
  *
  *   node tooling/verify/run.mjs speed [--only cluster,core] [--rounds 5] [--seconds 2] [--soak 600] [--write]
  *
@@ -27,7 +26,7 @@ export async function run({ root, args, log }) {
     },
   });
   const suites = values.only?.split(',') ?? [...new Set(floors.map(({ suite }) => suite))];
-  /** @type {import('../../bench/floors.mjs').Verdict[]} */
+  /** @type {import('../../bench/floors.mjs').FloorResult[]} */
   const verdicts = [];
   for (const suite of suites) {
     const seconds = suite === 'soak' ? values.soak : values.seconds;

@@ -52,12 +52,12 @@ export async function run({ root, args, log }) {
   };
 }
 
-/** Stores that are proven at a time: each waits for its disk and for new processes more than it computes. */
+/** Stores tested in parallel. Each mostly waits for its disk and for new processes. */
 const lanes = 4;
 
 /**
- * Each store in a process of its own: some block the event loop, and what one process starts inherits the open files of
- * LevelDB, which then keep their space on a full disk.
+ * Each store gets its own process: some block the event loop, and child processes inherit LevelDB's open files, which
+ * then keep their space on a full disk.
  * @param {readonly BackendName[]} names
  * @param {{ root: string, folder: string, kills: string, log: (line: string) => void }} options
  */

@@ -1,9 +1,9 @@
 /**
- * What connects the nodes, at full size:
+ * Full-size checks of the transports:
  *
  * - `kits`: both transports through their kit, in every combination of TLS, cluster secret and compression, with ten times the
- *   damaged streams and 1,000 strangers at once
- * - `messages`: what simulated nodes say to each other while all goes wrong, carried over each wire
+ *   corrupt streams and 1,000 unidentified connections at once
+ * - `messages`: the messages of simulated nodes under faults, carried over each wire
  * - `wires`: real processes that are killed under load, over each wire
  * - `rotation`: a running cluster whose authority and certificates are all replaced
  * - `speed`: writes over gRPC beside writes over TCP, in windows that alternate

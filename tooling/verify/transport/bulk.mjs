@@ -21,8 +21,7 @@ const heartbeatIntervalMs = 150;
 const electionTimeoutMinMs = 1_000;
 
 /**
- * An empty node joins a cluster with a large state, and its connections break once on the way: what do the followers hear
- * of their leader meanwhile?
+ * Measures the heartbeat gaps while an empty node receives a large snapshot and its connections break once.
  * @param {Plan} plan
  */
 export async function installBulk(plan) {
@@ -42,7 +41,7 @@ export async function installBulk(plan) {
   try {
     await Promise.all(founders.map((peer) => start(peer, founders)));
     await (await leaderOf(members)).call('write');
-    // Each has its own, so that it does not matter who leads.
+    // Each has its own, so that it does not matter which is leader.
     for (const member of members) await member.call('snapshot');
     const leader = await leaderOf(members);
     const joiner = await start(newcomer, []);

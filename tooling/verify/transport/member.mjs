@@ -1,4 +1,4 @@
-/** One member of a cluster, in a process of its own, that remembers when it heard its leader. */
+/** One member of a cluster, in its own process, that records when heartbeats arrive. */
 import { Ballast } from '../../bench/cluster/ballast.mjs';
 import { loadCore, partOf, storages, transports } from '../../bench/cluster/parts.mjs';
 import { serve } from '../../bench/lib/worker.mjs';
@@ -8,7 +8,7 @@ import { serve } from '../../bench/lib/worker.mjs';
  * @property {string} root the workspace
  * @property {string} id
  * @property {number} port
- * @property {import('@raft/core').PeerAddress[]} peers the founding members; none for one that is added later
+ * @property {import('@raft/core').PeerAddress[]} peers the initial members; none for one that is added later
  * @property {string} folder
  * @property {string} transport a name of `transports`
  * @property {number} snapshotBytes
@@ -30,7 +30,7 @@ const methods = {
   async start({ root, id, port, peers, folder, transport, snapshotBytes }) {
     const { RaftNode, rawCodec } = await loadCore(root);
     node = new RaftNode({
-      // Whoever joins gets the snapshot, however short the log is.
+      // A joining node always gets the snapshot, however short the log is.
       trailingLogs: 0,
       nodeId: id,
       clusterId: 'watched',
@@ -60,7 +60,7 @@ const methods = {
 serve(methods);
 
 /**
- * The transport, with an ear on what arrives.
+ * Wraps the transport to record incoming messages.
  * @param {import('@raft/core').Transport} transport
  */
 function listening(transport) {

@@ -6,11 +6,11 @@ import { grpcTransport } from '@raft/transport-grpc';
 import { tcpTransport } from '@raft/transport-tcp';
 import * as wire from '@raft/wire';
 
-/** Messages that are on their way at a time: less than a transport lets wait. */
+/** Messages in flight at a time; fewer than a transport's queue holds. */
 const batch = 500;
 
 /**
- * Everything that simulated nodes say to each other while all goes wrong, as bytes.
+ * The encoded messages that simulated nodes exchange under faults.
  * @param {number} seeds how many of those runs in which messages travel as bytes
  */
 export async function simulatedMessages(seeds) {
@@ -102,6 +102,6 @@ function compare(sent, received) {
       all.filter((message) => laneOf(message) === lane).map((message) => Buffer.from(wire.encodeMessage(message))),
     );
     const isSame = expected?.length === actual?.length && expected?.every((bytes, i) => actual?.[i]?.equals(bytes));
-    if (!isSame) throw new Error(`the lane ${lane} has changed what it was given`);
+    if (!isSame) throw new Error(`lane ${lane} changed or reordered its messages`);
   }
 }

@@ -3,7 +3,7 @@
  *
  *   --seeds N [--from S] [--minutes M] [--workers W] [--json]   many seeds; exit code 1 on any violation
  *   --seed N [--trace] [--only a,b] [--without a,b] [--safety MS] [--nodes N]   one seed
- *   --beyond-budget   storage is destroyed on any number of machines: nothing is wrong, whether or not it is served
+ *   --beyond-budget   storage is destroyed on any number of machines: checks safety only
  */
 import { writeSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
