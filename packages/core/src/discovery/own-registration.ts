@@ -2,9 +2,9 @@ import { isIP } from 'node:net';
 import type { DiscoveredNode } from '../contracts/discovery.js';
 
 /**
- * Whether a registry speaks of the node that was registered as `self`, and not of somebody else under its name. A name and
- * an address can mean the same place, and a node that listens everywhere does not know its own: only what certainly
- * differs makes another node.
+ * Whether a registration is that of `self`, rather than of another process with the same id. A host name and an IP
+ * address can be the same host, and a node on a wildcard address does not know its own, so only a definite difference
+ * counts.
  */
 export function isOwn(self: DiscoveredNode, { id, address, port }: DiscoveredNode): boolean {
   if (id !== self.id || port !== self.port) return false;

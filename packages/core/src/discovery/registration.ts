@@ -2,7 +2,7 @@ import type { DiscoveredNode } from '../contracts/discovery.js';
 
 const idPattern = /^[A-Za-z0-9._-]{1,128}$/;
 
-/** What a registry says of a node, if it can be one; null for anything else that stands under the same name. */
+/** Validates a registry entry. Returns the node, or null if the entry does not describe one. */
 export function registration(
   id: unknown,
   address: unknown,

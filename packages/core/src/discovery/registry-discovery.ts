@@ -5,24 +5,24 @@ import type { LoggerLike } from '../contracts/logger.js';
 import { isOwn } from './own-registration.js';
 import { unlessAborted } from './unless-aborted.js';
 
-/** Who is registered, of several entries with one id the last, and the place in the registry's history at which that was so. */
+/** The registered nodes at a position in the registry's history. Of several entries with one id, the last counts. */
 export interface RegistryView {
   readonly nodes: readonly DiscoveredNode[];
   readonly position: string;
 }
 
 /**
- * What differs from registry to registry. Every call may reject with anything. When its signal aborts nobody waits for it any
- * more, and it lets go of what it holds.
+ * The adapter for one kind of registry. Any call may reject with any error. When its signal aborts, the result is no
+ * longer awaited and the call should release its resources.
  */
 export interface RegistryBackend {
-  /** Announces the node, and keeps it announced until `remove`. A second call replaces the first. */
+  /** Registers the node, and keeps it registered until `remove`. A second call replaces the first. */
   put(self: DiscoveredNode, signal: AbortSignal): Promise<void>;
-  /** Takes the announcement back, if there is one. */
+  /** Removes the registration, if there is one. */
   remove(signal: AbortSignal): Promise<void>;
-  /** The view now; or with `after`, one that may differ from that position: at the latest when a refresh is due. */
+  /** The current view. With `after`, waits until the view may differ from that position, or a refresh is due. */
   view(signal: AbortSignal, after?: string): Promise<RegistryView>;
-  /** Lets go of connections and timers. */
+  /** Releases connections and timers. */
   close(): Promise<void>;
 }
 
@@ -31,19 +31,19 @@ export interface RegistryOptions {
   readonly name: string;
   /** How long a call may take. Default 10,000. */
   readonly timeoutMs?: number;
-  /** How much longer a look may take that waits for news. Default 30,000. */
+  /** Extra time allowed for a long poll. Default 30,000. */
   readonly refreshIntervalMs?: number;
-  /** How long a registration lives without its node, which renews it by then also after an outage. Default: not known. */
+  /** The time to live of a registration. A node renews it within this time, also after an outage. Default: unknown. */
   readonly ttlMs?: number;
   /** Default: silent. */
   readonly logger?: LoggerLike;
 }
 
-/** Pauses after failures of a watch: from the first to the last, twice as long each time, shortened by chance. */
+/** Bounds of the exponential backoff, with jitter, after a failed watch. */
 const firstPauseMs = 200;
 const lastPauseMs = 10_000;
 
-/** The contract `Discovery` over what one registry can do. */
+/** Implements `Discovery` on top of a registry backend. */
 export function registryDiscovery(backend: RegistryBackend, options: RegistryOptions): Discovery {
   return new RegistryDiscovery(backend, options);
 }
@@ -60,7 +60,7 @@ class RegistryDiscovery implements Discovery {
     this.#options = { timeoutMs: 10_000, refreshIntervalMs: 30_000, ...options };
   }
 
-  /** Finds out whether the registry answers. */
+  /** Checks that the registry responds. */
   async start(): Promise<void> {
     if (this.#ending.signal.aborted) throw this.#error('was stopped; create a new instance');
     await this.#call((signal) => this.#backend.view(signal));
@@ -96,7 +96,7 @@ class RegistryDiscovery implements Discovery {
     const known = new Map<string, DiscoveredNode>();
     let position: string | undefined;
     let pauseMs = firstPauseMs;
-    // A registry that was away may have missed that nodes live, and hear it again only after a while.
+    // After an outage the registry may have expired live nodes, which take a while to register again.
     let wasAway = false;
     const graceMs = Math.max(refreshIntervalMs, ttlMs);
     let doubtsUntil = Number.NEGATIVE_INFINITY;
@@ -118,15 +118,15 @@ class RegistryDiscovery implements Discovery {
         for (const { id } of view.nodes) missingSince.delete(id);
         const changes = [...changesTo(known, this.#others(view), isGone)];
         position = view.position;
-        // A first look that succeeds says nothing about the waiting that comes next.
+        // A successful first poll does not prove that long polls work.
         if (hasWaited) pauseMs = firstPauseMs;
         yield* changes;
-        // It was to wait for news, and came back at once without any: it may do so for ever.
+        // A long poll that returns at once without changes may keep doing so; avoid a busy loop.
         const isIdle = hasWaited && changes.length === 0 && performance.now() - began < firstPauseMs;
         if (isIdle) await pause(firstPauseMs, ended);
       } catch (error) {
         if (ended.aborted) return;
-        // From the beginning: what changed meanwhile shows in the difference.
+        // Start over with a full view; the diff shows what changed meanwhile.
         position = undefined;
         wasAway = true;
         logger?.warn({ err: error, pauseMs }, `${name} request failed; retrying`);
@@ -136,7 +136,7 @@ class RegistryDiscovery implements Discovery {
     }
   }
 
-  /** Somebody else under the name of this node is among them. */
+  /** Includes another process registered under this node's id. */
   #others({ nodes }: RegistryView): DiscoveredNode[] {
     const self = this.#self;
     const byId = [...new Map(nodes.map((node) => [node.id, node])).values()];
@@ -162,7 +162,7 @@ class RegistryDiscovery implements Discovery {
   }
 }
 
-/** Gives `work` a signal of its own: whoever listens to it is not kept for longer than the call takes. */
+/** Gives `work` its own signal, so that its listeners do not outlive the call. */
 async function within<T>(limitMs: number, signal: AbortSignal, work: (own: AbortSignal) => Promise<T>): Promise<T> {
   const own = new AbortController();
   const end = (): void => own.abort(signal.reason);
@@ -176,7 +176,7 @@ async function within<T>(limitMs: number, signal: AbortSignal, work: (own: Abort
   }
 }
 
-/** `isGone`: whether somebody who is missing counts as removed. */
+/** `isGone`: whether a missing node counts as removed. */
 function* changesTo(
   known: Map<string, DiscoveredNode>,
   nodes: readonly DiscoveredNode[],
@@ -196,7 +196,7 @@ function* changesTo(
   }
 }
 
-/** Resolves after the delay, or as soon as `signal` aborts: for backends that have to wait between two looks. */
+/** Resolves after the delay, or as soon as `signal` aborts. For backends that wait between polls. */
 export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {

@@ -1,4 +1,4 @@
-/** Settles as `call` does, or rejects as soon as `signal` aborts: not every library can be told to give up. */
+/** Settles like `call`, or rejects as soon as `signal` aborts, since not every library supports cancellation. */
 export function unlessAborted<T>(call: PromiseLike<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = (): void => reject(signal.reason as Error);

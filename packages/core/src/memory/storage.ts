@@ -4,7 +4,10 @@ import { StoreErrors } from '../storage/errors.js';
 
 const errors = new StoreErrors({ store: 'memory storage', place: 'of this process' });
 
-/** Bytes in order, a prefix before its extensions. In JavaScript: keys are short, and a native call costs more. */
+/**
+ * Compares bytewise, a prefix before its extensions. In JavaScript, because keys are short and a native call costs
+ * more.
+ */
 function compareKeys(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length);
   for (let i = 0; i < shared; i++) {
@@ -76,7 +79,7 @@ class MemoryStorage implements Storage {
   #apply(op: BatchOp): void {
     switch (op.type) {
       case 'set':
-        // Small copies share their memory: a log of many small records is not as many allocations outside the heap.
+        // `Buffer.from` uses a shared pool for small copies, which saves an off-heap allocation per record.
         this.#put(Buffer.from(op.key), Buffer.from(op.value));
         break;
       case 'delete': {
@@ -106,7 +109,7 @@ class MemoryStorage implements Storage {
     const pairs = this.#pairs;
     let low = pairs.length;
     let high = low;
-    // A log grows near its end, whatever its size: the search begins there, in steps that double.
+    // A log grows at its end, so search backwards from there, doubling the step.
     for (let step = 1; low > 0 && compareKeys(pairs[low - 1]!.key, key) >= 0; step *= 2) {
       high = low - 1;
       low = Math.max(0, low - step);
@@ -136,11 +139,11 @@ class MemoryStorage implements Storage {
 }
 
 /**
- * A store in the memory of this process, for tests, simulations and nodes that may forget.
+ * An in-memory store, for tests, simulations and nodes that may lose their data.
  *
- * What it holds stays in the returned object over `close` and `open`, so that a restart can be tested, and is gone with
- * the object: nothing survives the process, whatever `sync` says. Operations take effect inside the call. Each store
- * stands for one disk: it is open once at a time, and belongs to one node.
+ * The data stay in the returned object across `close` and `open`, so a restart can be tested. Nothing survives the
+ * process, regardless of `sync`. Operations take effect synchronously. Each store models one disk: it belongs to one
+ * node and cannot be opened twice at a time.
  */
 export function memoryStorage(): Storage {
   return new MemoryStorage();

@@ -6,13 +6,13 @@ interface Port {
   readonly address: string;
   readonly port: number;
   readonly context: TransportContext;
-  /** Where those who have sent something can be answered. */
+  /** The return addresses of the nodes that have sent a message. */
   readonly senders: Map<string, PeerAddress>;
-  /** Messages that arrive at the end of this turn. */
+  /** Messages delivered at the end of this event-loop iteration. */
   inbox: { readonly from: TransportContext['identity']; readonly message: Message }[];
 }
 
-/** A network within one process, for tests and examples: what is sent arrives, unless a link was cut. */
+/** An in-process network, for tests and examples. Every message arrives unless a link was cut. */
 export class MemoryNetwork {
   private readonly ports = new Map<string, Port>();
   private readonly cuts = new Set<string>();

@@ -12,19 +12,19 @@ import { clusterInfo } from './monitoring/cluster-info.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
 
 const stopTimeoutMs = 5_000;
-/** A storage that takes longer than this to end what is under way and to close is taken for one that hangs. */
+/** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
 
-/** How a node begins and ends: opens its parts, closes them again, and keeps the reason when it could not go on. */
+/** Starts and stops a node: opens and closes its parts, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
   private current: NodeState = 'created';
   private failureReason: RaftError | null = null;
   private loaded: Runtime<C, R, Q, A> | null = null;
   private starting: Promise<void> | null = null;
   private closing: Promise<void> | null = null;
-  /** The end of a node that has failed. */
+  /** The shutdown after a failure. */
   private shuttingDown: Promise<void> | null = null;
-  /** Work for a leader that was given to the node before it ran. */
+  /** Leader tasks registered before the node was running. */
   private readonly early = new Set<LeadershipTask>();
   private startedWall = 0;
   private startedNow = 0;
@@ -35,7 +35,7 @@ export class Lifecycle<C, R, Q, A> {
     private readonly health: HealthMonitor,
   ) {}
 
-  /** `stopping` from the call of `stop` on: nobody should send anything here while leadership is handed over. */
+  /** `stopping` as soon as `stop` is called, so that clients go elsewhere while leadership is transferred. */
   get state(): NodeState {
     return this.current === 'running' && this.closing !== null ? 'stopping' : this.current;
   }
@@ -54,17 +54,17 @@ export class Lifecycle<C, R, Q, A> {
     return this.startedWall === 0 ? 0 : this.options.clock.now() - this.startedNow;
   }
 
-  /** What was loaded at the start, also after the end. */
+  /** The runtime loaded at the start, also after the node has stopped. */
   get runtime(): Runtime<C, R, Q, A> | null {
     return this.loaded;
   }
 
-  /** The runtime while it takes part: what a node that has ended last believed is nobody's business. */
+  /** The runtime while the node participates. A stopped node's last view is stale, so it is not exposed. */
   get live(): Runtime<C, R, Q, A> | null {
     return this.current === 'running' || this.current === 'stopping' ? this.loaded : null;
   }
 
-  /** The runtime of a node that runs; anything else throws what the caller has to know. */
+  /** The runtime of a running node. In any other state, throws the error for the caller. */
   running(): Runtime<C, R, Q, A> {
     if (this.current === 'running' && this.loaded !== null) return this.loaded;
     if (this.current === 'created' || this.current === 'starting') {
@@ -99,7 +99,7 @@ export class Lifecycle<C, R, Q, A> {
     return this.closing;
   }
 
-  /** Everything that waits for the node is settled by now; only the process itself can end a storage that hangs. */
+  /** All pending requests are settled by now. Only exiting the process can end a stalled storage. */
   private unlessItHangs(closed: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       const timer = this.options.clock.setTimer(() => {
@@ -123,7 +123,7 @@ export class Lifecycle<C, R, Q, A> {
 
   private async open(): Promise<void> {
     const { storage, transport, clock, logger, syncWrites } = this.options;
-    // What did not open is not this node's to close: another one may be using it.
+    // Do not close a storage that failed to open: another node may be using it.
     let isOpen = false;
     let isStarted = false;
     try {
@@ -162,7 +162,7 @@ export class Lifecycle<C, R, Q, A> {
     this.health.start(this.checks(this.loaded));
   }
 
-  /** Why this node is not ready, does not lead or refuses writes, and what to do next. */
+  /** See `RaftNode.why`. */
   why(): string {
     const { nodeId, state, failure, loaded: runtime } = this;
     return why({ nodeId, state, failure, runtime });
@@ -189,7 +189,7 @@ export class Lifecycle<C, R, Q, A> {
     if (drainMs > 0) await this.handOver(drainMs);
     if (drainMs > 0) await this.drain(drainMs);
     if (this.current !== 'running') {
-      // It failed meanwhile: it is stopped when that has closed everything.
+      // It failed meanwhile: wait for that shutdown instead.
       await this.shuttingDown;
       return;
     }
@@ -206,7 +206,7 @@ export class Lifecycle<C, R, Q, A> {
     this.emitter.close();
   }
 
-  /** A leader that leaves on purpose does not make the others wait for an election timeout. */
+  /** A graceful stop transfers leadership, so that the others need not wait for an election timeout. */
   private async handOver(timeoutMs: number): Promise<void> {
     if (this.loaded?.replica.leadership === null) return;
     const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
@@ -215,7 +215,7 @@ export class Lifecycle<C, R, Q, A> {
     });
   }
 
-  /** Waits for the calls that are under way. */
+  /** Waits for the pending requests. */
   private async drain(timeoutMs: number): Promise<void> {
     const { clock } = this.options;
     const until = clock.now() + timeoutMs;
@@ -225,7 +225,7 @@ export class Lifecycle<C, R, Q, A> {
     }
   }
 
-  /** The node cannot go on: it says why, settles everything and closes. */
+  /** Fail-stop: logs the reason, rejects all pending requests and closes. */
   private fail(error: RaftError): void {
     if (this.current !== 'running' && this.current !== 'starting') return;
     this.failureReason = error;
@@ -235,7 +235,7 @@ export class Lifecycle<C, R, Q, A> {
     this.health.stop();
     this.emitter.emit('node.failed', { nodeId: this.nodeId, error: error.message });
     this.shuttingDown = this.unlessItHangs(this.shutDown());
-    // Whoever calls `stop` is told; there may be nobody.
+    // `stop` reports this error, but may never be called.
     this.shuttingDown.catch(() => {});
     this.closing = this.shuttingDown;
   }

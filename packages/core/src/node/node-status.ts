@@ -15,7 +15,7 @@ import { type ReadLogOptions, readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
 
-/** Everything that a node says about itself, out of the parts that it is made of. */
+/** The part of `RaftNode` that reports status, events and health, and changes options. */
 export abstract class ReportingNode {
   constructor(private readonly parts: NodeParts) {}
 
@@ -44,7 +44,7 @@ export abstract class ReportingNode {
     return this.parts.lifecycle.runtime?.replica.term ?? 0;
   }
 
-  /** The id of the leader of this term, as far as it is known here. */
+  /** The id of the current term's leader, if known. */
   get leader(): string | null {
     return this.parts.lifecycle.live?.replica.leader ?? null;
   }
@@ -53,15 +53,15 @@ export abstract class ReportingNode {
     return (this.parts.lifecycle.live?.replica.leadership ?? null) !== null;
   }
 
-  /** What the latest snapshot is; null before there is one. */
+  /** The latest snapshot's metadata; null without one. */
   get latestSnapshot(): SnapshotInfo | null {
     const snapshot = this.parts.lifecycle.live?.replica.log.snapshot ?? null;
     return snapshot === null ? null : { id: `${snapshot.term}-${snapshot.index}`, ...snapshot };
   }
 
   /**
-   * Entries of this node's log, committed or not, from `from` on, at most `limit`: for looking at them. Default: the last
-   * 100. Entries that a snapshot has replaced are refused with `RAFT_COMPACTED`.
+   * Returns up to `limit` entries of this node's log from `from` on, committed or not, for inspection. Default: the
+   * last 100. Rejects with `RAFT_COMPACTED` for entries that a snapshot has replaced.
    */
   async readLog(options: ReadLogOptions & CallOptions = {}): Promise<readonly LogEntry[]> {
     const { replica, durable } = this.parts.lifecycle.running();
@@ -69,7 +69,7 @@ export abstract class ReportingNode {
     return within(readLog({ replica, durable, storage }, options), clock, options);
   }
 
-  /** The members and how they do, as this node sees them. */
+  /** The members and their status, as this node sees them. */
   clusterInfo(): ClusterInfo {
     return clusterInfo(this.clusterId, this.parts.lifecycle.live);
   }
@@ -81,12 +81,12 @@ export abstract class ReportingNode {
     return statsOf({ nodeId, clusterId, state, syncWrites, startedAt, uptimeMs }, this.parts.lifecycle.runtime);
   }
 
-  /** What the transport has done since its start; null when it does not count. */
+  /** The transport's metrics since its start; null if it collects none. */
   transportStats(): TransportStats | null {
     return this.parts.options.transport.stats?.() ?? null;
   }
 
-  /** What the last round of health checks has found. They run by themselves, every `healthCheckIntervalMs`. */
+  /** The results of the last round of health checks, which run every `healthCheckIntervalMs`. */
   health(): HealthStatus {
     const { state } = this;
     const cluster = this.clusterInfo();
@@ -100,19 +100,19 @@ export abstract class ReportingNode {
     return this.health();
   }
 
-  /** Adds a health check of your own. Gives a function that takes it away. */
+  /** Adds a custom health check. Returns a function that removes it. */
   addHealthCheck(name: string, probe: HealthProbe): () => void {
     return this.parts.monitor.add(name, probe);
   }
 
-  /** Why this node is not ready, does not lead or refuses writes, and what to do next: in one sentence. */
+  /** Explains in one sentence why this node is not ready, has no leader or rejects writes, and what to do next. */
   why(): string {
     return this.parts.lifecycle.why();
   }
 
   /**
-   * Changes options while the node runs: all of them or, with `RAFT_INVALID_CONFIG`, none. `isHotOption` says which can be
-   * changed. Gives what is different now, also by defaults that follow from an option.
+   * Changes options at run time: all of them or, with `RAFT_INVALID_CONFIG`, none. `isHotOption` says which can be
+   * changed. Returns the changes, including derived defaults.
    */
   async updateConfig(partial: Partial<RaftTuning>): Promise<OptionChanges> {
     const changes = this.changeOptions(partial);
@@ -120,7 +120,7 @@ export abstract class ReportingNode {
     return changes;
   }
 
-  /** As `updateConfig`, but nobody hears of it until `tellOfConfig`: for who has more to take over. */
+  /** Like `updateConfig`, but emits no events until `tellOfConfig`. For subclasses that apply more settings. */
   protected changeOptions(partial: Partial<RaftTuning>): OptionChanges {
     const changes = this.parts.live.change(partial);
     this.parts.lifecycle.live?.retime();
@@ -128,7 +128,9 @@ export abstract class ReportingNode {
     return changes;
   }
 
-  /** `changed` names everything that is different now, options or not. */
+  /**
+   * Emits the configuration events. `changed` names everything that changed, including settings that are not options.
+   */
   protected tellOfConfig(changes: OptionChanges, changed: readonly string[] = Object.keys(changes)): void {
     if (changed.length > 0) this.parts.emitter.emit('config.updated', { changes });
     this.parts.emitter.emit('config.reloaded', { changed });
@@ -140,17 +142,17 @@ export abstract class ReportingNode {
     return { index: log.configurationIndex, configuration: log.configuration };
   }
 
-  /** Has `observer` hear what the node does, for metrics and traces. Gives a function that ends this. */
+  /** Adds an observer, for metrics and traces. Returns a function that removes it. */
   observe(observer: Observer): () => void {
     return this.parts.options.observers.add(observer);
   }
 
-  /** Has `listener` hear the events of one type. What it throws, or rejects with, is logged and changes nothing else. */
+  /** Adds a listener for one event type. If it throws or rejects, the error is logged and has no other effect. */
   on<T extends RaftEventType>(type: T, listener: EventListener<T>): this {
     return this.listen(type, listener, false);
   }
 
-  /** Like `on`, for the next event alone. */
+  /** Like `on`, for the next event only. */
   once<T extends RaftEventType>(type: T, listener: EventListener<T>): this {
     return this.listen(type, listener, true);
   }
@@ -166,7 +168,7 @@ export abstract class ReportingNode {
     return this;
   }
 
-  /** Every event from now on, until the node ends. A reader that falls 10 000 events behind loses the oldest. */
+  /** Every event from now on, until the node stops. A reader that falls 10 000 events behind loses the oldest. */
   events(): AsyncIterableIterator<RaftEvent> {
     return this.parts.emitter.stream(this.parts.options.silentEvents);
   }

@@ -59,23 +59,23 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   private readonly knowsLeader = (): boolean => this.leader !== null;
 
   /**
-   * Founds a cluster of one in an empty storage; the others are added. Not needed where `peers` says who founds it. Once:
-   * rejects with `RAFT_ALREADY_BOOTSTRAPPED` when the storage holds a member's data.
+   * Bootstraps a single-node cluster in an empty storage; add the other members later. Not needed if `peers` lists the
+   * initial members. Rejects with `RAFT_ALREADY_BOOTSTRAPPED` if the storage holds a member's data.
    */
   static bootstrap(options: BootstrapOptions): Promise<void> {
     return bootstrap(options);
   }
 
-  /** Whether a storage, closed before and after, holds the data of a member. */
+  /** Whether a closed storage holds the data of a member. Leaves it closed. */
   static hasState(storage: Storage): Promise<boolean> {
     return hasState(storage);
   }
 
   /**
-   * Fills an empty storage, closed before and after, from a backup. Nodes that were restored from one backup and list each
-   * other as peers form one new cluster; or restore one node and add the others. Members of the old cluster are rejected.
-   * Rejects with `RAFT_ALREADY_BOOTSTRAPPED` when the
-   * storage holds a member's data, and with `RAFT_STORAGE_CORRUPT` when the backup is not whole; nothing is changed then.
+   * Restores a backup into an empty, closed storage, and leaves it closed. Nodes that were restored from one backup and
+   * list each other as peers form one new cluster; or restore one node and add the others. Members of the old cluster
+   * are rejected. Rejects with `RAFT_ALREADY_BOOTSTRAPPED` if the storage holds a member's data, and with
+   * `RAFT_STORAGE_CORRUPT` if the backup is incomplete or corrupt; nothing is changed then.
    */
   static restore(
     backup: AsyncIterable<Uint8Array>,
@@ -85,37 +85,38 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return restore(backup, storage, options);
   }
 
-  /** Reads a whole backup, and says what it holds. Rejects with `RAFT_STORAGE_CORRUPT` unless it is intact. */
+  /** Verifies an entire backup, and describes it. Rejects with `RAFT_STORAGE_CORRUPT` unless it is intact. */
   static verifyBackup(backup: AsyncIterable<Uint8Array>): Promise<BackupInfo> {
     return verifyBackup(backup);
   }
 
   /**
-   * After a majority is lost for good: makes the storage of a surviving member that of a cluster of one, and says what may
-   * be lost. Everybody else is refused from then on, with `RAFT_CLUSTER_MISMATCH`, until its storage is emptied and it is
-   * added. Never while a majority can still be brought back: see docs/internals/identity.md.
+   * Disaster recovery after a majority is permanently lost: turns a surviving member's storage into a single-node
+   * cluster, and reports what may be lost. Every other node is then rejected with `RAFT_CLUSTER_MISMATCH` until its
+   * storage is emptied and it is added. Never use it while a majority can still be brought back: see
+   * docs/internals/identity.md.
    */
   static recoverCluster(options: RecoverOptions): Promise<RecoveryReport> {
     return recoverCluster(options);
   }
 
-  /** What a node would find in its storage, closed before and after, and what of it is damaged. Changes nothing. */
+  /** Reports the contents of a closed storage, including corrupt records. Changes nothing, and leaves it closed. */
   static inspect(storage: Storage): Promise<StoredNode> {
     return inspect(storage);
   }
 
   /**
-   * The entries in the storage of a node that does not run; it is open while they are read, and nothing is changed. Some
-   * of the last may never have been committed. Throws `RAFT_STORAGE_CORRUPT` where one is damaged.
+   * Yields the log entries of a stopped node. The storage is open while they are read, and is not changed. The last
+   * entries may never have been committed. Throws `RAFT_STORAGE_CORRUPT` at a corrupt entry.
    */
   static readStoredLog(storage: Storage, options?: ReadStoredLogOptions): AsyncGenerator<StoredEntry> {
     return readStoredLog(storage, options);
   }
 
-  /** Checks the options and does nothing else. Throws `RAFT_INVALID_CONFIG` with every problem there is. */
+  /** Only validates the options. Throws `RAFT_INVALID_CONFIG`, listing all problems. */
   constructor(options: RaftNodeOptions<C, R, Q, A>) {
     const parts = makeParts(options);
-    // What is said of them does not depend on the types of commands and answers.
+    // Status reporting does not depend on the types of commands and results.
     super(parts as unknown as NodeParts);
     this.options = parts.options;
     this.lifecycle = parts.lifecycle;
@@ -127,16 +128,16 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Opens the storage, restores the state machine and listens. Resolves when the node runs: it takes part once a majority has
-   * accepted its data, and fails when they are refused. A start that fails closes what it opened and rejects with the reason;
-   * the node is `failed` then.
+   * Opens the storage, restores the state machine and listens. Resolves when the node is running. It participates once
+   * a majority has admitted it, and fails if they reject its data. A failed start closes what it opened and rejects
+   * with the reason; the node is then `failed`.
    */
   start(): Promise<void> {
     return this.lifecycle.start();
   }
 
   /**
-   * Settles what is pending and closes. Graceful, the default: waits up to `timeoutMs` for the calls that are under way.
+   * Settles all pending requests and closes. A graceful stop, the default, first waits up to `timeoutMs` for them.
    * Idempotent; a node that was never started just becomes `stopped`.
    */
   stop(options?: StopOptions): Promise<void> {
@@ -177,27 +178,28 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     this.lifecycle.running().capabilities.require(level);
   }
 
-  /** A client whose commands are applied exactly once, whatever gets lost on the way. */
+  /** Creates a client session, whose commands are applied exactly once despite lost messages. */
   session(options: SessionOptions = {}): ClientSession<C, R> {
     return new ClientSession(this.sessionCalls, options);
   }
 
   /**
-   * Several commands in one write, in their order, one outcome each; others' commands may come between them. With a
-   * `session` that numbers the first, the others have the numbers after it.
+   * Applies several commands in one write, in order, with one outcome each. Other callers' commands may come between
+   * them. With a `session` that has a sequence number, the commands get consecutive numbers from it.
    */
   applyMany(commands: readonly C[], options?: ApplyOptions): Promise<PromiseSettledResult<ApplyResult<R>>[]> {
     return Promise.allSettled(commands.map((command, i) => this.apply(command, numbered(options, i))));
   }
 
-  /** Asks the state machine. Linearizable unless a weaker consistency is asked for by name. */
+  /** Queries the state machine. Linearizable unless `consistency` says otherwise. */
   read(query: Q, options: ReadOptions = defaults): Promise<ReadResult<A>> {
     return this.readFrom(this.options.stateMachine, query, options);
   }
 
   /**
-   * Resolves with the index applied here once this node's state is as fresh as asked for: for programs that look at the
-   * state themselves, and not through `read`. A lease cannot be looked at again afterwards: it counts as linearizable.
+   * Resolves with the applied index once this node's state has the requested consistency. For programs that read the
+   * state directly instead of through `read`. `lease` counts as `linearizable`, because the lease cannot be re-checked
+   * after such a read.
    */
   async catchUp(options: ReadOptions = defaults): Promise<number> {
     const consistency = options.consistency === 'lease' ? 'linearizable' : (options.consistency ?? 'linearizable');
@@ -242,18 +244,18 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Runs `task` while this node leads, until the signal it is given aborts; a run waits for the end of the one before it. A
-   * throw hands leadership over, and this node's tasks rest for a second, and longer each time
-   * they fail again. Gives a function that takes the task away; one that is running then goes on to its end.
+   * Runs `task` while this node is the leader, until its signal aborts. A run waits for the previous one to finish. If
+   * it throws, the node transfers leadership and pauses its tasks for a second, longer after each further failure.
+   * Returns a function that removes the task without aborting a current run.
    */
   onLeadership(task: LeadershipTask): () => void {
     return this.lifecycle.onLeadership(task);
   }
 
   /**
-   * Adds a member, from any node: it joins as a learner, catches up, and then votes, unless it is to stay a learner.
-   * Resolves when that is committed. Of one that is a member at this address already, only this changes: whether a learner is
-   * to get a vote.
+   * Adds a member, from any node. It joins as a learner, catches up, and is then promoted unless `learner` is true.
+   * Resolves when that is committed. For an existing member at this address, it only updates whether a learner is to be
+   * promoted.
    */
   addNode(id: string, address: string, port: number, options: AddNodeOptions = {}): Promise<MembershipResult> {
     const { learner = false, metadata } = options;
@@ -262,32 +264,32 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Removes a member, from any node, also the leader itself. Once it resolves the member may be switched off: a leader has
-   * handed over. Removing one that is not a member does nothing.
+   * Removes a member, from any node; it may be the leader. Once this resolves the member may be shut down, since a
+   * removed leader has stepped down by then. Removing a non-member does nothing.
    */
   removeNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
     return this.change('removeNode', { id, ...expected(options) }, options);
   }
 
-  /** Gives a learner a vote once it has caught up. One that has not by the deadline stays a learner. */
+  /** Promotes a learner to voter once it has caught up. If it has not by the deadline, it stays a learner. */
   promoteNode(id: string, options?: ReachOptions): Promise<MembershipResult> {
     return this.change('promoteNode', { id, ...waiting(options) }, options);
   }
 
-  /** Takes a voter's vote; it stays a learner. */
+  /** Demotes a voter to learner. */
   demoteNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
     return this.change('demoteNode', { id, ...expected(options) }, options);
   }
 
-  /** Changes where a member is reached. Default of `port`: as before. */
+  /** Changes a member's address. `port` defaults to the current one. */
   updateNode(id: string, address: string, port?: number, options?: MembershipOptions): Promise<MembershipResult> {
     const place = port === undefined ? { address } : { address, port };
     return this.change('updateNode', { id, ...place, ...expected(options) }, options);
   }
 
   /**
-   * Adds the new members as learners. Once they have caught up, one change gives them their votes and removes the others: at no
-   * moment is there less than either majority.
+   * Adds the new members as learners. Once they have caught up, one joint change promotes them and removes the others,
+   * so both the old and the new majority hold throughout.
    */
   replaceNodes(
     { add = [], remove = [] }: { readonly add?: readonly NewMember[]; readonly remove?: readonly string[] },
@@ -297,21 +299,21 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Replaces the storage of a member, after a lost disk: in one change it loses its vote, and a node with empty storage may
-   * start under its id, at `address` and `port` if they are given. Resolves when that node has caught up and votes again.
+   * Replaces a member's storage after a lost disk. One change demotes it and allows a node with empty storage to start
+   * under its id, at `address` and `port` if given. Resolves when that node has caught up and votes again.
    */
   replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
     const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };
     return this.change('replaceNode', { id, ...place, ...waiting(options) }, options);
   }
 
-  /** Hands leadership to `target`, or to the voter that is furthest. Resolves when the new leader is known. */
+  /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */
   async transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult> {
     const result = await this.callLeader('transferLeadership', { target: target ?? null }, false, options);
     return result as TransferResult;
   }
 
-  /** Has the leader hand over to whoever is furthest, like `transferLeadership()`; only on the leader itself. */
+  /** Like `transferLeadership()` without a target, but only on the leader itself. */
   async stepDown(options?: CallOptions): Promise<TransferResult> {
     const { transfers } = this.lifecycle.running().leaderService;
     const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
@@ -320,8 +322,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Takes a snapshot and compacts the log behind it. Resolves with the existing one when nothing is new. A call that gives
-   * up leaves the snapshot to go on.
+   * Takes a snapshot and compacts the log. Resolves with the existing snapshot if nothing is new. The snapshot
+   * continues if the call times out or is aborted.
    */
   snapshot(options?: CallOptions): Promise<SnapshotResult> {
     return new Promise((resolve, reject) => {
@@ -336,8 +338,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Has the storage give back to the file system what removed entries took, which it would otherwise reuse. Its writes wait
-   * meanwhile, so begin with the followers. `RAFT_COMPACTION_FAILED` means that nothing has changed.
+   * Returns the space of removed entries to the file system; the storage would otherwise reuse it. Writes are blocked
+   * meanwhile, so start with the followers. `RAFT_COMPACTION_FAILED` means that nothing has changed.
    */
   async compact(options?: CallOptions): Promise<void> {
     this.lifecycle.running();
@@ -354,8 +356,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * The whole state as a stream that ends with its checksum: write it to a file. It holds everything that was acknowledged
-   * before the first byte is asked for.
+   * Streams the entire state, ending with a checksum, for writing to a file. It contains every write acknowledged
+   * before the first byte is requested.
    */
   async *backup({ consistency = 'linearizable', ...options }: BackupOptions = {}): AsyncGenerator<Uint8Array> {
     const { nodeId, clusterId } = this;
@@ -372,7 +374,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     }
   }
 
-  /** Gives what is left of the time for a call that takes several steps. */
+  /** For a call with several steps: returns a function that gives the options with the remaining time. */
   private deadlineOf(options: CallOptions | undefined, fallback: number): () => CallOptions {
     const { clock } = this.options;
     const deadline = clock.now() + timeoutOf(options, fallback);

@@ -3,7 +3,7 @@ import { type Logger, type LogMethod, silentLogger } from '../contracts/logger.j
 import { systemClock } from './system-clock.js';
 
 const windowMs = 10_000;
-/** Lines in one window: with one message, and on one level in all. */
+/** Lines allowed per window: for one message, and for one level in total. */
 const maxPerMessage = 20;
 const maxPerLevel = 200;
 

@@ -2,7 +2,7 @@ import type { Clock, Timer } from '../contracts/clock.js';
 
 const none: Timer = Object.freeze({ cancel: () => {} });
 
-/** The clock of a node, whose timers end with the node: one that nobody waits for must not keep a process alive. */
+/** A node's clock, whose timers are cancelled when the node stops so that they do not keep the process alive. */
 export class ScopedClock implements Clock {
   private readonly armed = new Set<Timer>();
   private ended = false;
@@ -36,7 +36,7 @@ export class ScopedClock implements Clock {
     };
   }
 
-  /** Cancels what is armed, and arms nothing any more. */
+  /** Cancels all timers, and ignores new ones. */
   end(): void {
     this.ended = true;
     for (const timer of this.armed) timer.cancel();

@@ -2,15 +2,15 @@
 import { performance } from 'node:perf_hooks';
 import type { Clock, Random } from '../contracts/clock.js';
 
-/** Node takes a longer delay for none at all. */
+/** Node treats a longer delay as 1 ms. */
 const longestDelayMs = 2 ** 31 - 1;
 
-/** The clocks and timers of the process. Timers keep the process alive: a node that runs is work to be done. */
+/** The clocks and timers of the process. The timers keep the process alive while a node runs. */
 export const systemClock: Clock = Object.freeze({
   now: () => performance.now(),
   wallNow: () => Date.now(),
   setTimer(callback: () => void, delayMs: number) {
-    // The event loop counts in whole milliseconds of its own, and can fire up to one early: then wait for the rest.
+    // Node's timers count whole milliseconds and can fire up to one early; if so, wait for the remainder.
     const due = performance.now() + delayMs;
     let timer: NodeJS.Timeout;
     const arm = (): void => {

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 
 let known: string | undefined;
 
-/** The version of this package; `unknown` where its `package.json` was left behind, as bundlers do. */
+/** The version of this package; `unknown` if its `package.json` is missing, as in a bundle. */
 export function coreVersion(): string {
   known ??= readVersion();
   return known;

@@ -16,7 +16,7 @@ import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { Proposals } from '../writes/proposer.js';
 import type { StateHashes } from './state-hashes.js';
 
-/** How long applies may hold the event loop before timers and sockets get their turn. */
+/** How long applying may block the event loop before it yields to timers and sockets. */
 const sliceMs = 10;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
@@ -57,22 +57,22 @@ export interface ApplierParts<C, R, Q, A> {
 }
 
 /**
- * The only caller of `apply`, `snapshot` and `restore`: one thing at a time, in the order of the log. Callers' promises
- * are settled from here, in that order too.
+ * The only caller of `apply`, `snapshot` and `restore`: one at a time, in log order. It also resolves the callers'
+ * promises, in the same order.
  */
 export class Applier<C, R, Q, A> {
   /** Commands applied since the start, and those of them that the state machine rejected. */
   appliedCommands = 0;
   rejectedCommands = 0;
   private target = 0;
-  /** The state machine keeps what it applies, and has these entries already: only the sessions still need them. */
+  /** A persistent state machine has already applied the entries up to here; only the sessions replay them. */
   private machineApplied = 0;
   private restore: StoredSnapshot | null = null;
   /** The log was replaced by a snapshot that is not durable yet: nothing is applied until it is restored. */
   private awaitsRestore = false;
   private captures: CaptureRequest[] = [];
   private running: Promise<void> | null = null;
-  /** Something is being applied, captured or restored: at once, or in `running`. */
+  /** An apply, capture or restore is in progress: synchronously, or in `running`. */
   private busy = false;
   private stopped = false;
   private yieldsAt = 0;
@@ -82,7 +82,7 @@ export class Applier<C, R, Q, A> {
 
   constructor(private readonly parts: ApplierParts<C, R, Q, A>) {}
 
-  /** Everything up to `index` has been applied already, and by the state machine itself up to `machineApplied`. */
+  /** Sets the starting point: the applied index, and the state machine's `lastApplied`. */
   startAt(index: number, clusterTime: number, machineApplied: number): void {
     this.target = index;
     this.machineApplied = machineApplied;
@@ -103,7 +103,7 @@ export class Applier<C, R, Q, A> {
     this.awaitsRestore = true;
   }
 
-  /** The log before this snapshot is gone: its state replaces the state machine's. */
+  /** Replaces the state machine's state with an installed snapshot. */
   restoreFrom(snapshot: StoredSnapshot): void {
     this.awaitsRestore = false;
     this.restore = snapshot;
@@ -111,7 +111,7 @@ export class Applier<C, R, Q, A> {
     this.run();
   }
 
-  /** Captures the state between two applies; null when nobody wants the one at the index that is applied then. */
+  /** Captures the state between two applies; null if `isWanted` rejects the applied index at that time. */
   capture(isWanted: (index: number) => boolean): Promise<Capture | null> {
     return new Promise((resolve, reject) => {
       if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
@@ -120,7 +120,7 @@ export class Applier<C, R, Q, A> {
     });
   }
 
-  /** Starts nothing new; resolves when what runs has come to its end. */
+  /** Starts no new work, and resolves when the current work has finished. */
   async stop(): Promise<void> {
     this.stopped = true;
     for (const { reject } of this.captures) reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
@@ -164,8 +164,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * The common case costs no promise: the entries are in memory, and the state machine answers at once. Gives the rest of
-   * a block whose results have to be awaited; what else is left is for `work`.
+   * Fast path without promises, for cached entries and a synchronous state machine. Returns a promise for the rest of a
+   * block whose results must be awaited. `work` handles everything else.
    */
   private applyAtOnce(): Promise<void> | undefined {
     const { clock, applied, log } = this.parts;
@@ -190,7 +190,7 @@ export class Applier<C, R, Q, A> {
     }
   }
 
-  /** Everybody else has a turn after each slice of time: heartbeats among them. */
+  /** Yields to the event loop after each time slice, so that heartbeats are not delayed. */
   private async yieldIfDue(): Promise<void> {
     const { clock } = this.parts;
     if (clock.now() < this.yieldsAt) return;
@@ -198,7 +198,10 @@ export class Applier<C, R, Q, A> {
     this.yieldsAt = clock.now() + sliceMs;
   }
 
-  /** The applier then has the state for as long as it waited, so that neither slow queries nor writes starve the other. */
+  /**
+   * The applier then holds the state for as long as it waited, so that neither slow queries nor writes starve the
+   * other.
+   */
   private async waitForQueries(): Promise<void> {
     const { applied, clock } = this.parts;
     const since = clock.now();
@@ -218,8 +221,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * Applies what is committed as the blocks are fetched, and nothing after it: the same blocks may hold entries that a new
-   * leader replaces before their index is committed.
+   * Applies only up to the target at the time the blocks are fetched: their later entries may be replaced by a new
+   * leader before that index is committed.
    */
   private async applyNext(): Promise<void> {
     const limit = this.target;
@@ -234,7 +237,7 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * Applies the entries of `block` that are due, up to `limit` or the next checkpoint. Gives a promise only when there is
+   * Applies the due entries of `block`, up to `limit` or the next state hash. Returns a promise only if there is
    * something to await.
    */
   private applyBlock(block: EntryBlock, limit: number): Promise<void> | undefined {
@@ -255,8 +258,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * A state machine may change the bytes of a command. It gets the block's own only when the block is committed and on
-   * the disk and no message refers to it, and a copy otherwise.
+   * A state machine may modify the bytes of a command. It gets a copy, unless the block is committed and durable and no
+   * message refers to it.
    */
   private entriesOf(block: EntryBlock, first: number, last: number): readonly LogEntry[] {
     if (!sharesMemory(this.parts.codec)) return block.entries(first, last);
@@ -265,8 +268,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * Nobody reads the state until the state machine has done with an entry, and who reads it then is told the index of that
-   * very entry.
+   * The asynchronous path. Readers are blocked while an entry is being applied, and then see exactly that entry's
+   * index.
    */
   private async applyRest(
     block: EntryBlock,
@@ -294,7 +297,7 @@ export class Applier<C, R, Q, A> {
     if (from < results.length) tell();
   }
 
-  /** Callers get their results, and whoever waits for the index goes on. */
+  /** Delivers the results to callers, and wakes those that wait for the index. */
   private done(block: EntryBlock, entries: readonly LogEntry[], results: readonly (R | Rejection)[]): void {
     const { applied, proposals, instrumentation, stateHashes, clock, onApplied } = this.parts;
     const first = entries[0]!.index;
@@ -315,7 +318,7 @@ export class Applier<C, R, Q, A> {
     if (entry.index <= this.machineApplied) return this.replayEntry(entry);
     if (entry.type === EntryType.normal) return this.applyCommand(entry, entry.data);
     if (entry.type !== EntryType.session) return undefined as R;
-    // A verdict instead of a result: it goes to a call of `SessionCalls`, which knows what to make of it.
+    // Returns a `DeduplicationResult` instead of an `R`; the session proposer unwraps it.
     return this.parts.sessions.apply(entry, (data) => this.applyCommand(entry, data)) as R | Promise<R>;
   }
 
@@ -340,7 +343,7 @@ export class Applier<C, R, Q, A> {
     }
   }
 
-  /** A refusal is a result; anything else ends the node, because an entry is never skipped. */
+  /** `CommandRejected` is a result. Any other error stops the node, because an entry is never skipped. */
   private rejection(index: number, error: unknown): Rejection {
     if (error instanceof CommandRejected) {
       this.rejectedCommands++;

@@ -7,19 +7,19 @@ import { replaceAdvice } from '../../util/advice.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { StateHash, StateHashes } from './state-hashes.js';
 
-/** Results that differ are spoken of this often. */
+/** Differing results are logged at most this often. */
 const repeatAfterMs = 3_600_000;
 
-/** A follower lets its leader look at most this often. */
+/** A follower sends its leader a state hash at most this often. */
 const restMs = 250;
 
 type Part = 'log' | 'state' | 'result';
 
-/** What the leader found out about one entry. */
+/** The outcome of the leader's comparison at one index. */
 interface Finding {
   readonly index: number;
   readonly part: Part;
-  /** What a majority has there, and who said so; null when no majority agrees. */
+  /** The majority's value, and the members that have it; null if no majority agrees. */
   readonly agreed: { readonly value: string | number; readonly ids: readonly string[] } | null;
 }
 
@@ -33,14 +33,14 @@ export interface DivergenceParts {
 }
 
 /**
- * Compares the checkpoints of all members. A node whose log or state differs from that of a majority stops: its memory or
- * storage is damaged, or its state machine is not deterministic. Different results are only reported, because two versions
- * of an application may answer differently.
+ * Compares the state hashes of all members. A node whose log or state differs from the majority's stops: its memory or
+ * storage is corrupt, or its state machine is not deterministic. Differing results are only logged, because two
+ * versions of an application may return different ones.
  */
 export class Divergence {
   private comparedAt = Number.NEGATIVE_INFINITY;
   private isAsking = false;
-  /** Versions of the application may answer differently for as long as they run side by side. */
+  /** Limits that log line, since versions may return different results for as long as they run side by side. */
   private silentUntil = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly parts: DivergenceParts) {
@@ -56,7 +56,7 @@ export class Divergence {
     });
   }
 
-  /** This node has reached a checkpoint. */
+  /** This node has computed a state hash. */
   reached(checkpoint: StateHash): void {
     const { replica, peerRpc, clock } = this.parts;
     const { leader, id } = replica;
@@ -65,7 +65,7 @@ export class Divergence {
     peerRpc.ask(leader, 'compare', checkpoint, () => {});
   }
 
-  /** Has every voter say what it has, and tells all of them who is right. */
+  /** Collects the hashes of all voters, and sends the majority's value to all members. */
   private findOut(index: number, part: Part): void {
     const { replica, peerRpc, clock, options, stateHashes } = this.parts;
     if (this.isAsking || replica.leadership === null) return;
@@ -87,7 +87,10 @@ export class Divergence {
     }, options.electionTimeoutMinMs);
   }
 
-  /** Only what this node has itself says that it is wrong: it may just not have been asked in time, or have started since. */
+  /**
+   * A node stops only if its own hash differs. Absence from the majority proves nothing: it may have responded late, or
+   * restarted since.
+   */
   private heard({ index, part, agreed }: Finding): void {
     const { replica, clock, options, onFailure, stateHashes } = this.parts;
     const right = agreed?.ids ?? null;
@@ -111,12 +114,12 @@ export class Divergence {
 
 function differenceOf(a: StateHash, b: StateHash): Part | null {
   if (a.log !== b.log) return 'log';
-  // A version of the application without a digest says nothing.
+  // An application version without a digest is not compared.
   if (a.state !== b.state && a.state !== '' && b.state !== '') return 'state';
   return a.result === b.result ? null : 'result';
 }
 
-/** What at least `enough` of them have, and who they are. */
+/** The value that at least `enough` members have, and their ids. */
 function agreeing(found: ReadonlyMap<string, string | number>, enough: number): Finding['agreed'] {
   for (const value of new Set(found.values())) {
     const ids = [...found].filter(([, theirs]) => theirs === value).map(([id]) => id);

@@ -5,16 +5,16 @@ import type { StoredState } from '../../disk/load.js';
 import { readWhole } from '../../disk/record.js';
 
 /**
- * The last entry that is still what it was, after a recovery or a restore: a state machine that is durable by itself may
- * have applied others since. Undefined after any other end; null when it cannot be read.
+ * After a recovery or restore, the last entry inherited from the old cluster. A persistent state machine may have
+ * applied later ones. Undefined at any other start; null if the record is unreadable.
  */
 export function lastBeforeRecovery(storage: Storage): Promise<number | null | undefined> {
   return readWhole<number>(storage, foundedKey);
 }
 
-/** Up to which entry the state machine, which has applied `kept`, keeps what belongs to this log: 0 when it is to be given all. */
+/** How much of the state machine's `lastApplied` is valid for this log; 0 if its state must be rebuilt. */
 export function keptOf(kept: number, last: number | null, { snapshot }: Pick<StoredState, 'snapshot'>): number {
-  // The log goes on from it, and it takes the place of whatever the state machine has.
+  // The log continues from the snapshot, which replaces the state machine's state.
   if (snapshot !== null) return 0;
   if (last !== null && kept <= last) return kept;
   const what = `the state machine has applied ${kept} entries, but the log has different entries from entry ${(last ?? 0) + 1} on`;

@@ -19,7 +19,7 @@ export interface RecoverStateParts<R> {
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
   readonly state: StoredState;
-  /** What the state machine has applied and keeps by itself. */
+  /** The state machine's `lastApplied`. */
   readonly machineApplied: number;
   onExpired(session: string): void;
   onFailure(error: unknown): void;
@@ -28,16 +28,16 @@ export interface RecoverStateParts<R> {
 export interface RecoveredState<R> {
   readonly sessions: Sessions<R>;
   /**
-   * The sessions hold everything up to this index, and the state machine at least that: more, when the log was damaged
-   * before the last entry that the state machine keeps by itself.
+   * The sessions are current up to this index. The state machine is too, and may be ahead if it is persistent and the
+   * log was corrupted before its `lastApplied`.
    */
   readonly applied: number;
   readonly machineApplied: number;
 }
 
 /**
- * Gives the state machine and the sessions what they had before the restart: that of the latest snapshot, or where the
- * state machine is durable by itself, that of the last entry that it says it has applied.
+ * Restores the state machine and the sessions after a restart: to the latest snapshot or, for a persistent state
+ * machine, to its `lastApplied`.
  */
 export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<RecoveredState<R>> {
   const { options, store, state, machineApplied, onExpired, onFailure } = parts;
@@ -60,7 +60,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   return { sessions, applied, machineApplied };
 }
 
-/** What the state machine had applied since the snapshot, only for what it did to the sessions. */
+/** Replays the entries that the state machine applied since the snapshot, on the sessions only. */
 async function replaySessions<R>(
   { options, durable }: RecoverStateParts<R>,
   sessions: Sessions<R>,

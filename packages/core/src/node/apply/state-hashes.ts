@@ -2,27 +2,27 @@ import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 
-/** Every so many entries, all members look at what they have. */
+/** All members hash their state every this many entries. */
 const spacing = 128;
-/** Checkpoints that are remembered, for those who are a little behind. */
+/** Hashes kept for comparison with members that lag slightly. */
 const remembered = 512;
 
-/** What a member had when it had applied the entry at `index`: the same everywhere, or something is wrong. */
+/** A member's hashes after it applied the entry at `index`. They must be equal on all members. */
 export interface StateHash {
   readonly index: number;
-  /** Term of the entry, and a checksum of all entries since the checkpoint before. */
+  /** The entry's term, and a checksum of all entries since the previous hash. */
   readonly log: string;
-  /** What `StateMachine.digest` gave; empty where there is none. */
+  /** The result of `StateMachine.digest`; empty without one. */
   readonly state: string;
-  /** A checksum of what `apply` gave for this very entry. */
+  /** A checksum of this entry's result. */
   readonly result: number;
 }
 
-/** Sums up what is applied, at the same entries on every member. */
+/** Hashes the applied log and state, at the same indexes on every member. */
 export class StateHashes {
   private readonly recent = new Map<number, StateHash>();
   private checksum = 0;
-  /** The checksum covers everything since the last checkpoint. */
+  /** The checksum covers all entries since the last hash. */
   private isComplete = false;
   private due = spacing;
 
@@ -31,12 +31,12 @@ export class StateHashes {
     private readonly reached: (checkpoint: StateHash) => void,
   ) {}
 
-  /** The entry of the next checkpoint: entries after it must not be applied in one go with those before. */
+  /** The index of the next hash. A batch of applies must not cross it. */
   get next(): number {
     return this.due;
   }
 
-  /** The state now is that after `index`, however it came about; unless the state machine is `ahead` of that. */
+  /** Restarts hashing after `index`. `ahead`: the state machine is already past that index. */
   startAt(index: number, ahead = false): void {
     this.due = (Math.floor(index / spacing) + 1) * spacing;
     this.checksum = 0;
@@ -52,7 +52,7 @@ export class StateHashes {
     this.checksum = crc32(block.payload(first, last), this.checksum);
   }
 
-  /** The entries up to `last` were applied, and `result` is what that one gave. */
+  /** The entries up to `last` were applied, and `result` is the result of `last`. */
   applied(last: LogEntry, result: unknown): void {
     if (last.index < this.due) return;
     if (this.isComplete) this.remember(last, result);

@@ -19,29 +19,29 @@ export interface MembersParts {
   readonly options: { readonly peers: readonly PeerAddress[]; readonly electionTimeoutMinMs: number };
   /** The initial members that this node has accepted, while there is no configuration. */
   accepted(): readonly PeerAddress[];
-  /** Who is registered where: all there is before there is a configuration, and the first to know who has moved. */
+  /** The only source of addresses before there is a configuration, and the first to show that a member has moved. */
   readonly discoveredPeers: Pick<DiscoveredPeers, 'nodes' | 'find'> | null;
   readonly clock: Pick<Clock, 'now'>;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;
 }
 
-/** An address is given so long before another one has its turn: a connection may take some time to be made. */
+/** How long an address is tried before the next one, since connecting may take a while. */
 const patienceMs = 3_000;
 /** For an address from `peers` or from the peer itself: a member that was only down returns at its stored one. */
 const hintPatienceMs = 1_000;
 
 /**
- * The address book: keeps the transport and the listeners up to date about the members. One that is not reached at its
- * stored address is tried in turn where the registry, `peers` and the member itself say that it is.
+ * Keeps the transport and event listeners up to date about the members. A member that is unreachable at its stored
+ * address is tried, in rotation, at the addresses from the registry, from `peers` and from the member itself.
  */
 export class Members {
   private known = new Map<string, PeerAddress>();
   /** The stored addresses as of the last `syncPeers`. */
   private stored = new Map<string, Place>();
-  /** Until when each peer is left at the address that is being tried. */
+  /** Until when each peer's current address is tried. */
   private readonly triedUntil = new Map<string, number>();
-  /** Where a member that is not reached says it is, and since when. */
+  /** The address that an unreachable member reports for itself, and since when. */
   private readonly stated = new Map<string, { readonly place: Place; readonly since: number }>();
   private committed: Configuration;
 
@@ -59,13 +59,13 @@ export class Members {
     return peer === undefined ? null : { address: peer.address, port: peer.port };
   }
 
-  /** The members, also those of a change under way. */
+  /** The members, including those of a change in progress. */
   get ids(): readonly string[] {
     const { committedConfiguration, configuration } = this.parts.replica;
     return [...new Set([...idsOf(committedConfiguration), ...idsOf(configuration)])].sort();
   }
 
-  /** Whether there are members, and the node is none of them. */
+  /** Whether a cluster exists and the node is not a member. */
   isStranger(id: string): boolean {
     const { ids } = this;
     return ids.length > 0 && !ids.includes(id);
@@ -86,12 +86,12 @@ export class Members {
     this.stored = new Map(members.map((member) => [member.id, member]));
   }
 
-  /** It may have moved; or else a registry or a file is wrong. The next address has its turn. */
+  /** The peer may have moved, or the registry or `peers` may be wrong. Tries the next address. */
   unreachable(id: string): void {
     const { options, clock } = this.parts;
     const now = clock.now();
     const dialled = this.known.get(id);
-    // The change of the address itself loses what was on its way to the old one.
+    // Changing the address itself drops the messages queued for the old one.
     if (dialled === undefined || now < (this.triedUntil.get(id) ?? now)) return;
     const stated = this.stated.get(id);
     const isStatedDue = stated !== undefined && now - stated.since >= options.electionTimeoutMinMs;
@@ -101,7 +101,10 @@ export class Members {
     if (next !== undefined && !isSamePlace(next, dialled)) this.dial(id, next);
   }
 
-  /** A node is up, and says where. Only a member's own data are trusted with that, and only while it is not reached. */
+  /**
+   * A peer reports its address. It is trusted only from the member's own incarnation, and only while the member is
+   * unreachable.
+   */
   heardFrom({ id, incarnation }: PeerIdentity, place: Place): void {
     const { replica, clock, isReached } = this.parts;
     const dialled = this.known.get(id);
@@ -114,7 +117,7 @@ export class Members {
     }
   }
 
-  /** Where a member may be: by its stored address, the registry and `peers`. */
+  /** A member's candidate addresses: stored, from the registry, and from `peers`. */
   private placesOf(id: string): Place[] {
     const { options, discoveredPeers } = this.parts;
     const stored = this.stored.get(id);
@@ -140,7 +143,7 @@ export class Members {
     this.stated.delete(id);
   }
 
-  /** A registry moves nobody who is reached where it was; a change of the stored address does. */
+  /** The registry does not redirect a member that is reachable; a change of the stored address does. */
   private addressOf(member: PeerAddress): PeerAddress {
     const { discoveredPeers, isReached } = this.parts;
     const dialled = this.known.get(member.id);
@@ -150,7 +153,7 @@ export class Members {
     return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;
   }
 
-  /** A configuration was committed. The joint one in the middle of a change says nothing yet. */
+  /** A configuration was committed. A joint one emits no events. */
   committedAt(index: number): void {
     const { replica, emitter, logger } = this.parts;
     const { committedConfiguration } = replica;

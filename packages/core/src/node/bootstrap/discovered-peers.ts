@@ -6,14 +6,14 @@ import type { PeerAddress, Transport } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
 import type { Place } from '../identity/probes.js';
 
-/** A registry that fails is tried again after this long, then after twice as long, up to the longest. */
+/** Bounds of the exponential backoff after a registry failure. */
 const firstRetryMs = 250;
 const longestRetryMs = 15_000;
 
 /** The key of a registration's metadata that names its cluster. */
 const clusterKey = 'cluster';
 
-/** What a transport says that listens everywhere and was not told where others reach it. */
+/** A transport on a wildcard address advertises loopback unless it was given an address to advertise. */
 export function isLoopback({ address }: Place): boolean {
   return /^(127\.|::1$)/.test(address);
 }
@@ -28,11 +28,11 @@ export interface DiscoveredPeersParts {
   readonly clusterId: string;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Where this node is reached; known once its transport listens. */
+  /** This node's address; known once its transport listens. */
   address(): Place;
-  /** Whether a cluster exists that the node is no member of. */
+  /** Whether a cluster exists and the node is not a member. */
   isStranger(id: string): boolean;
-  /** Somebody came, went or moved. */
+  /** A node was added, removed or updated. */
   onChange(): void;
 }
 
@@ -61,13 +61,13 @@ export function neighboursOf(
 }
 
 /**
- * Who is registered for this cluster, as far as this node can see. It says where nodes are reached, and never who
- * belongs to the cluster. A registry that is away is reported and tried again, and disturbs nothing.
+ * The nodes registered for this cluster. They supply addresses, never membership. An unavailable registry is logged and
+ * retried, and does not affect the cluster.
  */
 export class DiscoveredPeers {
-  /** Where the registry has this node, when that itself does not know where others reach it. */
+  /** This node's address according to the registry, if the node does not know it itself. */
   place: Place | null = null;
-  /** The registry has listed its nodes after this one registered: whoever is missing will see this one. */
+  /** The registry was listed after this node registered, so any node missing from the list will see this one. */
   hasAnswered = false;
   private readonly known = new Map<string, PeerAddress>();
   private readonly ending = new AbortController();
@@ -97,13 +97,13 @@ export class DiscoveredPeers {
     );
   }
 
-  /** Takes the registration back. What the registry answers to that is nobody's concern any more. */
+  /** Unregisters and stops the discovery, ignoring registry errors. */
   async stop(): Promise<void> {
     const { discovery } = this.parts;
     this.ending.abort();
     this.timer?.cancel();
     if (this.isRegistered) await discovery.unregister().catch(() => {});
-    // Also one that is still starting: it would be waited for.
+    // Also stops a discovery that is still starting, which would otherwise be waited for.
     await discovery.stop().catch(() => {});
     await this.following;
   }
@@ -148,7 +148,7 @@ export class DiscoveredPeers {
     onChange();
   }
 
-  /** A registration under this node's name, or for another cluster, changes nothing here. */
+  /** Registrations under this node's id, or for another cluster, are ignored. */
   private isForeign({ id, address, port, metadata }: DiscoveredNode): boolean {
     const { nodeId, clusterId, logger } = this.parts;
     const cluster = metadata?.[clusterKey] ?? clusterId;

@@ -1,38 +1,41 @@
 import type { FormationMessage, FormationProposal } from '../../contracts/messages.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 
-/*
- * Founding proposals are ordered by their ids, so that nodes can leave one that cannot come about for a later one:
+/**
+ * Bootstrap proposals are ordered by id, so that nodes can abandon one that cannot succeed for a later one:
  *
- * 1. A node goes on to ever higher proposals. It keeps the highest, durably, before it tells anybody.
- * 2. A proposal founds a cluster once *all* of its members have accepted it, its proposer last.
- * 3. Who has accepted a proposal goes beyond it only after another of its members has.
+ * 1. A node only moves to higher proposals. It persists the highest before it tells any peer.
+ * 2. A proposal bootstraps a cluster once *all* of its members have accepted it, its proposer last.
+ * 3. A node that has accepted a proposal moves past it only after another of its members has.
  *
- * So a proposal that one of its members went beyond is never founded: the first to do so cannot have accepted it, by
- * rule 3, and never will, by rule 1. And two proposals with a member in common are never both founded: that member went
- * beyond the lower one.
+ * So a proposal that one of its members moved past never succeeds: the first to do so cannot have accepted it, by rule 3,
+ * and never will, by rule 1. And two proposals with a member in common never both succeed: that member moved past the
+ * lower one.
  */
 
-/** What a node starts with. */
+/** A node's initial promise. */
 export const nothingPromised: FormationProposal = Object.freeze({ id: '', members: [] });
 
-/** The last promise of a node that asks to be added to a cluster: it never founds one. Its id is higher than any other. */
+/**
+ * The final promise of a node that requests to join a cluster: it will never bootstrap one. Its id is higher than any
+ * other.
+ */
 export const foundsNothing: FormationProposal = Object.freeze({ id: 'never', members: [] });
 
 const idPattern = /^([0-9a-f]{8})\./;
 
-/** An id that is higher than `highest`, and than those of the same round only by chance: no two are equal. */
+/** A unique id in the round after that of `highest`. Ids of one round are ordered arbitrarily. */
 export function idAfter(highest: string, incarnation: string): string {
   const round = Number.parseInt(idPattern.exec(highest)?.[1] ?? '0', 16) + 1;
   return `${round.toString(16).padStart(8, '0')}.${incarnation}`;
 }
 
-/** The higher of two ids. One that is no proposal's does not count. */
+/** The higher of two ids. A malformed `received` is ignored. */
 export function higherId(known: string, heard: string): string {
   return idPattern.test(heard) && heard > known ? heard : known;
 }
 
-/** The lowest id among the founding members. */
+/** The lowest id among the initial members. */
 export function proposerOf(members: readonly PeerAddress[]): string | undefined {
   return members.map(({ id }) => id).sort()[0];
 }
@@ -41,7 +44,7 @@ export function hasAccepted({ members }: FormationProposal): boolean {
   return members.length > 0;
 }
 
-/** Whether `accepted` can never be founded, by what one of its members says. */
+/** Whether this message from one of its members proves that `accepted` can never succeed. */
 export function isLost(
   accepted: FormationProposal,
   from: { readonly id: string; readonly incarnation: string },
@@ -49,6 +52,6 @@ export function isLost(
 ): boolean {
   if (proposal === null) return false;
   const isMember = accepted.members.some(({ id, incarnation }) => id === from.id && incarnation === from.incarnation);
-  // Who belongs to another cluster goes no further, whichever proposal was the higher one.
+  // A member of another cluster accepts nothing more, whichever proposal was higher.
   return isMember && (state === 'formed' ? proposal.id !== accepted.id : proposal.id > accepted.id);
 }

@@ -26,7 +26,7 @@ type Phase = FormationMessage['phase'];
 export interface FormationParts {
   readonly nodeId: string;
   readonly incarnation: string;
-  /** Whether the founders are found in a registry: then nodes may disagree about them for a while. */
+  /** Whether the initial members come from a registry. Nodes may then disagree about them for a while. */
   readonly discovers: boolean;
   readonly storage: Pick<Storage, 'get' | 'set'>;
   readonly transport: Pick<Transport, 'send'>;
@@ -36,53 +36,56 @@ export interface FormationParts {
     readonly heartbeatIntervalMs: number;
     readonly bootstrapExpect?: number;
   };
-  /** Whom this node would found a cluster with, itself among them; nobody while too few are known, or none are wanted. */
+  /**
+   * The initial members that this node would bootstrap with, including itself; empty while too few are known, or none
+   * are configured.
+   */
   founders(): readonly PeerAddress[];
-  /** Whether enough is known to propose `founders()`: the registry and the founders have answered. */
+  /** Whether the registry and the initial members have responded, so that a proposal can be made. */
   mayPropose(): boolean;
-  /** Everybody that a registry knows. */
+  /** All nodes in the registry. */
   discoveredPeers(): readonly PeerAddress[];
-  /** The members, also those of changes under way, for those who ask whether they still are one. */
+  /** The members, including those of changes in progress, for peers that ask whether they are still members. */
   membersNow(): readonly string[];
   /** A majority of the voters that this node knows has committed a configuration without it. */
   onRemoved(): void;
-  /** Other founding members than before may have been accepted. */
+  /** The accepted initial members may have changed. */
   onPromised(): void;
-  /** Whether this node has a log: its cluster exists then. */
+  /** Whether this node has a log, which means that its cluster exists. */
   isFormed(): boolean;
-  /** This peer belongs to a cluster that was formed without this node's data: it may have been added to it since. */
+  /** This peer belongs to a cluster that was bootstrapped without this incarnation, which may have been added since. */
   onFormedWithout(peer: string): void;
   /** All members have accepted: this is the first configuration. */
   onFormed(configuration: Configuration, proposedHere: boolean): void;
   onFailure(error: RaftError): void;
 }
 
-/** Another node, as it was heard last. */
+/** A peer's last reported state. */
 interface Heard {
   readonly incarnation: string;
-  /** Whether it would found the cluster with the same members. */
+  /** Whether it would bootstrap with the same members. */
   readonly agrees: boolean;
   /** The members that it has accepted or would propose; null when it belongs to a cluster. */
   readonly intends: readonly string[] | null;
 }
 
 /**
- * Founds a cluster once. The lowest id proposes the founding members with their incarnations, and it becomes the first
- * configuration when *all* have durably accepted it. Two clusters can never form out of one, also when nodes disagree
- * about the founders, or are wiped: `ballots.ts` says why.
+ * Bootstraps a cluster exactly once. The lowest id proposes the initial members with their incarnations, and the
+ * proposal becomes the first configuration when *all* have durably accepted it. It never splits into two clusters, even
+ * if nodes disagree about the initial members or are wiped: see `formation-ballots.ts`.
  */
 export class Formation {
-  /** The highest proposal that this node knows of and went on to; with members, it has accepted them. Durable. */
+  /** The highest proposal that this node has moved to; accepted if it has members. Durable. */
   private promised = nothingPromised;
-  /** What was accepted can never be founded. */
+  /** The accepted proposal can never succeed. */
   private isFreed = false;
-  /** What this node asks the others to accept. It accepts last. */
+  /** This node's own proposal. It accepts it last. */
   private proposed: FormationProposal | null = null;
   private readonly acceptances = new Set<string>();
   private highestId = '';
-  /** This node has founded its cluster, and did not join it. Those who do not know it since a restart say nothing. */
+  /** This node bootstrapped its cluster rather than joining it. After a restart, only the proposer knows this. */
   private hasFounded = false;
-  /** A member of a cluster that exists, and that this node may want to be added to. */
+  /** A member of an existing cluster that this node could join. */
   existing: string | null = null;
   private readonly heard = new Map<string, Heard>();
   private readonly deniers = new Set<string>();
@@ -93,14 +96,14 @@ export class Formation {
 
   constructor(private readonly parts: FormationParts) {}
 
-  /** Where it is damaged, the node has a log and needs it no more, or goes on under another incarnation. */
+  /** A corrupt record is harmless: the node has a log and no longer needs it, or continues under a new incarnation. */
   async load(): Promise<void> {
     const { storage, nodeId } = this.parts;
     this.promised = (await readWhole<FormationProposal>(storage, formationKey)) ?? nothingPromised;
     this.hasFounded = proposerOf(this.promised.members) === nodeId;
   }
 
-  /** Begins, or goes on, unless the cluster exists or this node waits to be added to one. */
+  /** Starts or resumes the bootstrap, unless the cluster exists or this node waits to be added to one. */
   start(): void {
     const { nodeId, incarnation } = this.parts;
     this.heard.set(nodeId, { incarnation, agrees: true, intends: [] });
@@ -130,12 +133,12 @@ export class Formation {
     }
   }
 
-  /** The founding members that this node has accepted, if any. */
+  /** The initial members that this node has accepted, if any. */
   get accepted(): readonly Member[] {
     return this.promised.members;
   }
 
-  /** The founding members that are missing; null when this node founds nothing and waits to be added. */
+  /** The initial members that are missing; null if this node does not bootstrap and waits to be added. */
   get waitsFor(): readonly string[] | null {
     if (this.isBound) {
       const { members } = this.promised;
@@ -148,8 +151,8 @@ export class Formation {
   }
 
   /**
-   * The other registered nodes that may have, or may start, a cluster without any of these founders: empty unless they
-   * are enough for its quorum. One that shares a founder is kept from it by the ballots.
+   * The other registered nodes that may have, or may start, a cluster without any of these initial members. Empty
+   * unless they are enough for its quorum. The ballots exclude a cluster that shares an initial member.
    */
   get uncleared(): readonly string[] {
     const { discovers, discoveredPeers } = this.parts;
@@ -165,12 +168,12 @@ export class Formation {
     return others.length >= majority(ours.length) ? others : [];
   }
 
-  /** It has accepted founding members, and can take part in nothing else as long as they may found a cluster. */
+  /** This node has accepted a proposal, and can join no other while that one may succeed. */
   get isBound(): boolean {
     return hasAccepted(this.promised) && !this.isFreed;
   }
 
-  /** With whom this node would found a cluster. */
+  /** The ids of the members that this node would bootstrap with. */
   private get founderIds(): readonly string[] {
     if (this.promised.id === foundsNothing.id) return [];
     return this.parts
@@ -184,10 +187,10 @@ export class Formation {
     return !this.stopped && !isFormed() && (discovers || founders().length > 0);
   }
 
-  /** Repeats what has not been answered, until the cluster exists. */
+  /** Repeats unanswered requests until the cluster exists. */
   private tick(): void {
     if (!this.forming) return;
-    // A single founder gets no response that would move it on.
+    // A single initial member gets no response that would advance it.
     if (this.proposed === null && this.founderIds.length === 1) this.proceed();
     const { parts, proposed, promised } = this;
     const everybody = [parts.founders(), parts.discoveredPeers(), promised.members, proposed?.members ?? []].flat();
@@ -208,14 +211,14 @@ export class Formation {
     transport.send(to, { type: 'formation', phase, state, proposal, peers });
   }
 
-  /** A member that has joined its cluster does not say that it was founded by what this node had once accepted. */
+  /** A member that joined its cluster must not claim that a proposal it once accepted bootstrapped it. */
   private stated(formed: boolean): FormationProposal | null {
     const { id } = this.promised;
     if (id === nothingPromised.id) return null;
     return formed && !this.hasFounded ? { id, members: [] } : this.promised;
   }
 
-  /** No leader is heard: perhaps because this node is no longer a member. */
+  /** There is no contact with a leader, perhaps because this node was removed: asks the members. */
   askMembership(configuration: Configuration): void {
     this.asked = configuration;
     for (const { id } of configuration.members) if (id !== this.parts.nodeId) this.tell(id, 'query');
@@ -242,7 +245,7 @@ export class Formation {
       const heard = this.heard.get(from.id);
       if (heard !== undefined) this.heard.set(from.id, { ...heard, intends: null });
       if (proposal !== null && this.isAccepted(proposal)) this.formed();
-      // One that has lost its data, or is left of a cluster that is gone, has nobody to join.
+      // A node that has lost its data, or whose cluster is gone, lists no members to join.
       else if (peers.length > 0) {
         this.existing = from.id;
         this.heardFormed(from);
@@ -262,7 +265,7 @@ export class Formation {
     return this.parts.discovers || isAmong(this.parts.founders()) || isAmong(this.promised.members);
   }
 
-  /** Whether what was accepted, or is proposed, can still be founded. */
+  /** Checks whether the accepted proposal and this node's own can still succeed. */
   private learn(from: PeerIdentity, message: FormationMessage): void {
     if (message.proposal !== null) this.highestId = higherId(this.highestId, message.proposal.id);
     if (this.proposed !== null && isLost(this.proposed, from, message)) this.proposed = null;
@@ -282,7 +285,7 @@ export class Formation {
     else logger.warn(fields, 'a peer was configured with different initial members; no cluster is formed');
   }
 
-  /** The other belongs to a cluster that exists. */
+  /** The peer belongs to an existing cluster. */
   private heardFormed(from: PeerIdentity): void {
     const { discovers, onFormedWithout } = this.parts;
     if (!discovers || this.promised.id === foundsNothing.id) onFormedWithout(from.id);
@@ -293,13 +296,13 @@ export class Formation {
     return members.length > 0 && hasAccepted(this.promised) && id === this.promised.id;
   }
 
-  /** Another node is bound by something that this one no longer proposes: going beyond it sets the other free. */
+  /** A peer is bound by a proposal that this node has abandoned. Moving past it frees the peer. */
   private withdraw(): void {
     if (this.writing !== null) return;
     this.promise({ id: this.nextId(), members: [] }, () => this.proceed());
   }
 
-  /** The proposer moves on when everybody has accepted, and when everybody is known and sees the same founders. */
+  /** The proposer bootstraps once all have accepted, and proposes once all have reported the same initial members. */
   proceed(): void {
     if (!this.forming || this.writing !== null) return;
     const { proposed, acceptances } = this;
@@ -315,7 +318,7 @@ export class Formation {
     if (isReady && this.uncleared.length === 0 && this.parts.mayPropose()) this.propose();
   }
 
-  /** These are still the founders, with the same data. */
+  /** Whether the proposal still matches the initial members and their incarnations. */
   private isCurrent({ members }: FormationProposal): boolean {
     const isSame = ({ id, incarnation }: Member): boolean => this.heard.get(id)?.incarnation === incarnation;
     return idsOf(members) === this.founderIds.join() && members.every(isSame);
@@ -353,11 +356,11 @@ export class Formation {
     if (isOpen) {
       this.parts.logger.warn({ peer: from.id }, 'rejected a bootstrap proposal that does not match this node');
     }
-    // The proposer learns from it why not.
+    // The response tells the proposer why it was not accepted.
     answer();
   }
 
-  /** Made by its lowest id, with this node's data among the founders, and with those that this node expects. */
+  /** Whether the proposal comes from its lowest id, includes this incarnation, and has the expected members. */
   private fits(from: PeerIdentity, { id, members }: FormationProposal): boolean {
     const { nodeId, incarnation, discovers, options } = this.parts;
     if (higherId('', id) !== id || proposerOf(members) !== from.id) return false;
@@ -369,7 +372,7 @@ export class Formation {
     if (this.forming && this.writing === null && proposal !== null && this.isAccepted(proposal)) this.formed();
   }
 
-  /** Goes on to a higher proposal, durably and for ever. */
+  /** Moves to a higher proposal, durably and irrevocably. */
   private promise(promised: FormationProposal, then: () => void): void {
     this.writing = this.parts.storage
       .set(formationKey, encodeRecord(promised), { sync: true })
@@ -384,7 +387,7 @@ export class Formation {
       .catch((error: unknown) => this.parts.onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED')));
   }
 
-  /** Everybody has accepted what this node has accepted. */
+  /** All members have accepted the proposal that this node accepted. */
   private formed(): void {
     const { nodeId, onFormed } = this.parts;
     const { id: origin, members } = this.promised;

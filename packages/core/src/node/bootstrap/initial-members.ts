@@ -2,8 +2,8 @@ import type { PeerAddress } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
 
 /**
- * Whom a node would found a cluster with: the peers that it was given, or else the lowest ids that are registered once
- * there are as many as expected. Whoever comes later joins.
+ * The initial members: the configured peers, or else the lowest registered ids once `bootstrapExpect` nodes are
+ * registered. Later nodes join.
  */
 export function foundersOf(
   { peers, bootstrapExpect }: { readonly peers: readonly PeerAddress[]; readonly bootstrapExpect?: number },

@@ -11,13 +11,13 @@ import type { LeaderRpc } from '../loop/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { isLoopback } from './discovered-peers.js';
 
-/** Where the node that asks is reached. Who it is, its connection says. */
+/** The requester's address. Its connection identifies it. */
 interface JoinRequest extends Place {
   /** The backup that it was restored from. */
   readonly source?: string;
 }
 
-/** Empty when the node was added; else why not. */
+/** Empty if the node was added; otherwise the reason. */
 interface JoinAnswer {
   readonly refusal: string;
 }
@@ -30,13 +30,13 @@ export interface JoiningParts {
   readonly logger: Logger;
   readonly options: Pick<RaftTuning, 'membershipTimeoutMs' | 'electionTimeoutMaxMs' | 'electionTimeoutMinMs'>;
   address(): Place;
-  /** The node has this cluster's backup, and so nothing to catch up with. */
+  /** The node was restored from this cluster's backup, so it need not catch up. */
   onRestoredPeer(id: string): void;
 }
 
 /**
- * A node that finds a cluster asks a member to be added, over a connection that shows who it is; any member passes it on to
- * the leader. A member that has moved says where it is now in the same way.
+ * A node that discovers a cluster sends a join request to a member, which forwards it to the leader. A member that has
+ * moved reports its new address the same way.
  */
 export class Joining {
   private askedAt = Number.NEGATIVE_INFINITY;
@@ -49,7 +49,7 @@ export class Joining {
   /** `peer` belongs to the cluster. */
   ask(peer: string): void {
     const { peerRpc, clock, logger, options, address } = this.parts;
-    // Every member that is heard is asked in turn, and none of them in a hurry: adding a node waits for it to catch up.
+    // Rate-limited across all members, because adding a node waits for it to catch up.
     if (clock.now() < this.askedAt + 2 * options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
     logger.info({ peer }, 'requesting to join the cluster');
@@ -58,7 +58,9 @@ export class Joining {
     });
   }
 
-  /** `peer` has started a cluster from the backup that this node was restored from. Others may be joining at once. */
+  /**
+   * `peer` has started a cluster from the backup that this node was restored from. Others may be joining concurrently.
+   */
   askRestored(peer: string, place: Place, source: string): void {
     const { peerRpc, clock, logger, options } = this.parts;
     if (clock.now() < this.askedAt + options.electionTimeoutMinMs / 2) return;
@@ -68,14 +70,14 @@ export class Joining {
     });
   }
 
-  /** A leader is known: it learns where this member is, unless it knows. */
+  /** A leader is known: sends it this member's address, if that has changed. */
   announceAddress(): void {
     const { replica, leaderRpc, clock, logger, options, address } = this.parts;
     const member = replica.configuration.members.find(({ id }) => id === replica.id);
     const now = address();
     if (this.hasMoved || member === undefined) return;
     if (member.address === now.address && member.port === now.port) return;
-    // It listens everywhere, and knows less than those who have listed it.
+    // A node on a wildcard address does not know its address better than the stored one.
     if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
     this.hasMoved = true;
     logger.info(

@@ -39,7 +39,9 @@ export interface BootstrapperParts {
   onFailure(error: unknown): void;
 }
 
-/** How nodes find each other and become one cluster: they found it, or join it, and know where its members are. */
+/**
+ * Wires bootstrap and discovery: how nodes find each other, form or join a cluster, and track the members' addresses.
+ */
 export class Bootstrapper {
   readonly formation: Formation;
   readonly members: Members;
@@ -49,7 +51,7 @@ export class Bootstrapper {
   private readonly joining: Joining;
   private readonly ownAddress: OwnAddress;
   private readonly discoveredPeers: DiscoveredPeers | null;
-  /** Members under whose name a node with other storage has started, with the incarnation that they should have. */
+  /** Members whose id was used by a node with another incarnation, each with the expected incarnation. */
   private readonly mismatches = new Map<string, string>();
 
   constructor(private readonly parts: BootstrapperParts) {
@@ -61,7 +63,7 @@ export class Bootstrapper {
     });
     const accepted = (): readonly PeerAddress[] => this.formation.accepted;
     this.members = new Members({ ...parts, transport, logger, accepted, discoveredPeers: this.discoveredPeers });
-    // Any member passes on the wish to join, with a registry or without.
+    // Any member forwards join requests, with or without a registry.
     const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
     this.joining = new Joining({ ...parts, logger, address: advertised });
     this.ownAddress = new OwnAddress({ ...parts, advertised });
@@ -124,12 +126,12 @@ export class Bootstrapper {
     else this.ownAddress.leaderKnown();
   }
 
-  /** A node with other storage has started under the name of the member that has incarnation `expected`. */
+  /** A node with another incarnation has started under the id of the member that has incarnation `expected`. */
   mismatch(id: string, expected: string): void {
     this.mismatches.set(id, expected);
   }
 
-  /** Whether the last node that was heard under this member's name had other storage. */
+  /** Whether the last node seen under this member's id had another incarnation. */
   hasOtherData(id: string): boolean {
     const expected = this.mismatches.get(id);
     return expected !== undefined && expected === memberOf(this.parts.replica.configuration, id)?.incarnation;
@@ -159,7 +161,7 @@ export class Bootstrapper {
     if (!replica.hasCluster) this.formation.proceed();
   }
 
-  /** An entry of this node in its own `peers` that no other founder dials gives way to one that they do. */
+  /** If no other initial member dials this node at the address in its own `peers`, uses one that they do dial. */
   private withReachedAddress(founders: readonly PeerAddress[]): readonly PeerAddress[] {
     const { id: self } = this.parts.replica;
     const dialled = founders.flatMap(({ id }) => this.probes.of(id).report?.dials ?? []);

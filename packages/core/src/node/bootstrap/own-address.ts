@@ -29,7 +29,7 @@ export class OwnAddress {
 
   constructor(private readonly parts: OwnAddressParts) {}
 
-  /** Where this node believes that it is reached. */
+  /** This node's configured or advertised address. */
   get current(): Place {
     const { address, port } = this.configured ?? this.parts.advertised();
     return { address, port };
@@ -46,7 +46,7 @@ export class OwnAddress {
     this.hasCheckedAlone = true;
     const [only, other] = replica.configuration.members;
     if (only === undefined || other !== undefined || !isDialable(this.current.address)) return;
-    // A transport that listens everywhere advertises loopback, and knows less than whoever stored the address.
+    // A transport on a wildcard address advertises loopback, which must not replace a stored address.
     if (this.configured !== undefined || !isLoopback(this.current) || isLoopback(only)) this.update(this.current);
   }
 
@@ -66,7 +66,7 @@ export class OwnAddress {
     );
     leaderRpc
       .call('updateNode', { id: replica.id, address, port }, options.membershipTimeoutMs, true)
-      // The next response of a member leads here again.
+      // The next response from a member retries this.
       .catch((error: unknown) => options.logger.debug({ err: error }, 'the address was not updated'))
       .finally(() => {
         this.isUpdating = false;

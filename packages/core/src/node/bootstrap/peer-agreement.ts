@@ -16,7 +16,7 @@ export interface PeerAgreementParts {
     readonly electionTimeoutMaxMs: number;
   };
   discovered(): readonly PeerAddress[];
-  /** Whether a node with other storage runs under the name of this member. */
+  /** Whether a node with another incarnation runs under this member's id. */
   hasOtherData(id: string): boolean;
   onChange(): void;
 }
@@ -24,7 +24,7 @@ export interface PeerAgreementParts {
 /** How the built-in transports say that a peer has another cluster id. */
 const otherClusterId = /is in cluster |cluster \S+ is at this address|belongs to another cluster/;
 
-/** Nodes that join or leave disagree for a moment. In maximal election timeouts. */
+/** Grace period for nodes that are joining or leaving, in maximum election timeouts. */
 const grace = 2;
 
 /** Compares the configured and discovered peers with the stored membership, and reports where they disagree. */

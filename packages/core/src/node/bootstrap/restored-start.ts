@@ -24,7 +24,7 @@ export interface RestoredStartParts {
 
 interface Obstacle {
   readonly reason: string;
-  /** It does not go away by waiting. */
+  /** Waiting will not resolve it. */
   readonly isConflict: boolean;
 }
 
@@ -65,7 +65,7 @@ export class RestoredStart {
     return `was ${report.kind === 'restored' ? `restored from backup ${report.source}` : 'recovered'} and ${this.obstacle.reason}`;
   }
 
-  /** While the start is held, only the cluster that was restored from the same backup is heard. */
+  /** While the start is held, only messages from the cluster restored from the same backup are processed. */
   ignores(id: string): boolean {
     return this.held !== null && this.report !== null && !(this.held.kind === 'restored' && this.isSibling(id));
   }
@@ -149,7 +149,7 @@ export class RestoredStart {
     };
   }
 
-  /** Of several survivors that were all recovered, the one with the most complete log starts. */
+  /** Of several survivors that were all recovered, the one with the most up-to-date log starts. */
   private againstRecovery(peers: readonly string[], { source, last }: HeldStart): Obstacle | null {
     const { probes, replica } = this.parts;
     const rival = peers.find((id) => {

@@ -17,7 +17,7 @@ function decodeJson<T>(bytes: Uint8Array): T {
   return JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8')) as T;
 }
 
-/** Commands as UTF-8 JSON: the default. What JSON cannot carry is refused before it is proposed. */
+/** Commands as UTF-8 JSON: the default. A command that cannot be serialized is rejected before it is proposed. */
 export function jsonCodec<T>(): Codec<T> {
   return { encode: encodeJson, decode: decodeJson };
 }

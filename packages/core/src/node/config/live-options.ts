@@ -7,7 +7,7 @@ import {
   resolveOptions,
 } from './options.js';
 
-/** Which options a running node takes over at once. The others need a restart. */
+/** Which options a running node can change. The others need a restart. */
 export const isHotOption: Readonly<Record<keyof RaftTuning, boolean>> = Object.freeze({
   heartbeatIntervalMs: true,
   electionTimeoutMinMs: true,
@@ -67,7 +67,7 @@ export const isHotOption: Readonly<Record<keyof RaftTuning, boolean>> = Object.f
   logRaftDetails: true,
 });
 
-/** The options of a node: one object whose hot ones change in place, so that every part that holds it sees them. */
+/** A node's options as one shared object. Hot options change in place, so every part sees them. */
 export class LiveOptions<C, R, Q, A> {
   readonly current: ResolvedOptions<C, R, Q, A>;
 
@@ -75,10 +75,13 @@ export class LiveOptions<C, R, Q, A> {
     this.current = resolveOptions(given);
   }
 
-  /** Takes over `partial`, and gives what has changed. Throws `RAFT_INVALID_CONFIG` with every problem, also for options that are not hot. */
+  /**
+   * Applies `partial` and returns the changes. Throws `RAFT_INVALID_CONFIG` with every problem, including options that
+   * are not hot.
+   */
   change(partial: Partial<RaftTuning>): OptionChanges {
     const unknown = Object.keys(partial).filter((name) => !Object.hasOwn(defaultTuning, name));
-    // The cache is given its share of the memory when the node is made.
+    // The cache size is derived from the memory limit only when the node is created.
     const { logCacheBytes } = this.current;
     const next = resolveOptions({ logCacheBytes, ...this.given, ...partial }, false);
     const changes: { [name: string]: OptionChange } = {};

@@ -15,42 +15,41 @@ import { systemClock, systemRandom } from '../../util/system-clock.js';
 import { Observers } from '../loop/observers.js';
 import { jsonCodec } from './codecs.js';
 
-/** What a node is made of. */
+/** The options of a `RaftNode`. */
 export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {
   /** 1 to 128 of `A-Z a-z 0-9 . _ -`; unique in the cluster, the same at every start. */
   readonly nodeId: string;
-  /** Nodes of other clusters are refused. Default `default`. */
+  /** Nodes of other clusters are rejected. Default `default`. */
   readonly clusterId?: string;
   /**
-   * The initial members, this node among them, the same list on each. After the first start the stored membership holds,
-   * and this says where to look for members that have moved. Empty: wait to be added to an existing cluster. Default empty.
+   * The initial members, including this node; the same list on each. After the first start the stored membership
+   * applies, and this list only helps to find members that have moved. Empty: wait to be added to an existing cluster.
+   * Default empty.
    */
   readonly peers?: readonly PeerAddress[];
-  /**
-   * A registry in which the nodes find each other. It says where they are, never who is a member. Default: none.
-   */
+  /** A registry in which the nodes find each other. It supplies addresses, never membership. Default: none. */
   readonly discovery?: Discovery;
   /**
-   * With `discovery` and without `peers`: the first cluster is founded by this many nodes once they are registered, the
-   * same number on each. Default: none is founded; the node waits for a cluster to join.
+   * With `discovery` and without `peers`: bootstraps the cluster once this many nodes are registered. Use the same
+   * number on each. Default: no bootstrap; the node waits to join a cluster.
    */
   readonly bootstrapExpect?: number;
-  /** With `discovery`: a node without data asks the cluster that it finds to add it. Default true. */
+  /** With `discovery`: a node without data requests to join the cluster that it finds. Default true. */
   readonly autoJoin?: boolean;
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly storage: Storage;
   readonly transport: Transport;
-  /** Where this node's administrators' interface is reached by the others and their users: `http://host:port`. */
+  /** The URL of this node's admin API, for other members and their users: `http://host:port`. */
   readonly adminUrl?: string;
-  /** Events that nobody is told of. Default: none. */
+  /** Event types that are not delivered to listeners. Default: none. */
   readonly silentEvents?: readonly RaftEventType[];
-  /** How commands become bytes. Default: JSON. */
+  /** Serializes commands. Default: JSON. */
   readonly codec?: Codec<C>;
-  /** How the results of session commands become bytes, to be told again to a client that repeats one. Default: JSON. */
+  /** Serializes the results of session commands, which are cached for retries. Default: JSON. */
   readonly resultCodec?: Codec<R>;
   /** A pino logger, or `console`, which gets the lines from `info` up. Default: silent. */
   readonly logger?: LoggerLike;
-  /** Hears what the node does, for metrics and traces. More can be added by `RaftNode.observe`. */
+  /** Receives the node's activity, for metrics and traces. `RaftNode.observe` adds more observers. */
   readonly observer?: Observer;
   /** Default: the system's clocks. */
   readonly clock?: Clock;
@@ -58,7 +57,7 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly random?: Random;
 }
 
-/** All options decided and checked. */
+/** Validated options, with defaults filled in. */
 export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly nodeId: string;
   readonly clusterId: string;
@@ -82,7 +81,7 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
 
 const MiB = 1024 * 1024;
 
-/** The defaults of all numbers. */
+/** The defaults of all tuning options. */
 export const defaultTuning: Required<RaftTuning> = Object.freeze({
   heartbeatIntervalMs: 150,
   electionTimeoutMinMs: 1_000,
@@ -185,7 +184,7 @@ export function invalidOptions(problems: readonly string[], fatal: boolean): Raf
   return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems }, fatal });
 }
 
-/** An option that is `undefined` is one that was not given. */
+/** An `undefined` option counts as not given. */
 function definedOnly<T extends object>(options: T): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
 }
@@ -242,7 +241,7 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   ];
 }
 
-/** A command that no message can carry would hold up everything behind it. */
+/** A command too large for a message would block all entries after it. */
 function messageProblems(
   options: Pick<ResolvedOptions<never, never, never, never>, 'transport'> & RaftTuning,
 ): string[] {

@@ -60,7 +60,7 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
   };
 }
 
-/** Whether the node takes part: it belongs to a cluster, and is not busy taking over a snapshot. */
+/** Whether the node participates: it belongs to a cluster, is admitted, and is not installing a snapshot. */
 function raftNode({ replica }: { readonly replica: Replica }, why: () => string) {
   const takesPart = replica.hasCluster && replica.admitted && replica.installing === null;
   const message = why();

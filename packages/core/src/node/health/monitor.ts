@@ -21,7 +21,7 @@ export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'
 
 const clusterChecks = ['raft-node', 'quorum', 'membership', 'transport', 'disk-space'];
 
-/** Runs the checks in rounds while the node runs, and says what follows from them. */
+/** Runs the checks in rounds while the node runs, and derives its health status. */
 export class HealthMonitor {
   private readonly custom = new Map<string, HealthProbe>();
   private builtIn: Readonly<Record<string, HealthProbe>> = {};
@@ -32,10 +32,10 @@ export class HealthMonitor {
   private timer: Timer | null = null;
   private soon: Timer | null = null;
   private running = false;
-  /** Until then the node is looking for its peers and a leader: no cause for a warning. */
+  /** Until then the node is still finding its peers and a leader, so no warning is logged. */
   private settledAt = 0;
   private hasWarned = false;
-  /** Aborts the round under way when the node ends. */
+  /** Aborts the current round when the node stops. */
   private controller = new AbortController();
 
   constructor(
@@ -43,12 +43,12 @@ export class HealthMonitor {
     private readonly emitter: Emitter,
   ) {}
 
-  /** What the last round has found. */
+  /** The results of the last round. */
   get results(): HealthResults {
     return { status: this.verdict.status, checks: this.checks, lastCheck: this.lastCheck };
   }
 
-  /** Adds a check, in the place of one of the same name. Gives a function that takes it away. */
+  /** Adds a check, replacing one with the same name. Returns a function that removes it. */
   add(name: string, probe: HealthProbe): () => void {
     this.custom.set(name, probe);
     return () => {
@@ -56,7 +56,7 @@ export class HealthMonitor {
     };
   }
 
-  /** The node runs: begins with a round, and goes on at the interval of the options. */
+  /** Runs a first round, then one per interval. */
   start(builtIn: Readonly<Record<string, HealthProbe>>): void {
     this.builtIn = builtIn;
     this.running = true;
@@ -81,7 +81,9 @@ export class HealthMonitor {
     return this.round;
   }
 
-  /** The cluster has changed: repeats the checks that look at it, unless rounds are off. They write nothing. */
+  /**
+   * The cluster has changed: reruns the checks that depend on it, unless periodic checks are off. They write nothing.
+   */
   checkSoon(): void {
     const { clock, healthCheckIntervalMs, heartbeatIntervalMs } = this.options;
     if (!this.running || healthCheckIntervalMs === 0 || this.soon !== null) return;
@@ -97,7 +99,7 @@ export class HealthMonitor {
     }, 2 * heartbeatIntervalMs);
   }
 
-  /** Sets the next round to the interval that the options have now. */
+  /** Schedules the next round with the current interval. */
   reschedule(): void {
     this.timer?.cancel();
     const { clock, healthCheckIntervalMs } = this.options;
@@ -105,7 +107,7 @@ export class HealthMonitor {
     this.timer = clock.setTimer(() => void this.check(), healthCheckIntervalMs);
   }
 
-  /** Runs the checks that are wanted, and keeps the last results of the others. */
+  /** Runs the selected checks, and keeps the last results of the others. */
   private async run(isWanted: (name: string) => boolean): Promise<void> {
     this.controller = new AbortController();
     const { signal } = this.controller;

@@ -6,11 +6,11 @@ export interface ProbeRun {
   readonly probe: HealthProbe;
   readonly clock: Clock;
   readonly timeoutMs: number;
-  /** The node has ended, and nobody wants to know any more. */
+  /** Aborts when the node stops. */
   readonly signal: AbortSignal;
 }
 
-/** Runs one check to its end, its deadline or the end of the node. Never rejects. */
+/** Runs one check until it finishes, times out or the node stops. Never rejects. */
 export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
   const { name, clock } = run;
   const startedAt = clock.now();
@@ -21,7 +21,7 @@ export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
   return { name, healthy: level !== 'unhealthy', level, message, nextStep, ...times };
 }
 
-/** Why a check is told to end. One for all, because an error costs more than most checks. */
+/** The abort reason, shared because creating an error costs more than most checks. */
 const over = new Error('the health check has ended');
 
 async function find({ probe, clock, timeoutMs, signal }: ProbeRun): Promise<HealthFinding | null> {
@@ -34,7 +34,7 @@ async function find({ probe, clock, timeoutMs, signal }: ProbeRun): Promise<Heal
     own.signal.addEventListener('abort', () => resolve({ level: 'unhealthy', message }), { once: true });
   });
   try {
-    // A check written in JavaScript may end without a word: it has found nothing.
+    // A check written in JavaScript may return undefined, which counts as null.
     return (await Promise.race([late, probe({ signal: own.signal })])) ?? null;
   } catch (error) {
     return { level: 'unhealthy', message: error instanceof Error ? error.message : String(error) };

@@ -10,7 +10,7 @@ export interface StatusParts {
   why(): string;
 }
 
-/** What the last round has found, and the cluster as it is now. A node that does not run is not healthy, whatever it found. */
+/** The last round's results with the current cluster state. A node that is not running is always unhealthy. */
 export function healthStatus({ state, results, cluster, wallNow, why }: StatusParts): HealthStatus {
   const { leader, hasQuorum, totalNodes, activeNodes } = cluster;
   const { status, checks, lastCheck } = state === 'running' ? results : down(why(), wallNow);

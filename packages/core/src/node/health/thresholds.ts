@@ -5,14 +5,14 @@ export interface Thresholds {
   readonly healthyThreshold: number;
 }
 
-/** What follows from one round after the other: a single failure proves nothing, and neither does a single success. */
+/** Derives the status from consecutive rounds, so that a single failure or success does not flip it. */
 export class Verdict {
   status: HealthLevel = 'healthy';
-  /** Rounds in a row that have failed, and that have passed. */
+  /** Consecutive failed and passed rounds. */
   failures = 0;
   successes = 0;
 
-  /** `worst` is the worst level that a check has found. */
+  /** `worst` is the worst level among the round's checks. */
   round(worst: HealthLevel, { unhealthyThreshold, healthyThreshold }: Thresholds): void {
     this.failures = worst === 'unhealthy' ? this.failures + 1 : 0;
     this.successes = worst === 'unhealthy' ? 0 : this.successes + 1;

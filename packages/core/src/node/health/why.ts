@@ -30,7 +30,7 @@ interface RunningParts {
 
 type Explanation = (running: RunningParts, now: number) => string | null;
 
-/** Why a node is not ready, does not lead or refuses writes, and what to do next; what it does, when all is well. */
+/** Explains why a node is not ready, has no leader or rejects writes, with the next step. Otherwise states its role. */
 export function why({ nodeId, state, failure, runtime }: Explained): string {
   const ended = endOf(state, failure);
   if (ended !== null) return `${nodeId} ${ended}.`;
@@ -59,7 +59,9 @@ function located({ bootstrapper }: RunningParts, ids: readonly string[], separat
     .join(separator);
 }
 
-/** The quorum that is missing among the voters that are reached and have their data, and what to do; else null. */
+/**
+ * Describes a missing quorum among the reachable voters with the right incarnation, with the next step; otherwise null.
+ */
 function missingQuorum(running: RunningParts): string | null {
   const { replica, nodeMonitor, bootstrapper } = running;
   const isThere = (id: string): boolean =>
@@ -142,7 +144,7 @@ const incomplete: Explanation = ({ replica }) => {
   return `has lost data and cannot vote until a leader has repaired it: start the other members; ${recoverAdvice}`;
 };
 
-/** Nobody leads, as far as this node knows: either too few can be reached, or it takes a moment. */
+/** No leader is known: either too few voters are reachable, or an election is in progress. */
 const leaderless: Explanation = (running, now) => {
   const { replica } = running;
   const { leader, id } = replica;

@@ -3,12 +3,12 @@ import { RaftError } from '../../contracts/errors.js';
 import type { AddNodeOptions, MembershipOptions, MembershipResult } from '../membership/changer.js';
 import type { RaftNode } from '../raft-node.js';
 
-/** What the manager asks a node. */
+/** The part of a node that the manager uses. */
 type ManagedNode = Pick<RaftNode, 'clusterInfo' | 'addNode' | 'removeNode' | 'updateNode'>;
 
 /**
- * The members of the cluster as one object to hand to code that manages them and should do nothing else to the node. The
- * members are those of the active configuration, as this node sees them; changes may be asked for on any node.
+ * A narrow view of a node for code that only manages members. The members are those of the active configuration, as
+ * this node sees them. Changes may be requested on any node.
  */
 export class ClusterManager {
   constructor(private readonly cluster: ManagedNode) {}
@@ -27,7 +27,7 @@ export class ClusterManager {
     throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${id}' is not a member: ${known}`);
   }
 
-  /** The member that leads, as far as it is known here. */
+  /** The leader, if known. */
   leader(): NodeInfo | null {
     const { leader, nodes } = this.cluster.clusterInfo();
     return nodes.find(({ id }) => id === leader) ?? null;
@@ -58,7 +58,7 @@ export class ClusterManager {
     return this.cluster.removeNode(id, options);
   }
 
-  /** Changes where a member is reached. See `RaftNode.updateNode`. */
+  /** Changes a member's address. See `RaftNode.updateNode`. */
   updateNode(id: string, address: string, port?: number, options?: MembershipOptions): Promise<MembershipResult> {
     return this.cluster.updateNode(id, address, port, options);
   }

@@ -3,13 +3,13 @@ import { leaderElsewhere } from '../loop/error-factories.js';
 import { quorumLack } from '../loop/failure-detector.js';
 import type { RaftNode } from '../raft-node.js';
 
-/** What the checker asks a node. */
+/** The part of a node that the checker uses. */
 type CheckedNode = Pick<RaftNode, 'nodeId' | 'isLeader' | 'leader' | 'clusterInfo' | 'configuration'>;
 
 /**
- * Guards for work that only a leader, or a node with a quorum, should begin; middleware is made of them. They say what
- * this node knows now: leadership can end the moment after. Work that must never run twice goes through `onLeadership`
- * with its fencing token, or through `apply`.
+ * Guards for work that needs a leader or a quorum; the middleware is built on them. They reflect this node's current
+ * view, and leadership can end right after. For work that must never run twice, use `onLeadership` with its fencing
+ * token, or `apply`.
  */
 export class LeadershipChecker {
   constructor(private readonly node: CheckedNode) {}
@@ -18,12 +18,14 @@ export class LeadershipChecker {
     return this.node.isLeader;
   }
 
-  /** The id of the leader, as far as it is known here. */
+  /** The id of the leader, if known. */
   leader(): string | null {
     return this.node.leader;
   }
 
-  /** Throws a `NotLeaderError` with the leader's id and address unless this node leads; a `NoLeaderError` if nobody does. */
+  /**
+   * Unless this node is the leader, throws a `NotLeaderError` with the leader's id and address, or a `NoLeaderError`.
+   */
   requireLeader(): void {
     const { nodeId, isLeader, leader: leaderId } = this.node;
     if (isLeader) return;
@@ -32,10 +34,7 @@ export class LeadershipChecker {
     throw leaderElsewhere({ nodeId, leaderId, leaderAddress });
   }
 
-  /**
-   * Throws a `NoQuorumError` unless `clusterInfo().hasQuorum`. The leader knows which voters are missing; elsewhere it is
-   * known only that no leader is heard.
-   */
+  /** Throws a `NoQuorumError` unless `clusterInfo().hasQuorum`. Only the leader can name the missing voters. */
   requireQuorum(): void {
     const { hasQuorum, nodes, quorumSize, activeNodes } = this.node.clusterInfo();
     if (hasQuorum) return;

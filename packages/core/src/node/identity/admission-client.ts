@@ -22,7 +22,7 @@ import {
 } from './admission-server.js';
 import type { PresentLife } from './own-boot.js';
 
-/** For how many rounds of questions the others may still object when a majority has accepted. */
+/** How many rounds of requests the remaining members have to object after a majority has accepted. */
 const patience = 2;
 
 export interface AdmissionParts {
@@ -34,22 +34,22 @@ export interface AdmissionParts {
   readonly formerly: readonly string[];
   readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
   readonly retryAfterMs: number;
-  /** Writes were synced before they were acknowledged: nothing that was promised can be missing. */
+  /** Writes were synced before they were acknowledged, so no acknowledged entry can be missing. */
   readonly syncWrites: boolean;
   onRefused(error: RaftError): void;
 }
 
 /**
- * Has the others accept this life of the node before it takes part: data that are an old copy, or not the member's, are
- * refused. See docs/internals/identity.md.
+ * Gets this boot admitted by the other members before the node participates. An old copy of the data, or another
+ * incarnation, is rejected. See docs/internals/identity.md.
  */
 export class Admission {
   private readonly responses = new Map<string, AdmissionResponse>();
-  /** Who votes, as others have told, each in its term. */
+  /** The voters as each peer reported them, with the peer's term. */
   private readonly configurations = new Map<string, Electorate & Pick<Answer, 'term' | 'incarnation'>>();
-  /** Members of a cluster that this node does not know yet have spoken to it. */
+  /** Senders that are not known members, or that sent a message before this node was admitted. */
   private readonly strangers = new Set<string>();
-  /** When each of those that spoke was last asked. */
+  /** When each such sender was last sent an admission request. */
   private readonly askedAt = new Map<string, number>();
   private rounds = 0;
   private accepted = false;
@@ -73,7 +73,10 @@ export class Admission {
     this.timer?.cancel();
   }
 
-  /** A node speaks that this one does not know, or to which it has not said yet who it is: asks until it is answered. */
+  /**
+   * A message came from a non-member, or before this node was admitted: requests admission from the sender until it
+   * responds.
+   */
   spokenTo(id: string): void {
     const { clock, retryAfterMs } = this.parts;
     const now = clock.now();
@@ -84,21 +87,26 @@ export class Admission {
     this.ask(id);
   }
 
-  /** The node belongs to another cluster, as it says itself: what it tells consensus is not meant for this one. */
+  /**
+   * Whether the peer reported belonging to another cluster, so that its consensus messages are not meant for this one.
+   */
   isForeign(id: string): boolean {
     return this.responses.get(id) === 'otherCluster';
   }
 
   /**
-   * The node has said that both belong to one cluster, or that it cannot tell. What others tell consensus may be meant for
-   * another one, and could not be taken back.
+   * Whether the peer reported the same cluster, or that it cannot tell. Consensus messages from other peers may be
+   * meant for another cluster, and their effects could not be undone.
    */
   knows(id: string): boolean {
     const ruling = this.responses.get(id);
     return ruling !== undefined && ruling !== 'otherCluster' && ruling !== 'otherData';
   }
 
-  /** Nobody leads: perhaps because the others hear another process with these data. Also tells them a raised number. */
+  /**
+   * Repeats the request: when there is no leader, perhaps because another process uses these data, or to announce a
+   * raised boot epoch.
+   */
   askAgain(): void {
     for (const id of this.everybody) this.ask(id);
   }
@@ -107,7 +115,7 @@ export class Admission {
     return new Set([...this.parts.replica.others(), ...this.strangers]);
   }
 
-  /** Asks whoever has not answered, until this node may take part. */
+  /** Repeats the admission requests until this node is admitted. */
   private tick(): void {
     if (this.stopped || this.accepted) return;
     this.look();
@@ -129,7 +137,7 @@ export class Admission {
     const data = { id: self, life: name, boot, previous, formerly, capabilities: this.parts.capabilities.stated };
     const application: Application = { ...data, term, origin: originOf(replica), memberSince, relay };
     peerRpc.ask(id, 'admit', application, (answer: Answer) => {
-      // What is said of a lower number may be so because the other has heard the higher one first.
+      // A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older.
       if (boot === life.boot) this.answered(id, answer);
     });
   }
@@ -138,7 +146,7 @@ export class Admission {
     const { ruling, others, configuration, incarnation, counted, term } = answer;
     if (this.stopped) return;
     if (this.granted && answer.leads && this.isAlone && ruling in refusals) {
-      // It has founded a cluster of its own by mistake, and there is nobody else in it who could know better.
+      // This node bootstrapped a cluster of its own by mistake, and has no other member that could vouch for it.
       this.refuse(refusals[ruling as keyof typeof refusals](this.parts.replica.id, [id]));
       return;
     }
@@ -156,7 +164,9 @@ export class Admission {
     this.look();
   }
 
-  /** A leader has counted on what is not here. What an older leader counted may have been replaced since. */
+  /**
+   * Whether a leader counted entries that this node lacks. What an older leader counted may have been replaced since.
+   */
   private hasForgotten(counted: number, inTerm: number): boolean {
     const { replica, syncWrites } = this.parts;
     const end = replica.log.promised ?? { index: replica.log.lastIndex };
@@ -195,9 +205,9 @@ export class Admission {
   }
 
   /**
-   * Whose majority can accept this node: as its own data say, or as others have told. Where only this node votes, its own
-   * data would have to say so. Those that a change is known to have replaced cannot say who knows of a later life, and those in
-   * which other data vote in its name do not speak of this node.
+   * The voter sets whose majority can admit this node: its own and those that peers reported. A set with this node as
+   * the only voter counts only from its own data. Sets replaced by a committed change may not know of a later boot, and
+   * sets in which another incarnation votes under this id do not describe this node.
    */
   private get electorates(): readonly Electorate[] {
     const { replica } = this.parts;
@@ -225,9 +235,9 @@ export class Admission {
   }
 
   /**
-   * One that knows a later life is right. One that knows other data, or another cluster, may be the one that is wrong: half
-   * of the others are enough to keep a node from taking part, when the rest have had time to say better, and it takes a
-   * majority to end one that does.
+   * One peer that knows a later boot is enough to reject this node. A peer that reports another incarnation or cluster
+   * may itself be wrong: half of the others can block admission once the rest have had time to respond, and it takes a
+   * majority to stop an admitted node.
    */
   private refusal(): RaftError | null {
     const { id: self, configuration } = this.parts.replica;
@@ -235,7 +245,7 @@ export class Admission {
     const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
     for (const { voters } of this.granted ? [configuration] : this.configurations.values()) {
-      // Of the only voter, those who do not vote know as well which data it had.
+      // For a single voter, the non-voters also know its incarnation.
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
       const others = isAlone ? [...this.responses.keys()] : voters.filter((id) => id !== self);
       const enough = this.granted ? majority(voters.length) : Math.max(1, others.length / 2);

@@ -13,40 +13,40 @@ import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { KnownBoots } from './known-boots.js';
 
-/** What a node that has started asks the others: to accept it in this life. */
+/** A starting node's request to be admitted in this boot. */
 export interface Application {
   readonly id: string;
   readonly life: string;
-  /** Of the applicant; null when it has no log, and so belongs to no cluster yet. */
+  /** The requester's term; null if it has no log, and so belongs to no cluster yet. */
   readonly term: number | null;
-  /** Incarnations of the same data that had forgotten what they promised. */
+  /** Earlier incarnations of this storage, abandoned because they lost their hard state. */
   readonly formerly: readonly string[];
-  /** Where the applicant's configuration stands, when that has it with its present data; else null. */
+  /** The position of the requester's configuration, if that lists its current incarnation; otherwise null. */
   readonly memberSince: LogPosition | null;
-  /** The founding of the cluster that its log belongs to; empty when it has none. */
+  /** The cluster UUID of its log; empty if it has none. */
   readonly origin: string;
-  /** The highest boot number so far; that of the life itself is in its name. */
+  /** The current boot epoch. The boot id in `life` contains the epoch at which the boot started. */
   readonly boot: number;
-  /** The life before, as the applicant remembers it. */
+  /** The requester's previous boot. */
   readonly previous: Boot | null;
-  /** The applicant reaches too few: ask the others too. */
+  /** The requester reaches too few members: relay the request to the others. */
   readonly relay: boolean;
   readonly capabilities?: StatedCapabilities;
 }
 
 /**
- * - `accepted`: kept durably.
- * - `outdated`: a later life of the same data is known: these are an old copy, or another process has one.
- * - `otherData`: the member's data are others.
- * - `otherCluster`: they are those of another cluster, or this one was recovered, or restored from a backup, without them.
- * - `forgotten`: they were these, before they forgot what they had promised; the leader lets them in anew.
- * - `unsure`: this node may itself be the one that does not know: it was not accepted yet, or has not caught up.
+ * - `accepted`: the boot is recorded durably.
+ * - `outdated`: a later boot of this incarnation is known, so the data are an old copy or another process uses them.
+ * - `otherData`: the member has a different incarnation.
+ * - `otherCluster`: the data belong to another cluster, or predate a recovery or restore of this one.
+ * - `forgotten`: the member lost its hard state and has a new incarnation; the leader readmits it as a learner.
+ * - `unsure`: the responder cannot tell, because it is not admitted yet or has not caught up.
  */
 export type AdmissionResponse = 'accepted' | 'outdated' | 'otherData' | 'otherCluster' | 'forgotten' | 'unsure';
 
-/** Who votes, as far as a node knows. */
+/** The voters, as far as a node knows. */
 export interface Electorate extends Pick<Configuration, 'voters' | 'oldVoters'> {
-  /** The entry that says so, and the last entry of that kind that is known to be committed. */
+  /** The index of this configuration, and of the latest one known to be committed. */
   readonly index: number;
   readonly committedIndex: number;
 }
@@ -59,15 +59,15 @@ export function electorateOf({ configuration, log, committedConfigurationIndex }
 export interface Answer {
   readonly life: string;
   readonly ruling: AdmissionResponse;
-  /** Who else has said what, asked on the applicant's behalf. */
+  /** The responses of the peers that the request was relayed to. */
   readonly others: Readonly<Record<string, AdmissionResponse>>;
   readonly configuration: Electorate;
-  /** The incarnation that this configuration has for the applicant; empty when it has none. */
+  /** The requester's incarnation in this configuration; empty if it has none. */
   readonly incarnation: string;
-  /** What the answering node, if it leads, has counted as durable in an earlier life of the applicant; and its term. */
+  /** On a leader, the match index of an earlier boot of the requester; and the responder's term. */
   readonly counted: number;
   readonly term: number;
-  /** Whether it leads in that term. */
+  /** Whether the responder is the leader in that term. */
   readonly leads: boolean;
   readonly capabilities?: StatedCapabilities;
 }
@@ -79,13 +79,13 @@ export interface AdmissionServerParts {
   readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
   readonly logger: Logger;
   onForgotten(id: string, incarnation: string): void;
-  /** A node with other storage has started under the name of the member with this incarnation. */
+  /** A node with another incarnation has started under the id of the member with this incarnation. */
   onMismatch(id: string, expected: string): void;
 }
 
-/** Answers nodes that have started. */
+/** Responds to admission requests. */
 export class AdmissionServer {
-  /** What others have said of a life with a boot number, for those that could not ask them. */
+  /** The responses to relayed requests, by boot id and boot epoch. */
   private readonly relayed = new Map<string, Record<string, AdmissionResponse>>();
 
   private lastTooOld = '';
@@ -121,7 +121,7 @@ export class AdmissionServer {
   private async rulingOn(applicant: PeerIdentity, application: Application): Promise<AdmissionResponse> {
     const { formerly, boot, previous } = application;
     const { registry, replica, capabilities } = this.parts;
-    // Without a cluster it knows of nobody: two that were wiped must not vouch for each other.
+    // A node without a cluster knows no members: two wiped nodes must not vouch for each other.
     if (precedesOwnData(replica) || replica.configuration.voters.length === 0) return 'unsure';
     const objection = this.onCluster(application) ?? this.onData(applicant, application) ?? this.onOrigin(application);
     if (objection !== null) return objection;
@@ -129,13 +129,13 @@ export class AdmissionServer {
     if (!capabilities.suffices(application.capabilities)) return this.tooOld(applicant);
     capabilities.learn(applicant.id, application.capabilities);
     const expected = registry.dataOf(applicant.id);
-    // What was expected until now is over, whether or not the applicant knows of it.
+    // The incarnation expected until now is retired, whether or not the requester knows of it.
     const over = expected === '' || expected === applicant.incarnation ? formerly : [...formerly, expected];
     await registry.accept(applicant, boot, over);
     return 'accepted';
   }
 
-  /** The first release knows no response that says so: it waits, and the reason is logged here. */
+  /** The first release has no response for this case, so the requester waits and the reason is logged here. */
   private tooOld({ id, life }: PeerIdentity): AdmissionResponse {
     const { logger, capabilities } = this.parts;
     const fields = { peer: id, featureLevel: capabilities.stated.levelInUse };
@@ -144,22 +144,22 @@ export class AdmissionServer {
     return 'unsure';
   }
 
-  /** Whether they belong to the cluster as it was before a recovery, or after one that this node does not know of. */
+  /** Checks the cluster epoch: the requester may predate a recovery, or follow one that this node does not know of. */
   private onCluster({ term }: Application): AdmissionResponse | null {
     const { replica } = this.parts;
     if (term === null || !replica.hasCluster || isSameEpoch(term, replica.term)) return null;
     return term < replica.term ? 'otherCluster' : 'unsure';
   }
 
-  /** Whether they are those that the configuration names for the member. */
+  /** Checks the incarnation against the configuration. */
   private onData({ id, incarnation }: PeerIdentity, { formerly, memberSince }: Application): AdmissionResponse | null {
     const { registry, replica, onForgotten } = this.parts;
     const expected = registry.dataOf(id);
     if (expected === '' || expected === incarnation) return null;
-    // With a part of its log, a node has lost the later configurations too.
+    // A node that lost part of its log lost the later configurations too.
     if (!replica.admitted || !replica.log.isWhole) return 'unsure';
-    // A leader would know; this node may have missed the change that let them in, in the place of what it expects. What an
-    // earlier leader went on appending by itself is no such change, however much it was: the term says so.
+    // Unlike a leader, a follower may have missed the change that readmitted the requester. Positions compare by term
+    // first, so entries that a deposed leader kept appending do not count as later.
     const isLater = memberSince !== null && isAfter(memberSince, placeOfConfiguration(replica.log));
     if (replica.leadership === null && isLater) return null;
     if (!formerly.includes(expected)) {
@@ -170,7 +170,7 @@ export class AdmissionServer {
     return 'forgotten';
   }
 
-  /** Whether their log is that of another cluster with the same name. Only who is a member has any business here. */
+  /** Checks the cluster UUID, which distinguishes clusters with the same id. Only members are rejected for it. */
   private onOrigin({ id, origin }: Application): AdmissionResponse | null {
     const { replica } = this.parts;
     const ours = originOf(replica);
@@ -190,13 +190,13 @@ export class AdmissionServer {
     const { replica, peerRpc } = this.parts;
     let responses = this.relayed.get(state);
     if (responses === undefined) {
-      // Only the last few can still be asking.
+      // Only the latest few requests can still be pending.
       if (this.relayed.size >= 16) this.relayed.delete(this.relayed.keys().next().value!);
       responses = {};
       this.relayed.set(state, responses);
     }
     const heard = responses;
-    // Also those that have accepted it: they may have heard of a change since.
+    // Includes peers that already accepted: they may have learned of a change since.
     for (const peer of replica.others()) {
       if (peer === id) continue;
       peerRpc.ask(peer, 'admit', { ...application, relay: false }, ({ ruling }: Answer) => {
@@ -206,21 +206,20 @@ export class AdmissionServer {
   }
 }
 
-/** What is said of a lower number may be so because a higher one is known. */
+/** A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older. */
 function stateOf({ life, boot }: Application): string {
   return `${life} ${boot}`;
 }
 
-/**
- * The founding of the cluster that the log belongs to; empty when it has none, and while it still has only what was before
- * a recovery.
- */
+/** The cluster UUID of the log; empty if it has none, or has only entries from before a recovery. */
 export function originOf({ configuration, log, term }: Replica): string {
   const isBehind = !isSameEpoch(placeOfConfiguration(log).term, term);
   return isBehind ? '' : (configuration.origin ?? '');
 }
 
-/** The term of an entry that is compacted is not known any more: at most that of the snapshot. */
+/**
+ * The position of the active configuration. If its entry is compacted, the snapshot's term is used as an upper bound.
+ */
 export function placeOfConfiguration(log: Pick<RaftLog, 'configurationIndex' | 'termAt' | 'snapshot'>): LogPosition {
   const { configurationIndex: index } = log;
   return { index, term: log.termAt(index) ?? log.snapshot?.term ?? 0 };

@@ -8,11 +8,11 @@ import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';
 import { decodeRecord, isDamage, setRecord } from '../../disk/record.js';
 import { memberOf } from '../../log/configuration.js';
 
-/** The record of another node: the life it was last accepted in, and the highest boot number it has stated. */
+/** The stored record of a peer: its last admitted boot, and the highest boot epoch that it has reported. */
 interface PeerRecord {
   readonly life: string;
   readonly boot: number;
-  /** Incarnations that are over: whoever comes with them has an old copy. */
+  /** Retired incarnations: a node that presents one has an old copy. */
   readonly formerly?: readonly string[];
 }
 
@@ -23,7 +23,7 @@ interface Known {
   readonly durable: Promise<void>;
 }
 
-/** How many nodes that are no members are remembered: the latest. Founders and joiners are strangers at first. */
+/** How many non-members are remembered, latest first. Initial members and joining nodes start as non-members. */
 const maxStrangers = 100;
 
 export interface KnownBootsParts {
@@ -33,8 +33,8 @@ export interface KnownBootsParts {
 }
 
 /**
- * Which life each of the other nodes is in. Only the latest is heard: what an earlier one promised may have been lost
- * with its data, and what it still says is old. See docs/internals/identity.md.
+ * The latest boot of each peer. Messages from earlier boots are stale and ignored: what they acknowledged may have been
+ * lost with their data. See docs/internals/identity.md.
  */
 export class KnownBoots {
   private readonly known = new Map<string, Known>();
@@ -42,7 +42,7 @@ export class KnownBoots {
 
   constructor(private readonly parts: KnownBootsParts) {}
 
-  /** A record that cannot be read is as good as none: the node's next life is then accepted whatever its number. */
+  /** An unreadable record counts as missing: that peer's next boot is then accepted with any boot epoch. */
   async load(): Promise<void> {
     for (const { key, value } of await this.records()) {
       const known = decodeRecord<PeerRecord>(value);
@@ -50,7 +50,7 @@ export class KnownBoots {
     }
   }
 
-  /** A storage that verifies its records gives none of a range in which one is damaged. */
+  /** A storage with its own checksums fails a whole range for one corrupt record. */
   private async records(): Promise<readonly KeyValue[]> {
     try {
       return await this.parts.storage.getRange(peersStart, peersEnd);
@@ -65,43 +65,43 @@ export class KnownBoots {
     await Promise.allSettled([...this.known.values()].map(({ durable }) => durable));
   }
 
-  /** Who speaks; null when what it says is old. */
+  /** Identifies a sender; null if its message is from an earlier boot. */
   hear(sender: Sender): PeerIdentity | null {
     const known = this.known.get(sender.id);
     if (known?.peerIdentity.life === sender.incarnation) return known.peerIdentity;
     const peerIdentity = peerIdentityOf(sender);
-    // Consensus refuses it, and says so.
+    // Consensus rejects and reports the incarnation mismatch.
     const expected = this.dataOf(peerIdentity.id);
     if (expected !== '' && expected !== peerIdentity.incarnation) return peerIdentity;
-    // By a configuration from before it was let in anew, an old copy is the member.
+    // A configuration from before the readmission still lists the retired incarnation.
     if (known?.formerly.includes(peerIdentity.incarnation)) return null;
     if (known?.peerIdentity.incarnation === peerIdentity.incarnation && peerIdentity.boot <= known.boot) return null;
-    // It speaks, so the others have accepted it. A write that fails ends the node by itself.
+    // It sends consensus messages, so it was admitted. A failed write stops the node through `onFailure`.
     this.accept(peerIdentity, peerIdentity.boot).catch(() => {});
     return peerIdentity;
   }
 
-  /** The data that the configuration names for this member; empty when it names none. */
+  /** The member's incarnation in the configuration; empty if there is none. */
   dataOf(id: string): string {
     return memberOf(this.parts.replica.configuration, id)?.incarnation ?? '';
   }
 
-  /** Whether these data have been further than they say: in a life that they do not know of, or in this one. */
+  /** Whether this storage is known to have been further than it reports: in a boot unknown to it, or in this one. */
   knowsLater({ id, incarnation, life }: PeerIdentity, boot: number, previous: Boot | null): boolean {
     const known = this.known.get(id);
     if (known === undefined) return false;
     if (known.peerIdentity.incarnation !== incarnation) return known.formerly.includes(incarnation);
     if (known.peerIdentity.life === life) return known.boot > boot;
     if (known.peerIdentity.life === previous?.name) return known.boot > previous.boot;
-    // Lives that went by while this node was away are older than the one before.
+    // Boots that this node missed have a lower epoch than the requester's previous one.
     return known.boot >= (previous?.boot ?? 0);
   }
 
-  /** Keeps the life, and resolves when that is durable. Rejects when it could not be kept. */
+  /** Records the boot, and resolves when that is durable. Rejects if the write fails. */
   async accept(peerIdentity: PeerIdentity, boot: number, formerly: readonly string[] = []): Promise<void> {
     const known = this.known.get(peerIdentity.id);
     if (known?.peerIdentity.life === peerIdentity.life && known.boot >= boot) return known.durable;
-    // What is over stays over, whoever speaks of it.
+    // A retired incarnation stays retired.
     const over = [...new Set([...(known?.formerly ?? []), ...formerly])];
     const record: PeerRecord = { life: peerIdentity.life, boot, formerly: over };
     const durable = this.write(peerIdentity.id, record, this.expendable(peerIdentity.id));
@@ -113,7 +113,7 @@ export class KnownBoots {
     this.known.set(peerIdentity.id, { peerIdentity, boot, formerly, durable });
   }
 
-  /** Whom to forget so that there is room for one more: anybody may introduce itself under ever new names. */
+  /** The non-members to evict for a new one. The table is bounded because a peer can use any number of ids. */
   private expendable(newcomer: string): string[] {
     const { configuration } = this.parts.replica;
     if (this.known.has(newcomer) || this.known.size < maxStrangers) return [];

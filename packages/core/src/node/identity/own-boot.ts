@@ -7,12 +7,12 @@ export interface PresentLifeParts {
   readonly storage: Storage;
   readonly clock: Clock;
   readonly renewalMs: number;
-  /** The number is durable, and the others may be told. */
+  /** A raised boot epoch is durable, and may be announced. */
   onRaised(): void;
   onFailure(error: RaftError): void;
 }
 
-/** The life that this node is in, as its own disk knows it. The longer it lasts, the higher its boot number gets. */
+/** This node's current boot, as stored. Its boot epoch is raised periodically. */
 export class PresentLife {
   private writing: Promise<void> = Promise.resolve();
 
@@ -33,7 +33,7 @@ export class PresentLife {
     return this.identity.previous;
   }
 
-  /** The others have accepted it: `then` runs once this node will not forget that. */
+  /** Records that this boot was admitted. `then` runs once that is durable. */
   admitted(then: () => void): void {
     this.write({ ...this.identity, admitted: true }, () => {
       then();

@@ -24,7 +24,7 @@ export interface PeerGateParts {
   readonly peerRpc: PeerRpc;
   readonly clock: Clock;
   readonly capabilities: Capabilities;
-  /** This node leads, and a member has forgotten what it promised: its data go on as `incarnation`. */
+  /** On the leader: a member has lost its hard state, and continues as `incarnation`. */
   onForgotten(id: string, incarnation: string): void;
   onMismatch(id: string, expected: string): void;
   onFailure(error: RaftError): void;
@@ -32,12 +32,18 @@ export interface PeerGateParts {
 
 const leadersWords: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartbeatRequest', 'snapshotRequest']);
 
-/** What a node takes over, a leader's entries or another generation's term: from another cluster, it could not be taken back. */
+/**
+ * Whether a message has irreversible effects if it comes from another cluster: a leader's entries, or a term of another
+ * cluster epoch.
+ */
 function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
   return leadersWords.has(type) || !isSameEpoch(term, replica.term);
 }
 
-/** Who this node is to the others, and who they are to it: docs/internals/identity.md. */
+/**
+ * Node identity: admits this node to the cluster, and filters consensus messages by sender. See
+ * docs/internals/identity.md.
+ */
 export class PeerGate {
   readonly registry: KnownBoots;
   readonly admission: Admission;
@@ -88,14 +94,15 @@ export class PeerGate {
     await Promise.all([this.life.stop(), this.registry.stop()]);
   }
 
-  /** Who says something that consensus is to hear; null when it is not, or not yet. */
+  /** The sender's identity if the message may go to consensus; null if it must be dropped. */
   hear(from: Sender, message: ConsensusMessage): PeerIdentity | null {
     const { replica } = this.parts;
     const peerIdentity = this.registry.hear(from);
     const isStranger = memberOf(replica.configuration, from.id) === undefined;
     if (!this.admission.granted || isStranger) this.admission.spokenTo(from.id);
     if (isStranger && this.admission.isForeign(from.id)) return null;
-    // A leader that removes itself leads on outside the configuration, until it has handed over (thesis 4.2.2).
+    // A leader that removes itself stays leader outside the configuration until it has transferred leadership (thesis
+    // 4.2.2).
     const isFollowed = from.id === replica.leader && message.term === replica.term;
     if (isStranger && !isFollowed && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
     return this.admission.granted && !replica.repairing ? peerIdentity : null;

@@ -5,7 +5,7 @@ import type { HeldStart } from '../../disk/unstarted.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { originOf } from './admission-server.js';
 
-/** What a node tells anybody who asks, member or not. */
+/** What a node reports to any peer, member or not. */
 export interface PeerReport {
   /** The UUID of its cluster; empty when it has none, or is catching up with a new one. */
   readonly origin: string;
@@ -13,7 +13,7 @@ export interface PeerReport {
   readonly leader: string | null;
   /** Set while it holds back the start of a restored or recovered cluster. */
   readonly held: Omit<HeldStart, 'firstBlock'> | null;
-  /** Where it dials the node that asked: the response has arrived, so that address works. */
+  /** The address at which it dials the requester. The response arrived, so that address works. */
   readonly dials: Place | null;
 }
 
@@ -36,16 +36,18 @@ export interface ProbesParts {
   address(): Place;
   dialled(id: string): Place | null;
   held(): PeerReport['held'];
-  /** A peer is up, and says where. */
+  /** A peer is up, and reports its address. */
   onAsked(from: PeerIdentity, address: Place): void;
   onAnswered(id: string, report: PeerReport | null): void;
 }
 
 const unknown: Probe = Object.freeze({ report: null, isAnswered: false, loss: null });
-/** In minimal election timeouts. */
+/** In minimum election timeouts. */
 const refreshEvery = 10;
 
-/** Asks every known peer which cluster it belongs to: often while something is unsettled, else now and then. */
+/**
+ * Polls every known peer for the cluster it belongs to: often while they disagree or are starting, otherwise rarely.
+ */
 export class Probes {
   private readonly probes = new Map<string, Probe>();
   private readonly askedAt = new Map<string, number>();

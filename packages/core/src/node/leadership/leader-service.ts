@@ -37,18 +37,18 @@ export interface LeaderServiceParts extends Pick<NewMembersParts, 'peers'> {
   readonly conditions: Conditions;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly emitter: Emitter;
-  /** When the leader's log reached which entry. */
+  /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
   notLeader(): RaftError;
-  /** Resolves once a majority has answered whoever leads now. */
+  /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
 
-/** What a node does because it leads, and how it has whoever leads do it. */
+/** The operations that run on the leader, and the RPC through which any member requests them. */
 export class LeaderService {
   readonly autopilot: Autopilot;
   readonly transfers: Transfers;
-  /** The work of `onLeadership`. */
+  /** The tasks of `onLeadership`. */
   readonly tasks: LeadershipTasks;
   readonly calls: LeaderRpc;
   private readonly membership: Membership;
@@ -65,8 +65,8 @@ export class LeaderService {
   }
 
   /**
-   * Appends an entry that does nothing, and resolves with its index once it is committed: so is everything before it then.
-   * While nothing can be proposed, it waits.
+   * Appends an empty entry and resolves with its index once it is committed, and with it all earlier entries. Waits
+   * while proposals are not accepted.
    */
   async barrier(timeoutMs: number): Promise<number> {
     const { replica, driver, conditions, notLeader } = this.parts;
@@ -90,12 +90,12 @@ export class LeaderService {
     return index;
   }
 
-  /** A member has forgotten what it promised: its data go on as `incarnation`. */
+  /** A member has lost its hard state, and continues as `incarnation`. */
   replaceData(id: string, incarnation: string): void {
     this.membership.replaceData(id, incarnation, this.parts.options.electionTimeoutMaxMs);
   }
 
-  /** The work of `onLeadership` has failed here. */
+  /** A task of `onLeadership` has failed here. */
   private handOver(): void {
     const { driver, replica, options } = this.parts;
     this.transfers

@@ -11,14 +11,14 @@ export interface PromisedStickinessParts {
   onFailure(error: unknown): void;
 }
 
-/** What an earlier run of the node may have promised; 0 when there was none, or when it cannot be read. */
+/** The stickiness that an earlier boot may have promised; 0 if there is none or it is unreadable. */
 export async function loadPromisedStickiness(storage: Storage): Promise<number> {
   return (await readWhole<number>(storage, stickinessKey)) ?? 0;
 }
 
 /**
- * Remembers for how long this node promises its leader to help nobody else, because leases rest on it: a node that is
- * started again with a shorter time keeps the old promise first. A longer one is promised once it is on the disk.
+ * Persists the stickiness that this node promises its leader, because leases depend on it. After a restart with a
+ * shorter value, the old promise is honoured first. A longer value is promised only once it is durable.
  */
 export class PromisedStickiness {
   private timer: Timer | null = null;
@@ -32,7 +32,7 @@ export class PromisedStickiness {
     const { leaderStickinessMs, promisedStickinessMs } = replica.options;
     this.timer?.cancel();
     if (leaderStickinessMs > promisedStickinessMs) this.write(leaderStickinessMs);
-    // What was promised until now has to pass before less is remembered.
+    // The current promise must expire before a shorter one is stored.
     if (leaderStickinessMs < promisedStickinessMs) {
       this.timer = clock.setTimer(() => this.write(leaderStickinessMs), promisedStickinessMs);
     }

@@ -4,7 +4,7 @@ import type { Membership } from '../membership/changer.js';
 import type { NewMember } from '../membership/changes.js';
 import type { Transfers } from './transfer.js';
 
-/** The arguments of each method, as they travel. */
+/** The arguments of each method, as sent. */
 export interface LeaderArguments {
   readonly addNode: { readonly member: NewMember; readonly expectedIndex?: number };
   readonly removeNode: { readonly id: string; readonly expectedIndex?: number };
@@ -33,7 +33,7 @@ export type LeaderMethod = keyof LeaderArguments;
 
 type Handler<M extends LeaderMethod> = (args: LeaderArguments[M], timeoutMs: number) => Promise<unknown>;
 
-/** What a leader does when a member asks for it. */
+/** The handlers that the leader runs for members' requests. */
 export function leaderMethods(
   membership: Membership,
   transfers: Transfers,

@@ -3,12 +3,12 @@ import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import { hasQuorum } from '../loop/failure-detector.js';
 
-/** What a task that runs on the leader is given. */
+/** The context of a leader task. */
 export interface LeadershipContext {
   /**
-   * Aborts when the leader's lease ends: before another node can lead, as long as this process runs and clocks differ
-   * by less than `maxClockDrift`. A process that was paused learns of it late: hand `fencingToken` to whatever you write
-   * to, and have it refuse smaller ones.
+   * Aborts when the leader's lease ends: before another node can become leader, provided that this process is running
+   * and clock rates differ by less than `maxClockDrift`. A paused process learns of it late, so pass `fencingToken` to
+   * the systems you write to, and have them reject smaller tokens.
    */
   readonly signal: AbortSignal;
   readonly term: number;
@@ -16,7 +16,7 @@ export interface LeadershipContext {
   readonly fencingToken: number;
 }
 
-/** Work that exactly one node shall do. A throw makes the node hand leadership over. */
+/** Work that must run on only one node at a time. If it throws, the node transfers leadership. */
 export type LeadershipTask = (context: LeadershipContext) => Promise<void>;
 
 export interface LeadershipTasksParts {
@@ -27,8 +27,8 @@ export interface LeadershipTasksParts {
 }
 
 /**
- * After a failure this node leaves its tasks alone for so long, and for twice as long after the next one: what they need may be
- * away for everybody, and leadership would go round without end.
+ * Bounds of the exponential backoff after a task fails. Its dependency may be down for all nodes, and leadership would
+ * otherwise rotate endlessly.
  */
 const firstRestMs = 1_000;
 const longestRestMs = 30_000;
@@ -39,10 +39,10 @@ interface Running {
   readonly controller: AbortController;
 }
 
-/** Runs tasks while this node leads and its lease holds. */
+/** Runs tasks while this node is the leader and its lease holds. */
 export class LeadershipTasks {
   private readonly tasks = new Set<LeadershipTask>();
-  /** Those whose last run has not come to its end: the next one waits for that. */
+  /** Tasks whose last run has not finished. The next run waits for it. */
   private readonly busy = new Set<LeadershipTask>();
   private running: Running | null = null;
   private timer: Timer | null = null;
@@ -61,12 +61,12 @@ export class LeadershipTasks {
     return () => this.remove(task);
   }
 
-  /** One that is running goes on to its end. */
+  /** A running task is not aborted. */
   remove(task: LeadershipTask): void {
     this.tasks.delete(task);
   }
 
-  /** Called after every turn: begins when the lease begins, and ends with leadership. */
+  /** Called after every flush: starts the tasks when the lease begins, and aborts them when it ends. */
   look(): void {
     if (this.tasks.size === 0 && this.running === null) return;
     const { replica, clock } = this.parts;
@@ -77,7 +77,7 @@ export class LeadershipTasks {
     if (this.running === null && holds && now >= this.restsUntil) this.begin(now);
   }
 
-  /** A leader that hears a quorum and gets no lease has followers with too little stickiness, or too slow a network. */
+  /** A leader with a quorum but no lease has followers with too little stickiness, or too slow a network. */
   private noteBlocked(holds: boolean, now: number): void {
     const { replica, logger } = this.parts;
     const isBlocked = !holds && replica.leadership !== null && hasQuorum(replica, now);
@@ -110,7 +110,7 @@ export class LeadershipTasks {
   private watchLease(): void {
     const { replica, clock } = this.parts;
     const remaining = Math.max(0, replica.tasksUntil(clock.now()) - clock.now());
-    // A cluster of one has a lease without end; look again now and then.
+    // The lease of a single-node cluster never ends, so cap the delay and check again.
     this.timer = clock.setTimer(
       () => {
         if (clock.now() >= replica.tasksUntil(clock.now())) this.end();
@@ -129,7 +129,7 @@ export class LeadershipTasks {
       .catch((error: unknown) => this.failed(error, running))
       .finally(() => {
         this.busy.delete(task);
-        // The lease ended and came back while the task was still at its end.
+        // The lease ended and was regained while the task was still finishing.
         const { running: now } = this;
         if (now !== null && now !== running && this.tasks.has(task)) this.run(task, now);
       });

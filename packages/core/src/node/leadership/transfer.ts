@@ -19,13 +19,13 @@ export interface TransfersParts {
   notLeader(): RaftError;
 }
 
-/** Hands leadership to another voter, on the leader; resolves when the new leader is known. */
+/** Transfers leadership to another voter. Runs on the leader, and resolves when the new leader is known. */
 export class Transfers {
   private failure: RaftError | null = null;
 
   constructor(private readonly parts: TransfersParts) {}
 
-  /** Consensus has given a transfer up; this node goes on leading. */
+  /** Consensus has aborted a transfer. */
   failed(target: string, reason: 'timeout' | 'notVoter'): void {
     const why = reason === 'timeout' ? 'it did not take over in time' : 'it is no longer a voter';
     this.failure = new RaftError('RAFT_TRANSFER_FAILED', `leadership was not transferred to ${target}: ${why}`);

@@ -16,7 +16,7 @@ export interface CapabilitiesParts {
     readonly transport: Pick<Transport, 'maxMessageBytes' | 'peerLimits'>;
     readonly maxAppendBytes: number;
   };
-  /** A higher level is in use from now on: the other members should hear of it. */
+  /** A higher level is in use from now on, and the other members should be notified. */
   onLevelInUse(): void;
   onFailure(error: unknown): void;
 }

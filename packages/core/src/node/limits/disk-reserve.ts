@@ -22,7 +22,7 @@ export interface DiskReserveParts {
 }
 
 const pollEveryMs = 1_000;
-/** What a byte of the log is assumed to take on the disk: stores write it twice at first. */
+/** Assumed disk usage per byte of log: stores write it twice at first. */
 const amplification = 2;
 /** Reclaiming blocks the storage, so it is not repeated sooner than this. */
 const reclaimEveryMs = 10_000;
@@ -104,7 +104,7 @@ export class DiskReserve {
     this.review(now);
   }
 
-  /** What the leader does about disks that are low. */
+  /** On the leader: pauses replication, rejects commands or transfers leadership for disks that are low. */
   review(now: number): void {
     const { replica, options, isPeerLow, transferTo } = this.parts;
     const low = replica.leadership === null ? [] : replica.others().filter(isPeerLow);
@@ -158,7 +158,7 @@ export class DiskReserve {
     // A store fits its ballast to its size when it is polled, so a young store is polled whenever it has grown by half.
     const growth = Math.max(firstMeasureBytes, this.writtenEarlier / 2);
     this.measureAfter = Math.min(growth, this.headroom / 2 / amplification);
-    // What was admitted and is still on its way to the disk. A follower forwards commands that may never come back.
+    // Admitted bytes not yet on disk. A follower does not count them, because forwarded commands may never come back.
     const onItsWay = replica.leadership === null ? 0 : Math.max(0, this.admitted - writtenBefore);
     this.admitted = replica.writes.writing ? onItsWay : 0;
     if (this.isLow === this.headroom < 0) return;
@@ -169,7 +169,7 @@ export class DiskReserve {
     onChange();
   }
 
-  /** Replaces a log that is worth it by a snapshot that fits, and has the storage give the space back. */
+  /** If the log is large enough and a snapshot fits, compacts the log and returns the space to the file system. */
   private reclaim(now: number): void {
     const { replica, options, compactLog } = this.parts;
     const { sizes, snapshot } = replica.log;

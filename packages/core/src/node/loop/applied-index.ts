@@ -16,8 +16,9 @@ export class AppliedIndex {
   private sweepAt = leastToSweep;
   /** The lowest index that a caller waits for. */
   private lowest = Number.POSITIVE_INFINITY;
+  /** Invariant: `applied ≤ commit`, and it never decreases. */
   private index = 0;
-  /** The applier is changing the state, or waits for its turn to. */
+  /** The applier is changing the state, or is waiting to. */
   private isHeld = false;
   /** Asynchronous queries that have not finished. */
   private queries = 0;
@@ -92,7 +93,7 @@ export class AppliedIndex {
   }
 }
 
-/** Somebody who waits for an index: one that makes a read linearizable, or one to be applied here. */
+/** A caller that waits for a read index, or for an index to be applied here. */
 export interface IndexWaiter {
   readonly settled: boolean;
   reached(index: number): void;

@@ -4,7 +4,7 @@ import { Call, type Calls } from './pending-calls.js';
 
 class Watch extends Call<void> {
   constructor(
-    /** True when what is waited for is there; throws when it can no longer come. */
+    /** True when the condition holds; throws if it never can. */
     readonly check: () => boolean,
     private readonly late: () => RaftError,
     resolve: () => void,
@@ -22,7 +22,7 @@ class Watch extends Call<void> {
   }
 }
 
-/** Callers that wait for a state of consensus: looked at after every turn, and only while somebody waits. */
+/** Callers that wait for a condition on the consensus state. The conditions are checked after every flush. */
 export class Conditions {
   private waiting: Watch[] = [];
 

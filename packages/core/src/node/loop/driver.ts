@@ -9,11 +9,11 @@ import type { Transport } from '../../contracts/transport.js';
 import type { DurableLog, Salvage } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 
-/** What the driver hands on: everything but sending, writing and time. */
+/** What the driver delegates: everything except sending, writing and time. */
 export interface DriverHooks {
-  /** Called before each drain: proposals and reads that wait may be put in. */
+  /** Called before each drain, to submit waiting proposals and reads. */
   feed(time: Time): void;
-  /** The snapshot whose bytes are on the disk, and which `write` makes the latest. */
+  /** The stored snapshot that `write` installs. */
   installing(write: LogWrite): StoredSnapshot | null;
   readonly salvage: Salvage;
   /** The write is durable, after this many milliseconds. */
@@ -24,9 +24,9 @@ export interface DriverHooks {
 }
 
 /**
- * The loop of a node. Inputs change the replica at once; at the end of each turn of the event loop one `flush` takes
- * what they produced and carries it out: send, write, apply. One write is in flight at a time, and what arrives
- * meanwhile goes into the next.
+ * A node's main loop. Inputs change the replica at once. At the end of each event-loop iteration, one `flush` drains
+ * the effects and executes them: send, write, apply. One write is in flight at a time, and later changes are batched
+ * into the next.
  */
 export class Driver {
   private scheduled = false;
@@ -51,7 +51,7 @@ export class Driver {
     this.input(() => this.replica.receive(from, message, this.time()));
   }
 
-  /** Changes the replica now, and what follows from that happens at the end of this turn. */
+  /** Changes the replica now; the effects follow at the end of this event-loop iteration. */
   input(change: () => void): void {
     if (this.changed(change)) this.wake();
   }
@@ -67,13 +67,13 @@ export class Driver {
     }
   }
 
-  /** What is overdue happens now: a node that was held up finds out before it answers. */
+  /** Processes overdue deadlines now, so that a node that was paused notices before it responds. */
   catchUp(): void {
     const time = this.time();
     if (time.now >= this.replica.deadline) this.input(() => this.replica.tick(time));
   }
 
-  /** Has a flush at the end of this turn. */
+  /** Schedules a flush at the end of this event-loop iteration. */
   readonly wake = (): void => {
     if (this.scheduled || this.stopped) return;
     this.scheduled = true;
@@ -116,14 +116,15 @@ export class Driver {
   }
 
   /**
-   * With a synchronous storage, the write that a follower has just begun is done, and its acknowledgement is not to wait for
-   * the state machine: that has the next flush. One that sends puts nothing off, so a busy follower applies, too.
+   * With a synchronous storage, the write that a follower just began is already done. Applying is deferred to the next
+   * flush so that it does not delay the acknowledgement. A flush that sends defers nothing, so a busy follower still
+   * applies.
    */
   private acknowledgesFirst({ write, messages }: Effects): boolean {
     return write !== null && messages.length === 0 && this.replica.leadership === null;
   }
 
-  /** Messages leave first: the others' disks work at the same time as this one. */
+  /** Messages are flushed first, so that the peers' disks work in parallel with this one. */
   private write(write: LogWrite | null, hasSent: boolean): void {
     if (write === null) {
       if (hasSent) this.transport.flush?.(() => {});
@@ -147,7 +148,7 @@ export class Driver {
           this.hooks.written(write, this.clock.now() - startedAt);
         });
         if (!isDone) return;
-        // What waited for the disk leaves at once. A leader first reads what its followers have acknowledged meanwhile.
+        // A follower sends its held messages at once. A leader first reads the acknowledgements that arrived meanwhile.
         if (this.replica.leadership === null) this.flush();
         else this.wake();
       },
@@ -158,11 +159,11 @@ export class Driver {
     );
   }
 
-  /** The timer wakes the loop; the deadline itself is looked at after the messages that arrived meanwhile. */
+  /** The timer only wakes the loop; the deadline is checked after the messages that arrived meanwhile. */
   private armTimer(): void {
     const at = this.replica.deadline;
     if (at === this.timerAt && this.timer !== null) return;
-    // A deadline that moved back needs no new timer: the old one fires, finds nothing due, and is armed again.
+    // A later deadline needs no new timer: the old one fires, finds nothing due, and is re-armed.
     if (at > this.timerAt && this.timer !== null) return;
     this.timer?.cancel();
     this.timerAt = at;

@@ -5,12 +5,12 @@ import type { Observers } from './observers.js';
 
 type Listener = (event: RaftEvent) => unknown;
 
-/** Hears the events of one type. */
+/** A listener for events of one type. */
 export type EventListener<T extends RaftEventType> = (event: Extract<RaftEvent, { readonly type: T }>) => unknown;
 
-/** Calls listeners in the order in which they came. One that throws or rejects is logged and changes nothing else. */
+/** Calls listeners in registration order. An error in one is logged and has no other effect. */
 export class Emitter {
-  /** Each with whether it hears one event and no more. */
+  /** Each listener maps to whether it is called only once. */
   private readonly listeners = new Map<RaftEventType, Map<Listener, boolean>>();
   private readonly streams = new Set<EventStream>();
   private closed = false;
@@ -54,7 +54,7 @@ export class Emitter {
     for (const stream of this.streams) stream.push(event);
   }
 
-  /** Events from now on but those of the types in `without`, until the iterator is returned or the node closes. */
+  /** Streams future events, except the types in `without`, until the iterator is returned or the node closes. */
   stream(without: readonly RaftEventType[] = []): AsyncIterableIterator<RaftEvent> {
     const stream: EventStream = new EventStream(without, () => this.streams.delete(stream));
     if (this.closed) stream.end();
@@ -81,7 +81,7 @@ export class Emitter {
   }
 }
 
-/** Events kept for a slow reader; the oldest are dropped past it. */
+/** Events buffered for a slow reader; beyond this, the oldest are dropped. */
 const maxBuffered = 10_000;
 
 class EventStream implements AsyncIterableIterator<RaftEvent> {

@@ -4,13 +4,13 @@ import type { MessageLimit } from '../../log/message-limit.js';
 /** See `maxMemoryBytes`. */
 export const memoryIsShort = 'the log and its queues are close to maxMemoryBytes';
 
-/** Backpressure: the command was refused before it reached a log. */
+/** Backpressure: the command was rejected before it reached a log. */
 export function overloaded(why: string, retryAfterMs: number): RaftError {
   const message = `the command was rejected because ${why}; nothing happened, try again after ${retryAfterMs} ms`;
   return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs } });
 }
 
-/** For callers who want this node to lead, and it does not. */
+/** For callers that need this node to be the leader. */
 export function leaderElsewhere(where: ConstructorParameters<typeof NotLeaderError>[0]): RaftError {
   return where.leaderId === null ? new NoLeaderError() : new NotLeaderError(where);
 }
@@ -21,7 +21,7 @@ export function fenced(wanted: number, actual: number): RaftError {
   return new RaftError('RAFT_TERM_MISMATCH', message, { details: { wanted, actual } });
 }
 
-/** The deadline passed while the command waited for its turn, or for a leader. */
+/** The deadline passed while the command was queued, or waited for a leader. */
 export function neverProposed(knowsLeader: boolean): RaftError {
   if (knowsLeader) {
     const message = 'the deadline passed before the command could be proposed; nothing happened, try again';
@@ -31,7 +31,7 @@ export function neverProposed(knowsLeader: boolean): RaftError {
   return new RaftError('RAFT_ELECTION_TIMEOUT', message);
 }
 
-/** The command was refused before any log. `where` names the node whose limit it is, when it is another one. */
+/** The command was rejected before it entered a log. `where` names the leader, if the limit is that node's. */
 export function tooLarge(bytes: number, maxCommandBytes: number, where?: string): RaftError {
   const whose = where === undefined ? 'maxCommandBytes' : `maxCommandBytes of the leader ${where}`;
   const message = `the command has ${bytes} bytes, and ${whose} is ${maxCommandBytes}; split it up`;

@@ -5,8 +5,8 @@ import { majority } from '../../consensus/state/quorum.js';
 import type { Configuration } from '../../contracts/configuration.js';
 
 /**
- * Milliseconds since this node heard from the member `id`. A leader hears everybody, counted from its election at the
- * earliest; the others hear their leader only. Null where nothing is known.
+ * Milliseconds since the last message from member `id`; null if unknown. A leader tracks all members from its election
+ * on. Other nodes track only their leader.
  */
 export function silenceOf(replica: Replica, id: string, now: number): number | null {
   const { leadership, leader, leaderHeardAt } = replica;
@@ -17,14 +17,14 @@ export function silenceOf(replica: Replica, id: string, now: number): number | n
   return id === leader ? Math.max(0, now - leaderHeardAt) : null;
 }
 
-/** What a silence means: a member that was heard within one minimal election timeout is active. */
+/** The status after a time without contact. Within one minimum election timeout, a member is active. */
 export function statusAfter(silenceMs: number, electionTimeoutMinMs: number): NodeStatus {
   if (silenceMs < electionTimeoutMinMs) return 'active';
   if (silenceMs < 3 * electionTimeoutMinMs) return 'inactive';
   return silenceMs < 10 * electionTimeoutMinMs ? 'suspected' : 'failed';
 }
 
-/** Of this node itself always `active`; null of members that it does not hear. */
+/** Always `active` for this node; null for members that it does not track. */
 export function statusOf(replica: Replica, id: string, now: number): NodeStatus | null {
   if (id === replica.id) return 'active';
   const silence = silenceOf(replica, id, now);
@@ -55,7 +55,7 @@ export interface QuorumLack {
   readonly missing: readonly string[];
 }
 
-/** The set of voters of which fewer than a majority is active, during a change the new one first; null for a quorum. */
+/** The first voter set without an active majority, checking the new set first; null if there is a quorum. */
 export function quorumLack(
   { voters, oldVoters }: Pick<Configuration, 'voters' | 'oldVoters'>,
   isActive: (id: string) => boolean,

@@ -15,30 +15,30 @@ import type { Conditions } from './conditions.js';
 import { Call, type Calls } from './pending-calls.js';
 import type { RequestIds } from './request-ids.js';
 
-/** What the leader does for any member that asks, by name. Arguments and results are JSON. */
+/** The methods that the leader runs for any member, by name. Arguments and results are JSON. */
 export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
 
-/** The other fields of a call's message. */
+/** Room for the other fields of a request. */
 const callOverheadBytes = 1_024;
 
 interface RequestBody {
   readonly args: unknown;
   readonly timeoutMs: number;
-  /** The asking node's: in an older one, it wanted something of a leadership that is over. */
+  /** The requester's term. A request from an older term was meant for an earlier leadership. */
   readonly term: number;
 }
 
-/** Messages to the leader were lost, and the question or its answer may have been among them. */
+/** Messages to the leader were lost, possibly including the request or its response. */
 class Unanswered extends Error {}
 
 class LeaderCall extends Call<unknown> {
   isAsked = false;
-  /** It is given up in a moment. */
+  /** Messages were lost, and the attempt will be abandoned unless the response arrives soon. */
   isDoubtful = false;
 
   constructor(
     readonly leader: string,
-    /** Of that leader: one that is elected again does not know what it was asked before. */
+    /** The leader's term. A re-elected leader does not remember earlier requests. */
     readonly term: number,
     private readonly method: string,
     readonly repeatable: boolean,
@@ -48,7 +48,7 @@ class LeaderCall extends Call<unknown> {
     super(resolve, reject);
   }
 
-  /** An entry that is committed soon; the others wait for members or elections. */
+  /** A barrier commits quickly; the other methods wait for members or elections. */
   override get isNear(): boolean {
     return this.method === 'barrier';
   }
@@ -70,13 +70,13 @@ class LeaderCall extends Call<unknown> {
   }
 }
 
-/** One call, however often the leader is asked. */
+/** The state of one call across its attempts. */
 interface Attempts {
   readonly method: string;
   readonly repeatable: boolean;
   readonly deadline: number;
   readonly options: CallOptions | undefined;
-  /** One of them may have been carried out. */
+  /** An attempt may have taken effect. */
   mayBeDone: boolean;
 }
 
@@ -93,13 +93,13 @@ export interface LeaderRpcParts {
   notLeader(): RaftError;
 }
 
-/** Runs a method on the leader, wherever it is: here, or on the node that leads, also while leadership moves. */
+/** Runs a method on the leader, locally or remotely, and follows leader changes. */
 export class LeaderRpc {
   private readonly asked = new Map<number, LeaderCall>();
 
   constructor(private readonly parts: LeaderRpcParts) {}
 
-  /** `repeatable`: doing it twice is as good as once, so a leader that is lost meanwhile does not end the call. */
+  /** `repeatable`: the method is idempotent, so it is retried if the leader is lost. */
   async call(
     method: string,
     args: unknown,
@@ -122,7 +122,7 @@ export class LeaderRpc {
     }
   }
 
-  /** Resolves when it is worth asking again after `error`; rejects when that is what the caller is to hear. */
+  /** Resolves when the call should be retried after `error`; otherwise rejects with the error for the caller. */
   private async untilNext(attempts: Attempts, leader: string, term: number, error: unknown): Promise<void> {
     const { repeatable, deadline, options, mayBeDone } = attempts;
     const left = deadline - this.parts.clock.now();
@@ -139,7 +139,7 @@ export class LeaderRpc {
     else throw mayBeDone && saysNothing(error) ? uncertain(attempts.method, error) : error;
   }
 
-  /** Another node asks for something that only the leader does. */
+  /** Serves a peer's request. */
   serve(from: Sender, { id, method, body }: CallRequest): void {
     const { transport, replica, methods } = this.parts;
     const answer = (result: string, error: string): void =>
@@ -172,11 +172,11 @@ export class LeaderRpc {
     else this.parts.calls.reject(call, RaftError.fromJSON(JSON.parse(error) as RaftErrorJson));
   }
 
-  /** The nodes that were asked may lead no more; those that live still answer what they were at. */
+  /** The nodes with pending requests may no longer be leader, but live ones still respond to them. */
   leaderChanged(): void {
     const lost = [...this.asked.values()];
     if (lost.length === 0) return;
-    // For so long a node that leads no more may still answer.
+    // A former leader has this long to respond.
     const graceMs = this.parts.options.electionTimeoutMinMs;
     this.parts.clock.setTimer(() => {
       const message = 'the leader was lost during the request, which may have taken effect';
@@ -188,7 +188,7 @@ export class LeaderRpc {
     }, graceMs);
   }
 
-  /** Messages to the node were lost: those who can are asked again unless the answer comes in the next moment. */
+  /** Messages to the peer were lost. Repeatable requests are retried unless their response arrives soon. */
   unreachable(peer: string): void {
     const isInDoubt = ({ leader, repeatable, isDoubtful }: LeaderCall): boolean =>
       leader === peer && repeatable && !isDoubtful;
@@ -200,7 +200,7 @@ export class LeaderRpc {
     }, this.parts.options.electionTimeoutMinMs);
   }
 
-  /** On the leader, which may be this node. */
+  /** One attempt, on this node or on a remote leader. */
   private ask(
     leader: string,
     method: string,
@@ -215,7 +215,7 @@ export class LeaderRpc {
       const call = new LeaderCall(leader, term, method, repeatable, resolve, reject);
       if (!calls.open(call, timeoutMs, options?.signal)) return;
       call.isAsked = true;
-      // It gives up first: what it says then is worth more than its silence.
+      // The leader times out first, because its error says more than a missing response.
       const itsTimeoutMs = Math.max(timeoutMs / 2, timeoutMs - this.parts.options.heartbeatIntervalMs);
       if (leader === replica.id) {
         methods[method]!(args, itsTimeoutMs).then(
@@ -263,7 +263,7 @@ export class LeaderRpc {
     );
   }
 
-  /** Until somebody else leads than `leader` in `term`, as far as this node has heard. */
+  /** Waits until this node knows of a leader other than `leader` in `term`. */
   private laterLeader(
     leader: string,
     term: number,
@@ -277,19 +277,19 @@ export class LeaderRpc {
   }
 }
 
-/** Another change of the membership is under way: when it was asked for before, that may be the very one. */
+/** Another configuration change is in progress. After an earlier attempt, it may be this very change. */
 function isChangeUnderWay(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'RAFT_CONFIG_CHANGE_IN_PROGRESS';
 }
 
-/** Nobody could be asked any more. */
+/** No further attempt is possible. */
 function giveUp({ method, mayBeDone }: Attempts, error: unknown): never {
   throw mayBeDone ? uncertain(method, error) : error;
 }
 
 const ofTheLastAttempt: ReadonlySet<string> = new Set(['RAFT_TIMEOUT', 'RAFT_ELECTION_TIMEOUT', 'RAFT_NOT_LEADER']);
 
-/** What it says is true of the last attempt, and of no other. */
+/** Whether the error describes only the last attempt, and says nothing about earlier ones. */
 function saysNothing(error: unknown): boolean {
   return error instanceof RaftError && ofTheLastAttempt.has(error.code);
 }

@@ -2,7 +2,7 @@ import type { Transport } from '../../contracts/transport.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Calls } from './pending-calls.js';
 
-/** Proposals are refused from here on, so that what is under way has room to end. */
+/** Proposals are rejected above this fraction of the limit, so that work in progress has room to finish. */
 const admittedShare = 0.9;
 
 export interface MemoryParts {
@@ -12,7 +12,7 @@ export interface MemoryParts {
   readonly options: { readonly maxMemoryBytes: number };
 }
 
-/** The memory that this node's part in the cluster takes: recent entries, callers' commands, and what waits to be sent. */
+/** Tracks the node's memory: cached entries, pending commands and send queues. */
 export class Memory {
   private toSend = 0;
 
@@ -23,12 +23,12 @@ export class Memory {
     return log.cache.heldBytes + calls.heldBytes + this.toSend;
   }
 
-  /** Whether a command of this size may come in. */
+  /** Whether there is room for a command of this size. */
   admits(bytes: number): boolean {
     return this.bytes + bytes <= admittedShare * this.parts.options.maxMemoryBytes;
   }
 
-  /** Asks the transport how much it holds: called now and then. */
+  /** Samples the size of the transport's queues. Called periodically. */
   look(): void {
     this.toSend = 0;
     for (const { queuedBytes } of this.parts.transport.stats?.().peers ?? []) this.toSend += queuedBytes;

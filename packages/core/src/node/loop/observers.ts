@@ -1,7 +1,7 @@
 import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
 import type { Logger } from '../../contracts/logger.js';
 
-/** Everything but spans: told, and nothing is expected back. */
+/** The observer methods that return nothing: all except `spanBegan`. */
 type Told = Exclude<keyof Observer, 'spanBegan'>;
 
 const told: readonly Told[] = [
@@ -18,9 +18,9 @@ const told: readonly Told[] = [
   'traced',
 ];
 
-/** Those who observe a node, as one. */
+/** Combines a node's observers into one. */
 export class Observers {
-  /** Has only the methods that somebody has; null while nobody observes. */
+  /** Has only the methods that some observer implements; null without observers. */
   current: Observer | null = null;
   private all: readonly Observer[] = [];
 
@@ -31,7 +31,7 @@ export class Observers {
     if (first !== undefined) this.add(first);
   }
 
-  /** Gives a function that ends the observation. */
+  /** Returns a function that removes the observer. */
   add(observer: Observer): () => void {
     this.set([...this.all, observer]);
     return () => this.set(this.all.filter((one) => one !== observer));
@@ -46,7 +46,7 @@ export class Observers {
     const combined: Observer = {};
     for (const name of told) {
       const wanting = all.filter((observer) => observer[name] !== undefined);
-      // The method and what it is told belong together by its name.
+      // The casts are safe: the method name determines the argument's type.
       const tell = (what: never): void => {
         for (const observer of wanting) this.guard(name, () => (observer[name] as (what: never) => void)(what));
       };

@@ -4,7 +4,7 @@ import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
 import type { RequestIds } from './request-ids.js';
 
-/** Answers a question of another node. Arguments and answers are plain data. */
+/** Handles a peer's request. Arguments and responses are plain data. */
 type Method = (from: PeerIdentity, args: never) => unknown;
 
 interface Question {
@@ -13,12 +13,12 @@ interface Question {
   readonly failed: (() => void) | undefined;
 }
 
-/** Questions that never got an answer are forgotten once there are as many newer ones. */
+/** A request without a response is dropped once there are this many newer ones. */
 const remembered = 1_000;
 
 /**
- * What nodes ask each other besides consensus, whoever leads. A question is asked once and may get no answer: whoever
- * needs one asks again.
+ * Requests between nodes outside consensus, independent of the leader. A request is sent once and may get no response;
+ * the caller retries.
  */
 export class PeerRpc {
   private readonly methods = new Map<string, Method>();
@@ -29,12 +29,12 @@ export class PeerRpc {
     private readonly ids: RequestIds,
   ) {}
 
-  /** Has `answer` answer everybody who asks for `method`. */
+  /** Registers the handler for `method`. */
   on<Args>(method: string, answer: (from: PeerIdentity, args: Args) => unknown): void {
     this.methods.set(method, answer);
   }
 
-  /** `failed` is called when the peer responds with an error, as a release does that does not know the method. */
+  /** `failed` is called if the peer responds with an error, as a release does that lacks the method. */
   ask<Answer>(
     peer: string,
     method: string,
@@ -48,7 +48,7 @@ export class PeerRpc {
     this.transport.send(peer, { type: 'callRequest', id, method, body: JSON.stringify(args) });
   }
 
-  /** False when the question is none of these. */
+  /** Returns false if the method has no handler here. */
   serve(from: PeerIdentity, { id, method, body }: CallRequest): boolean {
     const answer = this.methods.get(method);
     if (answer === undefined) return false;
@@ -63,7 +63,7 @@ export class PeerRpc {
     return true;
   }
 
-  /** False when the answer is to none of these questions. One that failed, or makes no sense, counts as not answered. */
+  /** Returns false if the response matches no pending request. A malformed response is ignored. */
   answered(from: string, { id, body, error }: CallResponse): boolean {
     const question = this.questions.get(id);
     if (question === undefined || question.peer !== from) return false;
@@ -72,7 +72,7 @@ export class PeerRpc {
       if (error !== '') question.failed?.();
       else question.answered(JSON.parse(body) as never);
     } catch {
-      // Whoever asked goes on without it.
+      // The caller treats it as a lost response.
     }
     return true;
   }

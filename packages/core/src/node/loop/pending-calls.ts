@@ -3,12 +3,12 @@ import type { Clock, Timer } from '../../contracts/clock.js';
 import { type RaftError, TimeoutError } from '../../contracts/errors.js';
 import { invalidCall } from './error-factories.js';
 
-/** A promise that a caller waits for. It settles exactly once, at the latest at its deadline. */
+/** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
   settled = false;
-  /** What it holds in memory until it settles. */
+  /** Memory held until it settles. */
   bytes = 0;
-  /** Links of the queue of calls with the same timeout, which keeps them in the order of their deadlines. */
+  /** The deadline, and the links of the queue of calls with the same timeout, which is in deadline order. */
   deadline = 0;
   previous: Call<never> | null = null;
   next: Call<never> | null = null;
@@ -17,12 +17,12 @@ export abstract class Call<T> {
   /** Counted in `Calls.awaited`. */
   isAwaited = false;
 
-  /** Its outcome does not wait for something that others may or may not do: a node that stops awaits it. */
+  /** Whether the outcome is expected soon, without action by other parties. A graceful stop waits for such calls. */
   get isNear(): boolean {
     return false;
   }
 
-  /** Calls that end together and have the same key are told the same, by one error. */
+  /** Calls that fail together and have the same key share one error. */
   get errorKey(): string | object {
     return this;
   }
@@ -37,18 +37,18 @@ export abstract class Call<T> {
     readonly reject: (error: unknown) => void,
   ) {}
 
-  /** It has settled: lets go of what it holds in memory. */
+  /** Called when it settles, to release its memory. */
   release(): void {}
 
-  /** What to tell the caller at the deadline. */
+  /** The error at the deadline. */
   abstract timeoutError(): RaftError;
 
-  /** What to tell the caller when its signal aborts. */
+  /** The error when its signal aborts. */
   abortError(reason: unknown): unknown {
     return reason;
   }
 
-  /** What to tell the caller when the node stops. */
+  /** The error when the node stops. */
   stopError(why: RaftError): RaftError {
     return why;
   }
@@ -63,10 +63,12 @@ interface TimeoutQueue {
   timer: Timer | null;
 }
 
-/** Calls that time out in a row before other work, heartbeats among it, gets its turn: some milliseconds. */
+/** Calls expired per event-loop iteration, a few milliseconds of work, so that heartbeats are not delayed. */
 const expiredPerTurn = 500;
 
-/** `errorOf` for calls that end together, once for each `errorKey`: an error costs far more than a call, and is immutable. */
+/**
+ * Memoizes `errorOf` by `errorKey` for calls that fail together: an error costs far more than a call, and is immutable.
+ */
 function shared(errorOf: (call: AnyCall) => unknown): (call: AnyCall) => unknown {
   const errors = new Map<string | object, unknown>();
   return (call) => {
@@ -77,13 +79,13 @@ function shared(errorOf: (call: AnyCall) => unknown): (call: AnyCall) => unknown
 }
 
 /**
- * All calls that are pending on a node. Opening and settling cost the same however many there are: calls with equal
- * timeouts expire in the order in which they were opened, so each timeout needs one queue and one timer.
+ * A node's pending requests. Opening and settling take constant time: calls with equal timeouts expire in the order
+ * they were opened, so each timeout needs only one queue and one timer.
  */
 export class Calls {
-  /** What all pending calls hold in memory. */
+  /** Memory held by all pending calls. */
   heldBytes = 0;
-  /** Those of them whose outcome is near, up to the last call of `awaitNoMore`. */
+  /** The pending calls with `isNear` that were opened before `awaitNoMore`. */
   awaited = 0;
   private isClosing = false;
   private readonly queues = new Map<number, TimeoutQueue>();
@@ -91,16 +93,16 @@ export class Calls {
 
   constructor(
     private readonly clock: Clock,
-    /** Hears of every call that ends with an error. */
+    /** Called for every call that fails. */
     private readonly onRejected?: (call: object, error: unknown) => void,
   ) {}
 
-  /** The node is about to stop: who comes now is still served, but is not waited for. */
+  /** The node is about to stop: new calls are still served, but not waited for. */
   awaitNoMore(): void {
     this.isClosing = true;
   }
 
-  /** False when the signal had aborted already; the call is settled then. */
+  /** Returns false, with the call rejected, if the signal is already aborted. */
   open<T>(opened: Call<T>, timeoutMs: number, signal: AbortSignal | undefined): boolean {
     const call = opened as unknown as AnyCall;
     if (signal !== undefined) {
@@ -125,7 +127,7 @@ export class Calls {
     call.reject(error);
   }
 
-  /** Settles everything that is still pending. */
+  /** Rejects all pending calls. */
   rejectAll(why: RaftError): void {
     const errorOf = shared((call) => call.stopError(why));
     for (const queue of this.queues.values()) {
@@ -197,13 +199,13 @@ export class Calls {
     return true;
   }
 
-  /** What was left of another timeout is hardly ever left again. */
+  /** A fractional timeout is the remainder of another one and is unlikely to recur, so its queue is dropped. */
   private drop(queue: TimeoutQueue): void {
     queue.timer?.cancel();
     if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);
   }
 
-  /** One timer at a time; it is left alone when its call settles early, and looks again when it fires. */
+  /** One timer per queue. It is not cancelled when its call settles early; it re-checks when it fires. */
   private arm(queue: TimeoutQueue, delayMs: number): void {
     queue.timer = this.clock.setTimer(() => {
       const now = this.clock.now();
@@ -218,7 +220,7 @@ export class Calls {
   }
 }
 
-/** The timeout of a call, checked. A caller that passes on its remaining time may have none left. */
+/** Validates a call's timeout. A caller that passes on its remaining time may have none left. */
 export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
   const timeoutMs = options?.timeoutMs ?? fallback;
   if (!Number.isFinite(timeoutMs)) {

@@ -1,8 +1,8 @@
 import type { Random } from '../../contracts/clock.js';
 
 /**
- * Numbers for the requests of one run of a node. They begin anywhere: an answer that was meant for the node before it
- * was restarted must not be taken for the answer to a request of now.
+ * Request ids for one boot. They start at a random number, so that a response meant for an earlier boot is not mistaken
+ * for a current one.
  */
 export class RequestIds {
   private last: number;

@@ -22,20 +22,20 @@ export interface AutopilotParts {
   readonly replica: Replica;
   readonly driver: Pick<Driver, 'time' | 'input'>;
   readonly options: Options;
-  /** When the leader's log reached which entry. */
+  /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
 }
 
-/** Looks after the members while this node leads: gives learners their votes, and removes the dead where that is wanted. */
+/** Runs on the leader: promotes learners, and removes dead members if `deadServerCleanup` is on. */
 export class Autopilot {
-  /** Since when each learner has been healthy without a break. */
+  /** Since when each learner has been continuously healthy. */
   private healthySince = new Map<string, number>();
 
   private readonly expedited = new Set<string>();
 
   constructor(private readonly parts: AutopilotParts) {}
 
-  /** Called now and then. */
+  /** Called periodically. */
   look(now: number): void {
     const { replica, options } = this.parts;
     if (replica.leadership === null) {
@@ -51,13 +51,13 @@ export class Autopilot {
     else if (options.deadServerCleanup) this.removeDead(now);
   }
 
-  /** Whether a learner has been healthy for long enough to be counted on. */
+  /** Whether a learner has been healthy for long enough to be promoted. */
   isStable(id: string, now: number): boolean {
     const since = this.healthySince.get(id);
     return since !== undefined && (this.expedited.has(id) || now - since >= this.parts.options.stabilizationTimeMs);
   }
 
-  /** The node was restored with this cluster, which has no redundancy until it votes: it waits for no stabilization. */
+  /** Skips the stabilization time for a node restored with this cluster, which has no redundancy until it votes. */
   expedite(id: string): void {
     this.expedited.add(id);
   }
@@ -68,7 +68,10 @@ export class Autopilot {
     this.healthySince = new Map(healthy.map((id) => [id, this.healthySince.get(id) ?? now]));
   }
 
-  /** It answers heartbeats in time, and has what the leader had a heartbeat ago, but for a few entries. */
+  /**
+   * Whether it responds to heartbeats in time, and is within `maxTrailingEntries` of the leader's log one heartbeat
+   * ago.
+   */
   hasCaughtUp(id: string, now: number): boolean {
     const { replica, options, logTimes } = this.parts;
     const progress = replica.leadership?.progress.get(id);
@@ -81,8 +84,8 @@ export class Autopilot {
   }
 
   /**
-   * Removes one member that has failed. Fewer voters are never less safe: nothing is committed without a majority of the
-   * old ones, and consensus refuses to leave fewer than a majority of the new ones active.
+   * Removes one failed member. This is safe: the change needs a majority of the old voters, and consensus rejects it
+   * unless a majority of the new ones is active.
    */
   private removeDead(now: number): void {
     const { replica, options } = this.parts;
@@ -95,7 +98,7 @@ export class Autopilot {
     if (dead !== undefined) this.change(planRemove([dead]), dead, 'is removed, because it has failed');
   }
 
-  /** Refused, it is tried again the next time: another change may be under way. */
+  /** If consensus rejects the change, for example during another one, the next poll retries it. */
   private change(plan: Plan, peer: string, what: string): void {
     const { replica, driver, options } = this.parts;
     const target = plan(replica.configuration);

@@ -22,25 +22,25 @@ import {
 import type { NewMembers } from './new-members.js';
 
 export interface MembershipOptions extends CallOptions {
-  /** Compare-and-set: refuse with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
+  /** Compare-and-set: reject with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
   readonly expectedIndex?: number;
-  /** Has the leader run its checks, and changes nothing. Default false. */
+  /** Runs the leader's checks without changing anything. Default false. */
   readonly dryRun?: boolean;
 }
 
 /** For changes that wait until a node has caught up. */
 export interface ReachOptions extends MembershipOptions {
   /**
-   * Gives up with `RAFT_CATCH_UP_TIMEOUT` when the node has not been reached for this long; it stays a learner, and an
-   * added one still gets its vote when it arrives. Default: 5 000, or `timeoutMs` if that is given.
+   * Rejects with `RAFT_CATCH_UP_TIMEOUT` if the node is unreachable for this long. It stays a learner, and an added
+   * node is still promoted once it catches up. Default: 5 000, or `timeoutMs` if that is given.
    */
   readonly reachTimeoutMs?: number;
 }
 
-/** What a new member shall be, and how its addition is called. */
+/** The options of `addNode`. */
 export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
 
-/** The change is committed, and this is the index of the configuration now in effect. */
+/** The change is committed; `index` is that of the configuration now in effect. */
 export interface MembershipResult {
   readonly index: number;
 }
@@ -53,15 +53,15 @@ export interface MembershipParts {
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
   readonly newMembers: NewMembers;
   notLeader(): RaftError;
-  /** Resolves once a majority has answered whoever leads now. */
+  /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
 
-/** Changes of the membership, on the leader. One at a time; each may be repeated without harm. */
+/** Membership changes, on the leader. They run one at a time, and are idempotent. */
 export class Membership {
   constructor(private readonly parts: MembershipParts) {}
 
-  /** Adds a learner, and waits until it votes unless it is to stay one. */
+  /** Adds a learner and, unless it is to stay one, waits until it is promoted. */
   async add(member: NewMember, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const plan = planAdd(member);
     const { driver, newMembers } = this.parts;
@@ -72,7 +72,7 @@ export class Membership {
     return member.learner === true || options?.dryRun === true ? added : this.untilVoter(member.id, left(), options);
   }
 
-  /** Lets a member start again with empty storage, and waits until it has the vote back that it had. */
+  /** Lets a member restart with empty storage. If it was a voter, waits until it is promoted again. */
   async reset(
     id: string,
     place: Partial<Pick<NewMember, 'address' | 'port'>>,
@@ -123,7 +123,7 @@ export class Membership {
     return this.change(planRemove([id]), timeoutMs, options);
   }
 
-  /** Waits until the learner has caught up: with its vote, everything else would have to wait for it. */
+  /** Waits until the learner has caught up, because a lagging voter would delay commits. */
   async promote(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const { replica, autopilot } = this.parts;
     const isReady = (): boolean =>
@@ -148,7 +148,7 @@ export class Membership {
     return this.change(planUpdate(id, address, port), timeoutMs, options);
   }
 
-  /** Lets the new ones catch up as learners, then swaps them for the old ones in one joint change. */
+  /** Lets the new members catch up as learners, then swaps them for the old ones in one joint change. */
   async replace(
     add: readonly NewMember[],
     remove: readonly string[],
@@ -166,7 +166,7 @@ export class Membership {
     for (const { id } of add) await this.parts.newMembers.checkStorage(id);
     const { signal } = options ?? {};
     let expectedIndex = options?.expectedIndex;
-    /** Nobody else has changed anything since the last step. */
+    /** Options that require the configuration to be unchanged since the last step. */
     const asItWas = (): MembershipOptions => ({
       ...(signal !== undefined && { signal }),
       ...(expectedIndex !== undefined && { expectedIndex }),
@@ -192,7 +192,7 @@ export class Membership {
     );
   }
 
-  /** The new members are not running yet, so only their addition can be checked, and that a voter is left. */
+  /** The new members are not running yet, so this checks only their addition, and that a voter remains. */
   private checkReplacement(
     add: readonly NewMember[],
     remove: readonly string[],
@@ -209,13 +209,15 @@ export class Membership {
     return this.change(all, timeoutMs, options);
   }
 
-  /** A member has forgotten what it promised. It asks until it is let in anew, so a change that fails is tried again. */
+  /**
+   * Readmits a member that has lost its hard state. It repeats its admission request, so a failed change is retried.
+   */
   replaceData(id: string, incarnation: string, timeoutMs: number): void {
     if (!this.isSettled()) return;
     this.change(planReplaceData(id, incarnation), timeoutMs).catch(() => {});
   }
 
-  /** No change is under way. */
+  /** No change is in progress. */
   private isSettled(): boolean {
     const { configuration, log, commit } = this.parts.replica;
     return configuration.oldVoters === null && log.configurationIndex <= commit;
@@ -248,7 +250,7 @@ export class Membership {
         else refused = outcome.reason;
       });
     if (refused !== null) throw refused === 'notLeader' ? this.parts.notLeader() : refusal(refused);
-    // The caller may switch a removed node off at once: a leader has handed over by then.
+    // The caller may shut a removed node down at once, so a removed leader must have stepped down by then.
     const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);
     await this.until(
       () => this.isSettled() && replica.committedConfigurationIndex >= index && !isLeaving(),
@@ -262,7 +264,7 @@ export class Membership {
     return { index: replica.log.configurationIndex };
   }
 
-  /** That nothing has to change is only true if no newer leader has changed it. */
+  /** "Nothing to change" holds only if no newer leader exists. */
   private async stillLeads(timeoutMs: number, options?: CallOptions): Promise<void> {
     const { replica, confirmLeader } = this.parts;
     const { leadership } = replica;
@@ -281,7 +283,7 @@ export class Membership {
     });
   }
 
-  /** Waits while this node leads in the term in which the waiting began. */
+  /** Waits for a condition, and fails if the current leadership ends. */
   private until(
     check: () => boolean,
     timeoutMs: number,
@@ -293,7 +295,7 @@ export class Membership {
     const { leadership } = replica;
     const look = (): boolean => {
       if (replica.leadership === leadership) return check();
-      // A leader that has removed itself goes with the commit of the change, and then the change is done.
+      // A leader that removes itself steps down when the change commits, which is a success.
       if (replica.wasRemoved(replica.id) && check()) return true;
       throw leadershipLost();
     };

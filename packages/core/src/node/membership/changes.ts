@@ -5,20 +5,20 @@ import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkDialable, checkMember } from '../../log/member-checks.js';
 
-/** Where a new member is reached, and what it shall be. */
+/** A member to add. */
 export interface NewMember {
   readonly id: string;
   readonly address: string;
   readonly port: number;
-  /** Stays a learner until it is promoted. Default: it votes as soon as it has caught up. */
+  /** Stays a learner until `promoteNode`. Default: it is promoted once it has caught up. */
   readonly learner?: boolean;
   readonly metadata?: Readonly<Record<string, string>>;
 }
 
-/** What a request makes of a configuration; null when it is so already. */
+/** A configuration change: returns the target membership, or null if nothing needs to change. */
 export type Plan = (configuration: Configuration) => MembershipTarget | null;
 
-/** A new member begins as a learner, so that the quorum never waits for one that has nothing yet (thesis 4.2.1). */
+/** A new member starts as a learner, so that commits never wait for an empty node (thesis 4.2.1). */
 export function planAdd(added: NewMember): Plan {
   checkMember(added);
   return (configuration) => {
@@ -48,7 +48,7 @@ export function planRemove(ids: readonly string[]): Plan {
   };
 }
 
-/** From now on only the data that have caught up are this member: whatever else was heard under its name is not. */
+/** Promotion pins the incarnation that has caught up: no other storage under this id counts as the member. */
 export function planPromote(ids: readonly string[], leadership: Pick<Leadership, 'dataOf'> | null): Plan {
   return (configuration) => {
     for (const id of ids) requireMember(configuration, id);
@@ -63,7 +63,7 @@ export function planPromote(ids: readonly string[], leadership: Pick<Leadership,
   };
 }
 
-/** The member goes on with other data: without a vote until it has caught up, if it had one. */
+/** The member continues with a new incarnation, as a learner. A former voter is promoted once it has caught up. */
 export function planReplaceData(id: string, incarnation: string): Plan {
   return (configuration) => {
     const { incarnation: former } = requireMember(configuration, id);
@@ -78,7 +78,7 @@ export function planReplaceData(id: string, incarnation: string): Plan {
   };
 }
 
-/** The member starts again with empty storage: a learner of any incarnation, which gets its vote back if it had one. */
+/** The member restarts with empty storage, as a learner of any incarnation. A former voter is promoted again. */
 export function planReset(id: string, place: Partial<Pick<NewMember, 'address' | 'port'>>): Plan {
   return (configuration) => {
     const before = requireMember(configuration, id);
@@ -122,7 +122,7 @@ export function planUpdate(id: string, address: string, givenPort: number | unde
   };
 }
 
-/** What an existing member is to be: a learner gets its vote once it has caught up, or no longer does. */
+/** Adding an existing learner again only updates whether it is promoted once it has caught up. */
 function wanted(
   configuration: Configuration,
   existing: Member,

@@ -7,7 +7,7 @@ export interface MembershipChange {
   readonly member: Member;
 }
 
-/** What has happened to whom between two configurations, neither of them in the middle of a change. */
+/** The per-member differences between two configurations, neither of them joint. */
 export function membershipChanges(before: Configuration, after: Configuration): readonly MembershipChange[] {
   const changes: MembershipChange[] = [];
   for (const member of before.members) {

@@ -11,11 +11,11 @@ export interface NewMembersParts {
   peers(): { readonly probes: Pick<Probes, 'of' | 'ask'>; hasOtherData(id: string): boolean };
 }
 
-/** What the leader knows about why a node that is being added does not catch up. */
+/** Diagnoses, on the leader, why a node that is being added does not catch up. */
 export class NewMembers {
   constructor(private readonly parts: NewMembersParts) {}
 
-  /** Throws when the node that runs under this member's name has lost the member's data: adding it again cannot help. */
+  /** Throws if the node running under this member's id has lost the member's data: adding it again cannot help. */
   async checkStorage(id: string): Promise<void> {
     const { replica, clock, peers } = this.parts;
     if (id === replica.id || (memberOf(replica.configuration, id)?.incarnation ?? '') === '') return;
@@ -32,7 +32,7 @@ export class NewMembers {
     throw new RaftError('RAFT_IDENTITY_CONFLICT', `${what}. ${next}`, { details: { nodeId: id }, fatal: false });
   }
 
-  /** Whether waiting is of no use until somebody acts: the node is not reached, or belongs to another cluster. */
+  /** Whether an operator must act: the node is unreachable, or belongs to another cluster. */
   isStuck(id: string): boolean {
     return !this.isReached(id) || this.isForeign(this.parts.peers().probes.of(id));
   }

@@ -1,33 +1,33 @@
 /** Both clocks of a node at one moment. */
 export interface ClockReading {
-  /** Monotonic milliseconds. Their origin is another one in every run of a process. */
+  /** Monotonic milliseconds. The origin differs in every boot. */
   readonly now: number;
   /** Wall-clock milliseconds. */
   readonly wall: number;
-  /** Wall-clock milliseconds at which this run began: tells one run from another. */
+  /** Wall-clock milliseconds at which this boot began; distinguishes boots. */
   readonly startedAt: number;
 }
 
 interface Comparison {
   readonly ours: number;
   readonly theirs: number;
-  /** By how much `theirs` may be off, either way. */
+  /** The maximum error of `theirs`, in either direction. */
   readonly errorMs: number;
   readonly startedAt: number;
 }
 
-/** Two readings further apart than this say something about speed. */
+/** Minimum time between two readings for a drift estimate. */
 const baselineMs = 30_000;
 
-/** How the clocks of another node compare with this one's. */
+/** Compares a peer's clocks with this node's. */
 export class ClockSkew {
-  /** By how many milliseconds its wall clock is ahead, at least: what the network may have taken does not count. */
+  /** A lower bound of how far its wall clock is ahead, in milliseconds, after allowing for network delay. */
   wallMs = 0;
-  /** By which share its monotonic clock runs faster, at least; 0 until it has been watched for half a minute. */
+  /** A lower bound of the fraction by which its monotonic clock runs faster; 0 for the first 30 seconds. */
   drift = 0;
   private first: Comparison | null = null;
 
-  /** Its answer took `roundTripMs`, and may have been given at any moment of that. */
+  /** The peer's reading may have been taken at any moment of the round trip. */
   compare(theirs: ClockReading, ours: ClockReading, roundTripMs: number): void {
     const errorMs = roundTripMs / 2;
     this.wallMs = beyond(theirs.wall - (ours.wall - errorMs), errorMs);
@@ -44,7 +44,7 @@ export class ClockSkew {
   }
 }
 
-/** The part of a difference that an error of measurement does not explain. */
+/** The part of a difference that exceeds the measurement error. */
 function beyond(difference: number, error: number): number {
   return Math.sign(difference) * Math.max(0, Math.abs(difference) - error);
 }

@@ -19,7 +19,7 @@ export interface Described {
   readonly bootstrapper: { readonly agreement: { readonly warnings: readonly ClusterWarning[] } };
 }
 
-/** The members and how they do, as this node sees them. */
+/** The members and their status, as this node sees them. */
 export function clusterInfo(id: string, runtime: Described | null): ClusterInfo {
   const replica = runtime?.replica;
   const configuration = replica?.configuration;
@@ -75,7 +75,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
   };
 }
 
-/** Only a leader hears everybody: the others count whom they reach. */
+/** Only the leader has contact with all members; other nodes count the voters they can reach. */
 export function quorumStatus({ totalNodes, healthyNodes, quorumSize }: ClusterInfo, reached: number): QuorumStatus {
   return { totalNodes, healthyNodes: healthyNodes ?? reached, required: quorumSize };
 }

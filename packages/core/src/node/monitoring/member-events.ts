@@ -11,7 +11,7 @@ export interface MemberWatchParts {
   quorumStatus(): QuorumStatus;
 }
 
-/** Tells when members fail and come back, and when the quorum does. */
+/** Emits events when members fail or recover, and when the quorum is lost or regained. */
 export class MemberWatch {
   private readonly failed = new Set<string>();
   private hadQuorum = false;
@@ -25,8 +25,8 @@ export class MemberWatch {
   }
 
   /**
-   * A leader knows who is silent. The others only miss their leader, which happens at every election: they wait until one
-   * should be over.
+   * A leader knows which members are unresponsive. Other nodes only notice a missing leader, as in every election, so
+   * they first wait for an election to finish.
    */
   private lookAtQuorum(now: number): void {
     const { replica, emitter, logger, quorumStatus } = this.parts;

@@ -35,21 +35,21 @@ export interface NodeMonitorParts {
   /** Commands applied since the start, and how many of them failed. */
   applied(): Omit<Sample, 'at'>;
   quorumStatus(): QuorumStatus;
-  /** Called as often as the node looks at itself. */
+  /** Called on every tick. */
   onTick(now: number): void;
 }
 
-/** What a running node measures of itself and notices about the others. */
+/** Collects a running node's metrics, and monitors its peers. */
 export class NodeMonitor {
   /** From handing a write to the storage to its completion. */
   readonly syncLatency = new Histogram();
-  /** How late timers fire. */
+  /** Event-loop delay. */
   readonly loopDelay = new Histogram();
   readonly applyLatency: Histogram;
   readonly memory: Memory;
   readonly peers: Peers;
   readonly stalls: Stalls;
-  /** When this node's log, and its commit index, reached which entry. */
+  /** When this node's log, and its commit index, reached each index. */
   readonly logTimes = new IndexTimes();
   readonly commitTimes = new IndexTimes();
   private readonly rates: Rates;
@@ -85,12 +85,12 @@ export class NodeMonitor {
     );
   }
 
-  /** Commands applied here per second, of late. */
+  /** Commands applied here per second, over `statsPeriodMs`. */
   get operationsPerSecond(): number {
     return this.rates.perSecond(this.sample());
   }
 
-  /** The share of the commands of the last minute that failed. */
+  /** The fraction of the last minute's commands that failed. */
   get errorRate(): number {
     return this.rates.errorShare(this.sample());
   }
@@ -112,7 +112,7 @@ export class NodeMonitor {
     this.commitTimes.look(replica.commit, now);
     this.memory.look();
     this.stalls.look(now, lateMs);
-    // Who stood still has heard nobody, which says nothing about them.
+    // After a pause of this node, a lack of contact says nothing about the peers.
     if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberWatch.look(now);
     this.peers.look(now);
     this.parts.onTick(now);
@@ -127,7 +127,7 @@ export class NodeMonitor {
     return { at: this.parts.clock.now(), ...this.parts.applied() };
   }
 
-  /** This node, as it introduces itself to the others. */
+  /** This node's introduction to its peers. */
   introduction(): Introduction {
     const { clock, options } = this.parts;
     const { adminUrl = null } = options;

@@ -3,18 +3,18 @@ import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 
-/** What a node tells the others about itself, because only it knows. */
+/** What a node reports to its peers about itself. */
 export interface Introduction extends ClockReading {
-  /** Of `@raft/core`. */
+  /** The version of `@raft/core`. */
   readonly version: string;
-  /** Where its administrators' interface is reached. */
+  /** The URL of its admin API. */
   readonly adminUrl: string | null;
   readonly capabilities?: StatedCapabilities;
   /** Its disk is below the free-space reserve. */
   readonly isDiskLow?: boolean;
 }
 
-/** A peer that is new, or does not answer, is asked this often; one that is known, every ten seconds. */
+/** Polling intervals: for a new or unresponsive peer, and for a known one. */
 const askEveryMs = 1_000;
 const refreshEveryMs = 10_000;
 
@@ -30,14 +30,14 @@ interface Peer {
 export interface PeersParts {
   readonly clock: Clock;
   readonly peerRpc: PeerRpc;
-  /** This node, as it introduces itself now. */
+  /** This node's current introduction. */
   self(): Introduction;
   /** The other members. */
   members(): readonly string[];
   onIntroduced(id: string, introduction: Introduction): void;
 }
 
-/** What this node knows of the others apart from consensus: who can be reached, what runs there, and how its clocks go. */
+/** Tracks the other members outside consensus: reachability, version and clocks. */
 export class Peers {
   private readonly peers = new Map<string, Peer>();
 
@@ -53,13 +53,13 @@ export class Peers {
     return this.peers.get(id)?.introduction ?? null;
   }
 
-  /** It has answered, and nothing was lost since. */
+  /** It has responded, and no message to it was lost since. */
   isReached(id: string): boolean {
     const peer = this.peers.get(id);
     return peer !== undefined && peer.lost === null && peer.answeredAt > Number.NEGATIVE_INFINITY;
   }
 
-  /** Why messages to the member are lost, and since when; null while they arrive, as far as it is known. */
+  /** Why messages to the member are lost, and since when; null if no loss is known. */
   lossOf(id: string): { readonly reason: string; readonly since: number } | null {
     return this.peers.get(id)?.lost ?? null;
   }
@@ -78,7 +78,7 @@ export class Peers {
     peer.lost = { reason, since: peer.lost?.since ?? this.parts.clock.now() };
   }
 
-  /** Asks those who have not introduced themselves lately, and those to whom messages were lost. */
+  /** Polls the members that have not responded recently, and those to which messages were lost. */
   look(now: number): void {
     const members = this.parts.members();
     for (const id of this.peers.keys()) if (!members.includes(id)) this.peers.delete(id);
@@ -89,7 +89,7 @@ export class Peers {
     }
   }
 
-  /** This node has news for every member. */
+  /** Sends a changed introduction to every member. */
   introduceAgain(): void {
     for (const id of this.parts.members()) this.ask(id, this.of(id), this.parts.clock.now());
   }

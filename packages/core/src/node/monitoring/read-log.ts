@@ -7,9 +7,9 @@ import { corruptRecord } from '../../disk/record.js';
 import { invalidCall } from '../loop/error-factories.js';
 
 export interface ReadLogOptions {
-  /** The first index. Default: so that the last entries are seen. */
+  /** The first index. Default: the start of the last `limit` entries. */
   readonly from?: number;
-  /** How many entries at most, 1 to 10,000. Default 100. */
+  /** Maximum number of entries, 1 to 10,000. Default 100. */
   readonly limit?: number;
 }
 
@@ -22,7 +22,7 @@ export interface ReadLogParts {
   readonly storage: Storage;
 }
 
-/** Entries from the disk, as they are there. A missing record is an error, never a shorter result. */
+/** Reads entries from disk. A missing record is an error, never a shorter result. */
 export async function readLog(
   { replica: { log, writes }, durable, storage }: ReadLogParts,
   { from, limit = 100 }: ReadLogOptions,

@@ -8,15 +8,15 @@ export interface StallsParts {
   readonly logger: Logger;
 }
 
-/** Says once that the event loop was blocked, or that the storage hangs, whoever notices it first. */
+/** Reports each event-loop stall or storage stall once, whether consensus or the ticker notices it first. */
 export class Stalls {
   private loopToldAt = Number.NEGATIVE_INFINITY;
-  /** When the write began of which it was said that it hangs. */
+  /** The start time of the write last reported as stalled. */
   private toldWrite = 0;
 
   constructor(private readonly parts: StallsParts) {}
 
-  /** Called now and then: a leader finds out by itself, and first. */
+  /** Called periodically. On a leader, consensus notices first. */
   look(now: number, lateMs: number): void {
     const { writes, options } = this.parts.replica;
     if (lateMs >= options.loopStallTimeoutMs) this.loop(now, lateMs);

@@ -12,7 +12,7 @@ interface AnyRuntime extends Described {
 
 type Lifecycle = Pick<Stats, 'nodeId' | 'clusterId' | 'state' | 'syncWrites' | 'startedAt' | 'uptimeMs'>;
 
-/** The figures of a node; after its end, those that it ended with. */
+/** A node's metrics; after it has stopped, their last values. */
 export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats {
   const live = liveOnly(lifecycle, runtime);
   const { clusterSize, healthyNodes, hasQuorum, leader } = clusterInfo(lifecycle.clusterId, live);
@@ -30,7 +30,7 @@ export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats
   };
 }
 
-/** What a node that has ended last believed of the others is nobody's business. */
+/** A stopped node's view of the cluster is stale, so it is not exposed. */
 function liveOnly({ state }: Lifecycle, runtime: AnyRuntime | null): AnyRuntime | null {
   return state === 'running' || state === 'stopping' ? runtime : null;
 }

@@ -1,15 +1,15 @@
 import type { Clock, Timer } from '../../contracts/clock.js';
 
-/** `lateMs`: how much later than it was due the event loop got to this. */
+/** `lateMs`: the event-loop delay of this tick. */
 export type Beat = (now: number, lateMs: number) => void;
 
-/** One timer for everything that has to be looked at now and then. */
+/** One timer for all periodic checks. */
 export class Ticker {
   private timer: Timer | null = null;
 
   constructor(
     private readonly clock: Clock,
-    /** Milliseconds; asked before every beat. */
+    /** Milliseconds; read before every tick. */
     private readonly interval: () => number,
     private readonly beat: Beat,
   ) {}

@@ -6,7 +6,7 @@ import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
 
-/** A caller who wants to know the index. */
+/** A pending request for an index. */
 export class IndexCall extends Call<number> implements IndexWaiter {
   constructor(
     private readonly calls: Calls,
@@ -36,20 +36,20 @@ interface Asked {
   readonly askedAt: number;
 }
 
-/** An index that was the leader's commit index at some moment after it was asked for. */
+/** An index that was the leader's commit index at some moment after `askedAt`. */
 export interface Confirmed {
   readonly index: number;
   readonly askedAt: number;
 }
 
-/** Read indexes for this node's callers: everyone who asks in one turn shares one request. */
+/** Read indexes for this node's callers. All callers in one event-loop iteration share one request. */
 export class ReadIndexes {
-  /** What the leader has confirmed last; null before the first time. */
+  /** The latest confirmed read index; null before the first. */
   newest: Confirmed | null = null;
   private waiting: IndexWaiter[] = [];
   private readonly asked = new Map<number, Asked>();
   private askedLeader: string | null = null;
-  /** How long the last answer took; more when none came. */
+  /** The last response time; raised when a response is missing. */
   private answerMs = 0;
   private retryArmed = false;
 
@@ -82,7 +82,7 @@ export class ReadIndexes {
     this.retryLater();
   }
 
-  /** `index` is null when the asked node could not tell. */
+  /** `index` is null if the responder was not the leader. */
   answered(id: number, index: number | null): void {
     const asked = this.asked.get(id);
     if (asked === undefined) return;
@@ -105,7 +105,7 @@ export class ReadIndexes {
     if (this.waiting.length > 0) this.retryLater();
   }
 
-  /** What was asked until `before` is no longer waited for. False when there is nothing of that kind. */
+  /** Requeues the requests sent up to `before`. Returns false if there are none. */
   private askAgain(before: number): boolean {
     const late = [...this.asked].filter(([, { askedAt }]) => askedAt <= before);
     for (const [id, asked] of late) {
@@ -116,8 +116,8 @@ export class ReadIndexes {
   }
 
   /**
-   * Questions and answers can be lost: ask again while somebody waits. But a network may be slower than heartbeats are
-   * frequent, and an answer that nobody waits for any more helps nobody.
+   * Requests and responses can be lost, so retry while a caller waits. The interval adapts to the response time: on a
+   * slow network, retrying too early would discard every response.
    */
   private retryLater(): void {
     if (this.retryArmed) return;
@@ -126,7 +126,7 @@ export class ReadIndexes {
     this.retryArmed = true;
     this.clock.setTimer(() => {
       this.retryArmed = false;
-      // Without a leader nobody answers them, and they end by their deadlines.
+      // Without a leader, the waiters end by their deadlines; drop those that have.
       this.waiting = this.waiting.filter(({ settled }) => !settled);
       if (this.askAgain(this.clock.now() - retryAfterMs)) this.answerMs = retryAfterMs;
       if (this.waiting.length > 0) this.wake();

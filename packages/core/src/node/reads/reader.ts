@@ -12,7 +12,7 @@ import type { ReadIndexes } from './read-index.js';
 
 const defaultStalenessMs = 5_000;
 
-/** Who answers once the state is fresh enough: the state machine, or nobody, for callers who look at the state themselves. */
+/** The target of a read: the state machine, or a stub for callers that read the state directly. */
 export interface Answering<Q, A> {
   query(query: Q): A | Promise<A>;
 }
@@ -34,13 +34,13 @@ type Rules = Pick<
 >;
 
 /**
- * One `read` on its way: an index is found that makes it fresh enough, that index is applied here, and the state machine is
- * asked. There are as many of them as callers, so all of it happens in this one object and the caller's promise.
+ * One pending `read`: obtain a read index, wait until it is applied, then query the state machine. Reads are numerous,
+ * so all their state is in this one object and the caller's promise.
  */
 export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
-  /** What it waits for at the moment. */
+  /** What it is currently waiting for. */
   stage: 'index' | 'applied' | 'answer' = 'applied';
-  /** The answer counts only if the lease still holds when it is there. */
+  /** The result is valid only if the lease still holds when it is ready. */
   isLeased = false;
   /** Set while an asynchronous query runs: called when the read ends before it. */
   onAbandoned: (() => void) | null = null;
@@ -78,16 +78,16 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
   }
 }
 
-/** How fresh the state machine has to be before it is asked, for each level of consistency. */
+/** Implements the consistency levels: how fresh the state must be before it is queried. */
 export class Consistencies {
   constructor(
     private readonly source: ReadSource,
     private readonly rules: Rules,
-    /** An entry that is applied here reflects everything before it, as a read index does. */
+    /** Used instead of a read index: an applied barrier reflects all earlier writes. */
     private readonly barrier: (options: CallOptions) => Promise<number>,
   ) {}
 
-  /** Settles the call with what the state machine answers once it is fresh enough. */
+  /** Resolves the call with the query's result once the state is fresh enough. */
   read<Q, A>(call: ReadCall<Q, A>, timeoutMs: number): void {
     const { consistency = 'linearizable', signal } = call.options;
     if (!this.source.calls.open(call, timeoutMs, signal)) return;
@@ -107,7 +107,7 @@ export class Consistencies {
     }
   }
 
-  /** Asks for an index that reflects every write acknowledged before now. */
+  /** Requests an index that reflects every write acknowledged before now. */
   private confirm<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, reads } = this.source;
     call.stage = 'index';
@@ -127,7 +127,7 @@ export class Consistencies {
     );
   }
 
-  /** Goes on once `index`, and the one that the caller has named, are applied here. */
+  /** Continues once `index`, and the caller's `minIndex`, are applied here. */
   whenApplied<Q, A>(call: ReadCall<Q, A>, index: number): void {
     call.stage = 'applied';
     this.source.applied.add(Math.max(index, call.options.minIndex ?? 0), call);
@@ -181,7 +181,7 @@ export class Consistencies {
     );
   }
 
-  /** The lease is looked at again after the state was read: a pause in between may have outlived it. */
+  /** The lease is checked again after the read, because a pause in between may have outlasted it. */
   private answered<Q, A>(call: ReadCall<Q, A>, value: A, index: number): void {
     if (!call.isLeased || this.leaseHolds) {
       this.source.calls.resolve(call, { value, index });
@@ -208,10 +208,7 @@ export class Consistencies {
     } else this.confirm(call);
   }
 
-  /**
-   * What the leader confirmed a moment ago bounds how old the state can be: whatever is applied up to that index is no
-   * older than the question was.
-   */
+  /** The latest read index bounds the staleness: once it is applied, the state is no older than that request. */
   private isFresh({ maxStalenessMs = defaultStalenessMs }: ReadOptions): boolean {
     const { reads, applied } = this.source;
     const { newest } = reads;
@@ -243,12 +240,12 @@ function lateBecause(stage: ReadCall<never, never>['stage'], leader: string | nu
   }
 }
 
-/** A read changes nothing, so it can always be repeated. */
+/** A read changes nothing, so it can always be retried. */
 export function lateRead(message: string): RaftError {
   return new TimeoutError(message, { retryable: true });
 }
 
-/** Why there is no read index yet. */
+/** The error for a read that got no read index in time. */
 export function indexIsLate(leader: string | null): RaftError {
   if (leader !== null) return lateRead(`the leader ${leader} did not confirm the read before its deadline; try again`);
   const message = 'no leader was found before the deadline of the read. Are a majority of the nodes up?';

@@ -12,13 +12,13 @@ export interface LogRepairParts {
   readonly replica: Replica;
   readonly durable: DurableLog;
   readonly options: { readonly storage: Storage; readonly logger: Logger };
-  /** Replaces the log up to `index` by a snapshot. False when not all of it is applied. */
+  /** Replaces the log up to `index` by a snapshot. False if not all of it is applied. */
   cover(index: number): Promise<boolean>;
 }
 
 /**
- * The log on the disk, for those who read it while the node runs. A damaged record is written again before it is missed:
- * from memory, from the other members, or as part of a snapshot. Until that is done, the node takes no part.
+ * Reads the stored log while the node runs, and repairs a corrupt record on the way: from memory, from a peer, or by
+ * taking a snapshot. The node does not participate during a repair.
  */
 export class LogRepair {
   private working: Promise<void> = Promise.resolve();
@@ -40,9 +40,9 @@ export class LogRepair {
         if (!isDamage(error)) throw error;
       }
       const damaged = await this.inspectFrom(from);
-      // A snapshot has taken their place.
+      // A snapshot has replaced the entries.
       if (from < replica.log.firstIndex || from <= replica.compactableTo) return [];
-      // It was made good for somebody else meanwhile, or writing it again does not help.
+      // It was repaired for another reader meanwhile, or rewriting it does not help.
       if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes);
       before = damaged;
     }
@@ -54,21 +54,21 @@ export class LogRepair {
     return index >= log.firstIndex && index > compactableTo && index <= writes.durableIndex;
   }
 
-  /** Writes the first damaged record from this entry on again; nothing happens when it is whole or no longer wanted. */
+  /** Rewrites the first corrupt record from this entry on. Does nothing if it is intact or compactable. */
   makeGood(from: number): Promise<void> {
     const work = this.working.then(() => this.makeGoodNow(from));
     this.working = work.catch(() => {});
     return work;
   }
 
-  /** The entries that a truncation keeps of a damaged record. Votes and acknowledgements wait for that write. */
+  /** The entries of a corrupt record that survive a truncation. Votes and acknowledgements wait for that write. */
   async salvage({ first, last }: EntryRange): Promise<readonly EntryBlock[] | null> {
     const { replica, options } = this.parts;
     options.logger.error({ first, last }, 'a log record is corrupt; rewriting the entries that remain');
     const start = Math.max(first, replica.log.firstIndex);
     const blocks = this.fromMemory(start, last) ?? (await this.fromOthers(start, last));
     if (typeof blocks === 'string') return null;
-    // After a further truncation these would be the entries of another log than the one that is being written.
+    // After a further truncation, these entries would belong to a different log than the one being written.
     return replica.writes.durableIndex >= last ? blocks : null;
   }
 
@@ -77,7 +77,7 @@ export class LogRepair {
     await this.working;
   }
 
-  /** Makes the first damaged record good, and gives its first entry; null when there is none. */
+  /** Repairs the first corrupt record and returns its first index; null if there is none. */
   private async inspectFrom(from: number): Promise<number | null> {
     const { replica, options } = this.parts;
     const end = replica.writes.durableIndex;
@@ -97,7 +97,7 @@ export class LogRepair {
     const { log, writes, compactableTo } = replica;
     replica.repairing = true;
     try {
-      // What looked damaged may have been in the middle of a change. From here on the entries that are durable stay.
+      // The record may only have looked corrupt during a write. From here on, the durable entries do not change.
       const start = Math.max(from, log.firstIndex, compactableTo + 1);
       const { damaged } = await inspectLog(options.storage, start, writes.durableIndex);
       if (damaged === null) return;
@@ -109,7 +109,7 @@ export class LogRepair {
     }
   }
 
-  /** A node that reaches nobody loses nothing by waiting: it asks until somebody answers. */
+  /** Retries until a peer responds: a node that reaches no peer loses nothing by waiting. */
   private async replace({ first, last }: EntryRange): Promise<void> {
     const { options, cover } = this.parts;
     for (;;) {
@@ -137,7 +137,7 @@ export class LogRepair {
     return blocks;
   }
 
-  /** Only while the log in memory still has these very entries: what is issued later takes effect later. */
+  /** Writes only if the in-memory log still has these entries. Storage writes are ordered, so a later change wins. */
   private async write({ first, last }: EntryRange, blocks: readonly EntryBlock[]): Promise<void> {
     const { replica, options } = this.parts;
     const isWanted = blocks.every(({ firstIndex, term }) => replica.log.matches(firstIndex, term));

@@ -33,12 +33,12 @@ export interface RepairManagerParts {
   onFailure(error: unknown): void;
 }
 
-/** Until then the node takes no part. */
+/** The node does not participate during this delay. */
 const retryAfterMs = 1_000;
 
-/** Keeps what is on the disk whole while the node runs. */
+/** Keeps the stored log and snapshot intact while the node runs. */
 export class RepairManager {
-  /** The log, for those who read it. */
+  /** The log reader, which repairs as it reads. */
   readonly log: LogRepair;
   private readonly scrubber: Scrubber;
   private readonly lost: LostEntries;
@@ -64,7 +64,7 @@ export class RepairManager {
     await Promise.all([this.scrubber.stop(), this.log.stop()]);
   }
 
-  /** Nobody else has these entries, and the state machine may be able to write its state the next time. */
+  /** No peer has these entries, so retry the snapshot: it may succeed the next time. */
   private afterFailure(error: unknown): Promise<number> {
     if (this.stopped || !(error instanceof RaftError) || error.code !== 'RAFT_SNAPSHOT_FAILED') throw error;
     return new Promise((resolve) => {
@@ -73,12 +73,12 @@ export class RepairManager {
     });
   }
 
-  /** Has a snapshot take the place of the log up to `index`; false when not all of that is applied. */
+  /** Replaces the log up to `index` by a snapshot. False if not all of it is applied. */
   private async cover(index: number): Promise<boolean> {
     const { applied, replica, driver } = this.parts;
     if (applied.current < index) return false;
     const { snapshotter } = this.parts.snapshots();
-    // One that was under way may not reach so far.
+    // A snapshot that was already in progress may not reach `index`.
     for (let taken = 0; taken < index; ) {
       taken = await snapshotter.take().then(
         (result) => result.index,

@@ -6,16 +6,16 @@ import type { LogPosition } from '../../log/terms.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 
-/** Bytes of entries in one answer; one larger block still goes, alone. */
+/** Maximum bytes of entries per response; a larger block is sent alone. */
 const answerBytes = 256 * 1024;
 
-/** The entries between two positions. A log that holds the second one holds the same entries before it (§5.3). */
+/** Requests the entries between two positions. A log that has the second has the same entries before it (§5.3). */
 interface Question {
   readonly after: LogPosition;
   readonly upTo: LogPosition;
 }
 
-/** `unanswered`: all others are silent. `missing`: nobody who answers has them. */
+/** `unanswered`: no peer responded. `missing`: no responding peer has them. */
 export type NoEntries = 'unanswered' | 'missing';
 
 export interface OthersEntriesParts {
@@ -24,17 +24,17 @@ export interface OthersEntriesParts {
   readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
-  /** The others may take an election timeout to answer. */
+  /** Peers have one election timeout to respond. */
   readonly options: { readonly electionTimeoutMinMs: number };
 }
 
-/** Has the members give each other entries that one of them has lost, whoever leads. */
+/** Fetches lost entries from peers, and serves their requests. Needs no leader. */
 export class OthersEntries {
   constructor(private readonly parts: OthersEntriesParts) {
     parts.peerRpc.on('entries', (_, question: Question) => this.answer(question));
   }
 
-  /** The first entries after `after`, at least one, from a log that goes on to `upTo`. */
+  /** The first entries after `after`, at least one, from a log that contains `upTo`. */
   ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
     const { replica, peerRpc, clock, options } = this.parts;
     return new Promise((resolve) => {
@@ -66,7 +66,7 @@ export class OthersEntries {
     );
     if ((read[0]?.byteLength ?? 0) > maxBytes) return [];
     const blocks = cutAt(read, upTo.index);
-    // The log may have changed meanwhile, and the disk follows it a little later.
+    // The log may have changed meanwhile, and the disk lags behind it.
     const isCurrent = isHere() && blocks.every(({ firstIndex, term }) => log.matches(firstIndex, term));
     return isCurrent ? blocks.map(({ bytes }) => bytes.toString('base64')) : [];
   }

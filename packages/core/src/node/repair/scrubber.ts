@@ -5,10 +5,13 @@ import { inspectLog } from '../../disk/verify-log.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import type { LogRepair } from './log-repair.js';
 
-/** Between the end of one round and the beginning of the next. */
+/** Pause between two rounds. */
 const restMs = 60_000;
 
-/** What a step counts as at least. A read costs by itself: paced by their bytes alone, small records keep a node busy. */
+/**
+ * The minimum size that a step counts as. Each read has a fixed cost, so small records paced only by bytes would keep a
+ * node busy.
+ */
 const minStepBytes = 64 * 1024;
 
 export interface ScrubberParts {
@@ -21,16 +24,18 @@ export interface ScrubberParts {
 }
 
 /**
- * Reads the log and the latest snapshot again and again, slowly: what has become unreadable is found, and made good, while
- * others still have it.
+ * Slowly re-reads the log and the latest snapshot in rounds, to find and repair corruption while peers still have the
+ * data.
  */
 export class Scrubber {
   private timer: Timer | null = null;
   private working: Promise<void> = Promise.resolve();
-  /** The next entry to look at; after the last one, the next byte of the snapshot. */
+  /** The next entry to verify; after the last one, the next byte of the snapshot. */
   private entry = 0;
   private offset = 0;
-  /** The last entry of this round. The log may grow faster than it is read: what comes later is for the next one. */
+  /**
+   * The last entry of this round. The log may grow faster than it is read, so later entries wait for the next round.
+   */
   private end = Number.POSITIVE_INFINITY;
 
   constructor(private readonly parts: ScrubberParts) {}
@@ -47,13 +52,13 @@ export class Scrubber {
   private later(delayMs: number): void {
     const { clock, options, onFailure } = this.parts;
     this.timer = clock.setTimer(() => {
-      // Turned off, it looks now and then whether it is on again.
+      // While scrubbing is off, poll for it being turned on again.
       if (options.scrubBytesPerSecond === 0) return this.later(restMs);
       this.working = this.step().then((pauseMs) => this.later(pauseMs), onFailure);
     }, delayMs);
   }
 
-  /** Gives the milliseconds to wait, so that the pace is kept. */
+  /** Returns the delay that keeps the configured rate. */
   private async step(): Promise<number> {
     const { replica, log, options } = this.parts;
     this.end = Math.min(this.end, replica.writes.durableIndex);

@@ -12,8 +12,8 @@ export interface LostEntriesParts {
 }
 
 /**
- * A node whose log was damaged does not vote. Where the others cannot elect a leader without it, it gets back what it had
- * from any member whose log holds the last entry that its own had.
+ * A node with an incomplete log does not vote. If no leader can be elected without it, it fetches the lost entries from
+ * any member whose log has its last acknowledged entry.
  */
 export class LostEntries {
   private timer: Timer | null = null;
@@ -32,7 +32,7 @@ export class LostEntries {
     }, options.heartbeatIntervalMs);
   }
 
-  /** Nobody waits for answers that are still to come: they change nothing any more. */
+  /** Does not wait for pending responses, which no longer have any effect. */
   stop(): void {
     this.stopped = true;
     this.timer?.cancel();
@@ -41,7 +41,7 @@ export class LostEntries {
   private async restoreEntries(): Promise<void> {
     const { replica, driver } = this.parts;
     const { log } = replica;
-    // A leader sends what is missing by itself.
+    // A leader replicates the missing entries anyway.
     while (!log.isWhole && replica.leader === null) {
       const end = { index: log.lastIndex, term: log.lastTerm };
       const blocks = await this.others.ask(end, log.promised!);

@@ -39,7 +39,7 @@ import type { Loaded } from './load.js';
 import { addressOf, type Loop, type Parts } from './parts.js';
 import { ReplicaEvents } from './replica-events.js';
 
-/** What the node's lifecycle gives to its parts. */
+/** What the node's lifecycle provides to its parts. */
 export interface Owner<C, R, Q, A> {
   readonly options: ResolvedOptions<C, R, Q, A>;
   readonly emitter: Emitter;
@@ -143,7 +143,7 @@ function createRequests<C, R, Q, A>(
 
 type State = 'sessions' | 'repairManager' | 'applier' | 'stickiness' | 'peerGate' | 'snapshots';
 
-/** The state machine, and what keeps this node's data intact. */
+/** The state machine, and the parts that keep this node's data intact. */
 function createState<C, R, Q, A>(
   below: Pick<Parts<C, R, Q, A>, keyof Loop<C, R, Q, A> | Requests>,
   { identity, store, state, recovered }: Loaded<R>,
@@ -184,7 +184,7 @@ function createState<C, R, Q, A>(
     latest: state.snapshot,
     oldestEntryAt: state.oldestEntryAt,
     onStale: () => {
-      // Without a leader this fails, and the next one appends an entry anyway.
+      // Without a leader this fails, but the next leader appends an entry anyway.
       const { calls } = later().leaderService;
       calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
     },
@@ -202,7 +202,7 @@ function createCluster<C, R, Q, A>(
 ): Pick<Parts<C, R, Q, A>, Cluster> {
   const { options, replica, calls, applier } = below;
   const { admission } = below.peerGate;
-  /** Voters to whom messages arrive, as far as it is known, this node included. */
+  /** Voters with no known message loss, including this node. */
   const reachedVoters = (): number =>
     replica.configuration.voters.filter((id) => nodeMonitor.peers.lossOf(id) === null).length;
   const nodeMonitor: NodeMonitor = new NodeMonitor({

@@ -7,7 +7,7 @@ import type { DriverHooks } from '../loop/driver.js';
 
 import { addressOf, type Parts } from './parts.js';
 
-/** Passes what the driver produces to the features that it concerns. */
+/** Routes the driver's effects to the features that handle them. */
 export class EffectHandler<C, R, Q, A> implements DriverHooks {
   /** @param committed the commit index at the start */
   constructor(

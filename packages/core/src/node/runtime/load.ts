@@ -23,7 +23,7 @@ export interface Loaded<R> {
   readonly promisedStickinessMs: number;
 }
 
-/** Reads everything back from an open storage, and gives the state machine its state. */
+/** Loads the node's state from an open storage, and restores the state machine. */
 export async function load<C, R, Q, A>(
   options: ResolvedOptions<C, R, Q, A>,
   emitter: Emitter,
@@ -56,7 +56,7 @@ export async function load<C, R, Q, A>(
     onExpired: (session) => emitter.emit('session.expired', { session }),
     onFailure: (error) => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
   });
-  // From now on the word of the state machine counts again.
+  // From now on the state machine's `lastApplied` is trusted again.
   if (last !== undefined) await storage.delete(foundedKey, { sync: true });
   const promisedStickinessMs = await loadPromisedStickiness(storage);
   return { identity, durable, store, ...start, recovered, promisedStickinessMs };

@@ -19,8 +19,8 @@ export interface OpenDataOptions {
 }
 
 /**
- * Reads the node's data and begins another life with them. Damaged data are kept, and made good by the other members;
- * where there are none, the start fails with `RAFT_STORAGE_CORRUPT` and nothing is changed.
+ * Loads the node's data and begins a new boot. Corrupt data are kept, and repaired from the other members. Without
+ * other members, the start fails with `RAFT_STORAGE_CORRUPT` and nothing is changed.
  */
 export async function openData(
   options: OpenDataOptions,
@@ -46,7 +46,7 @@ export async function openData(
   return { identity, state };
 }
 
-/** There is nobody from whom the data could be had again. */
+/** There is no peer to repair the data from. */
 function isAlone({ members }: StoredState, { nodeId, peers }: OpenDataOptions): boolean {
   const known = members.length > 0 ? members : peers;
   return known.length > 0 && known.every(({ id }) => id === nodeId);
@@ -54,14 +54,14 @@ function isAlone({ members }: StoredState, { nodeId, peers }: OpenDataOptions): 
 
 function newIdentity({ identity, log, forgot }: StoredState, options: OpenDataOptions): Identity {
   const { clusterId, nodeId, random } = options;
-  // Also where nothing says which data they were: data that have forgotten something found no cluster.
+  // Recorded even if it is unknown, because a node that has lost its hard state must not bootstrap a cluster.
   const former = identity?.incarnation ?? memberOf(log.configuration, nodeId)?.incarnation ?? 'unknown';
   const formerly = forgot ? [...(identity?.formerly ?? []), former] : [];
   const incarnation = drawName(random, 4);
   return { clusterId, nodeId, incarnation, formerly, life: null, admitted: false, previous: null };
 }
 
-/** The records that every later start expects, and where the log ended before it was damaged. */
+/** The records that every later start expects, and the acknowledged end of a corrupt log. */
 function opsFor({ identity, hardState, log, forgot }: StoredState): BatchOp[] {
   if (identity !== null && !forgot) return log.promised === null ? [] : [setRecord(promiseKey, log.promised)];
   return [

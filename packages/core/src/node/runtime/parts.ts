@@ -29,11 +29,11 @@ import type { ForwardedProposals } from '../writes/forward-handler.js';
 import type { Proposals } from '../writes/proposer.js';
 import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
 
-/** What every feature of a node stands on. */
+/** The base that every feature of a node depends on. */
 export interface Loop<C, R, Q, A> {
   readonly options: ResolvedOptions<C, R, Q, A>;
   readonly emitter: Emitter;
-  /** The node's clock: its timers end with the node. */
+  /** The node's clock, whose timers are cancelled when it stops. */
   readonly clock: ScopedClock;
   readonly replica: Replica;
   readonly driver: Driver;
@@ -48,7 +48,7 @@ export interface Loop<C, R, Q, A> {
   readonly applied: AppliedIndex;
   readonly capabilities: Capabilities;
   notLeader(): RaftError;
-  /** Stops the node. An error that is no `RaftError` is taken for a failure of the storage. */
+  /** Stops the node. An error that is not a `RaftError` counts as a storage failure. */
   onFailure(error: unknown): void;
   /** The health checks should run before their next round. */
   onHealthChanged(): void;

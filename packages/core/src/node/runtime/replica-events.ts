@@ -36,7 +36,7 @@ export interface ReplicaEventsParts {
 
 type Handlers = { readonly [T in ReplicaEvent['type']]: (event: Extract<ReplicaEvent, { readonly type: T }>) => void };
 
-/** What the node does, says and logs about what has happened in consensus. */
+/** Handles consensus events: notifies the features, emits public events and logs. */
 export class ReplicaEvents {
   private readonly handlers: Handlers;
 
@@ -92,8 +92,8 @@ export class ReplicaEvents {
   }
 
   /**
-   * By a change that is not in this log yet, or that others may not have heard of, from a leader that was here a moment ago.
-   * Whoever stays away for longer is asked about all the same: the node may have been removed again.
+   * Whether this node was just added, by a change that is not in its log yet or that peers may not know. Holds only
+   * while leader contact is recent; after that the node may have been removed again.
    */
   private get isJustAdded(): boolean {
     const { configuration, log, commit, id, time, leaderHeardAt, options } = this.parts.replica;
@@ -101,7 +101,7 @@ export class ReplicaEvents {
     const at = log.configurationIndex;
     const before = memberOf(log.configurationAt(at - 1).configuration, id);
     if (memberOf(configuration, id) !== undefined) return at > Math.max(1, commit) && before === undefined;
-    // What was removed under its name may have been other data.
+    // The removed member with this id may have been another incarnation.
     const { incarnation = '' } = before ?? {};
     return configuration.removed?.includes(id) !== true || (incarnation !== '' && incarnation !== options.incarnation);
   }

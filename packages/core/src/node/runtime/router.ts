@@ -3,7 +3,7 @@ import type { ConsensusMessage, Message } from '../../contracts/messages.js';
 import type { Sender, TransportContext } from '../../contracts/transport.js';
 import type { Parts } from './parts.js';
 
-/** The callbacks of the transport: what comes in, and which feature gets it. */
+/** The transport's callbacks, which route each message to its feature. */
 export function routes<C, R, Q, A>(
   parts: Parts<C, R, Q, A>,
 ): Pick<TransportContext, 'onMessage' | 'onReachable' | 'onUnreachable'> {

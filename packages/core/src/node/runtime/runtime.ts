@@ -9,11 +9,11 @@ import { routes } from './router.js';
 export interface Runtime<C, R, Q, A> extends Parts<C, R, Q, A> {
   /** See `Replica.leaseUntil`. A leader whose event loop was blocked has none, whatever its clock says. */
   leaseUntil(): number;
-  /** Listens, and takes part from here on. */
+  /** Starts the transport and all features. */
   start(): Promise<void>;
-  /** Everything ends, and every call settles with `why`. */
+  /** Stops all features, and rejects every pending request with `why`. */
   stop(why: RaftError): Promise<void>;
-  /** The timing of the options has changed. */
+  /** The timing options have changed. */
   retime(): void;
 }
 
@@ -36,7 +36,7 @@ export async function loadRuntime<C, R, Q, A>(
 
 function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
   const { driver, replica } = parts;
-  /** The transport was started by this node, and so is its to stop. */
+  /** Only a transport that this node started may be stopped by it. */
   let hasTransport = false;
   return {
     ...parts,

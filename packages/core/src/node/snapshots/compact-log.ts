@@ -15,7 +15,7 @@ interface CompactionParts {
   readonly snapshots: Snapshots;
 }
 
-/** Resolves when the log before a new snapshot is gone from the disk. */
+/** Takes a snapshot, and resolves when the log before it is removed from disk. */
 export async function compactLog(parts: CompactionParts): Promise<void> {
   const { replica, driver, conditions, options } = parts;
   if (options.compactionIntervalMs === 0) return;

@@ -30,15 +30,15 @@ export interface SnapshotsParts {
   readonly latest: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that was found at the start; null when there was none. */
   readonly oldestEntryAt: number | null;
-  /** Something new should be applied, so that another snapshot can be taken. */
+  /** Asks for a new entry to be applied, so that another snapshot can be taken. */
   onStale(): void;
   onFailure(error: unknown): void;
 }
 
-/** A snapshot that fails costs as much as one that succeeds, and mostly the next one fails too. */
+/** A failed snapshot costs as much as a successful one, and the next attempt usually fails too. */
 const retryAfterMs = 10_000;
 
-/** Which snapshot is the latest, and everything that makes, sends, receives and replaces one. */
+/** Tracks the latest snapshot, and coordinates taking, sending, receiving and replacing snapshots. */
 export class Snapshots {
   readonly snapshotter: Snapshotter;
   /** Taken or installed since the start. */
@@ -46,13 +46,13 @@ export class Snapshots {
   private readonly sender: SnapshotSender;
   private readonly receiver: SnapshotReceiver;
   private latest: StoredSnapshot | null;
-  /** Those before a snapshot that is being installed: until it is durable, one of them is what a restart finds. */
+  /** Snapshots superseded by one that is being installed. A restart needs one of them until the install is durable. */
   private replaced: StoredSnapshot[] = [];
   private readonly readers: SnapshotReaders;
-  /** Who waits for a snapshot to take the place of a damaged one; null while the latest is not known to be damaged. */
+  /** Callbacks waiting for a corrupt snapshot to be replaced; null unless the latest is known to be corrupt. */
   private renewing: (() => void)[] | null = null;
   private lastAt: number;
-  /** After a failure, none is begun by itself before this. */
+  /** After a failure, no automatic snapshot starts before this. */
   private retryAt = Number.NEGATIVE_INFINITY;
   private removing: Promise<void> = Promise.resolve();
 
@@ -113,7 +113,7 @@ export class Snapshots {
     this.compactLater(Math.min(options.compactionIntervalMs, soonMs));
   }
 
-  /** What consensus wants of snapshots after a turn. */
+  /** Executes the snapshot effects of a drain. */
   carryOut({ snapshotAnswers, snapshotsWanted, chunks }: Effects): void {
     for (const { from, response } of snapshotAnswers) this.sender.answered(from, response);
     for (const peer of snapshotsWanted) this.sender.start(peer, this.latest!);
@@ -121,7 +121,7 @@ export class Snapshots {
     this.receiver.committed(this.parts.replica.commit);
   }
 
-  /** A snapshot with everything up to `index`, in the form that `encode` gives it, however long it takes to be read. */
+  /** Streams a snapshot that covers `index`, through `encode`. The snapshot is kept for as long as it is read. */
   async *export(
     index: number,
     encode: (snapshot: SnapshotMetadata, stream: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>,
@@ -136,7 +136,7 @@ export class Snapshots {
     }
   }
 
-  /** Reads the bytes of the latest snapshot at `offset`, and gives their number; 0 at its end. */
+  /** Verifies the latest snapshot's chunk at `offset`, and returns the bytes read; 0 at its end. */
   async inspect(offset: number): Promise<number> {
     const snapshot = this.latest;
     if (snapshot === null || offset >= snapshot.metadata.size) return 0;
@@ -152,7 +152,7 @@ export class Snapshots {
     }
   }
 
-  /** The latest snapshot is damaged: another takes its place as soon as there is anything new. */
+  /** The latest snapshot is corrupt: replaces it as soon as a new entry is applied. */
   private renew(then?: () => void): void {
     const { logger } = this.parts.options;
     logger.error({ index: this.latest?.metadata.index }, 'the latest snapshot is corrupt; taking a new one');
@@ -167,7 +167,7 @@ export class Snapshots {
     for (const then of waiting) then();
   }
 
-  /** Leadership is over, and with it every transfer. */
+  /** Leadership has ended: stops all snapshot sends. */
   stopSending(): void {
     this.sender.stopAll();
   }
@@ -178,7 +178,7 @@ export class Snapshots {
     await Promise.all([this.receiver.stop(), this.snapshotter.stop(), this.removing]);
   }
 
-  /** The snapshot whose bytes are on the disk, and which `write` makes the latest. */
+  /** The stored snapshot that `write` installs, which becomes the latest. */
   installing({ install }: LogWrite): StoredSnapshot | null {
     if (install === null) return null;
     if (this.latest !== null) this.replaced.push(this.latest);
@@ -187,7 +187,7 @@ export class Snapshots {
     return this.latest;
   }
 
-  /** The write that made a received snapshot the latest is durable: the state machine gets its state. */
+  /** The write that installed a received snapshot is durable: restores the state machine from it. */
   installed({ install }: LogWrite): void {
     if (install !== null && this.latest?.metadata === install) this.parts.applier.restoreFrom(this.latest);
   }
@@ -198,7 +198,7 @@ export class Snapshots {
     this.total++;
     this.lastAt = clock.now();
     emitter.emit('snapshot.restored', { index, term });
-    // Another one may be on its way to the disk already.
+    // A newer one may already be installing.
     if (index !== this.latest?.metadata.index) return;
     driver.input(() => replica.restored());
     for (const snapshot of this.replaced) if (!this.readers.has(snapshot)) this.discard(snapshot);
@@ -206,8 +206,8 @@ export class Snapshots {
   }
 
   /**
-   * Also when nothing is applied at the moment: what is due is taken, and what is damaged is replaced. Those who need it may be
-   * the ones that nothing can be committed without.
+   * Runs periodically, so that a due or corrupt snapshot is replaced even while nothing is applied. The followers that
+   * need it may be required for any further commit.
    */
   considerAgain(applied: number): void {
     const isWanted = this.isDue || this.renewing !== null;
@@ -228,7 +228,7 @@ export class Snapshots {
     this.snapshotter.take().catch(() => {});
   }
 
-  /** Drops now and then what a snapshot had to leave for somebody who was behind. */
+  /** Periodically compacts the entries that were kept for a lagging follower. */
   private compactLater(delayMs: number): void {
     const { options, clock, driver, replica } = this.parts;
     if (options.compactionIntervalMs === 0) return;
@@ -239,7 +239,7 @@ export class Snapshots {
     }, delayMs);
   }
 
-  /** Up to where the log may go behind a snapshot at `index`. */
+  /** How far the log may be compacted with a snapshot at `index`. */
   private unwanted(index: number): number {
     const { options, clock, replica } = this.parts;
     if (options.compactionIntervalMs === 0) return 0;
@@ -263,7 +263,7 @@ export class Snapshots {
     const { metadata } = snapshot;
     const { driver, replica, clock, emitter } = this.parts;
     if (metadata.index <= (this.latest?.metadata.index ?? 0)) {
-      // Another node's has overtaken it.
+      // A newer snapshot was received meanwhile.
       if (replica.installing === null) this.discard(snapshot);
       else this.replaced.push(snapshot);
       return;

@@ -6,7 +6,7 @@ type Tuning = Pick<RaftTuning, 'snapshotThreshold' | 'snapshotMinBytes' | 'trail
 const MiB = 1024 * 1024;
 
 /**
- * Whether the log has grown enough since the last snapshot for another one to pay: in entries and in bytes, or in twice
+ * Whether the log has grown enough since the last snapshot to justify another: in both entries and bytes, or by twice
  * the bytes alone.
  */
 export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning): boolean {
@@ -24,8 +24,8 @@ export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning)
 }
 
 /**
- * Up to where the log may go once a snapshot at `index` is durable: a tail of `trailingLogs` stays, and what a live
- * follower still needs, both within `trailingBytes`.
+ * How far the log may be compacted once a snapshot at `index` is durable. It keeps `trailingLogs` entries and those
+ * that a live follower needs, both limited by `trailingBytes`.
  */
 export function compactionTarget(replica: Replica, index: number, tuning: Tuning, liveAfter: number): number {
   let target = index - tuning.trailingLogs;

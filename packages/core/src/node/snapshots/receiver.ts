@@ -8,7 +8,7 @@ import type { SnapshotStore } from '../../disk/snapshot-store.js';
 interface Staging {
   readonly snapshot: SnapshotMetadata;
   readonly key: SnapshotKey;
-  /** In which it was last offered. */
+  /** The latest term in which it was offered. */
   term: number;
   offset: number;
   crc: number;
@@ -17,9 +17,9 @@ interface Staging {
 export interface SnapshotReceiverParts {
   readonly store: SnapshotStore;
   readonly logger: Logger;
-  /** The chunk is kept, or is not the wanted one: tell the sender to go on at `offset`. */
+  /** The chunk was stored or ignored: requests the next one at `offset`. */
   onStored(from: string, snapshotIndex: number, offset: number): void;
-  /** Everything is here, and its checksum is right. */
+  /** All chunks are stored, and the checksum matches. */
   onComplete(from: string, snapshot: SnapshotMetadata): void;
   onFailure(error: unknown): void;
 }
@@ -29,16 +29,16 @@ export function receivedKey({ index, term }: SnapshotMetadata): SnapshotKey {
   return { origin: 'received', index, term };
 }
 
-/** Of a disk that is slower than the sender, or hangs, no more chunks wait: the others are sent again. */
+/** Maximum chunks queued for a slow or stalled disk. Further ones are dropped, and the sender resends them. */
 const maxWaiting = 8;
 
-/** Puts the chunks of a snapshot together on the disk. One snapshot at a time: the newest that is offered. */
+/** Assembles a snapshot's chunks on disk. One snapshot at a time: the newest that is offered. */
 export class SnapshotReceiver {
   private staging: Staging | null = null;
   private queue: Promise<void> = Promise.resolve();
   private waiting = 0;
   private stopped = false;
-  /** The last snapshot that was complete: its bytes are no longer this receiver's to touch. */
+  /** The index of the last completed snapshot, whose chunks the receiver must no longer touch. */
   private completed = 0;
 
   constructor(private readonly parts: SnapshotReceiverParts) {}
@@ -52,7 +52,7 @@ export class SnapshotReceiver {
       .finally(() => this.waiting--);
   }
 
-  /** The entries up to `commit` are here: nobody sends the rest of a snapshot of them any more. */
+  /** Discards a partial snapshot that `commit` has passed, since the rest will never be sent. */
   committed(commit: number): void {
     if (this.staging === null || this.staging.snapshot.index > commit) return;
     const { key, snapshot } = this.staging;
@@ -69,7 +69,7 @@ export class SnapshotReceiver {
 
   private async accept({ from, request }: IncomingChunk): Promise<void> {
     const { snapshot, offset, data } = request;
-    // Chunks that were sent twice still wait in the queue when the snapshot is complete.
+    // Duplicate chunks may still be queued after the snapshot is complete.
     if (this.stopped || snapshot.index <= this.completed) return;
     const { store, logger, onStored, onComplete } = this.parts;
     const staging = await this.stagingFor(snapshot, request.term);
@@ -98,8 +98,8 @@ export class SnapshotReceiver {
   }
 
   /**
-   * Null for a snapshot older than the one that is being received. A new leader may have only an older one: then nobody
-   * sends the rest of the other any more.
+   * Null for a snapshot older than the one being received, unless it comes from a new leader: that one may have only
+   * the older snapshot, and the rest of the other will never be sent.
    */
   private async stagingFor(snapshot: SnapshotMetadata, term: number): Promise<Staging | null> {
     const current = this.staging;

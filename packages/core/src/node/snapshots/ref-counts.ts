@@ -5,7 +5,7 @@ export interface SnapshotReadersParts {
   remove(snapshot: StoredSnapshot): void;
 }
 
-/** Who reads the bytes of which snapshot. Those of one that was replaced meanwhile stay until the last reader has gone. */
+/** Reference counts of snapshots. A replaced snapshot stays on disk until its last reader has finished. */
 export class SnapshotReaders {
   private readonly readers = new Map<StoredSnapshot, number>();
 

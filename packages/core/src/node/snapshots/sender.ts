@@ -9,9 +9,9 @@ import { configurationBytes } from '../../log/member-checks.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { SnapshotReaders } from './ref-counts.js';
 
-/** Chunks sent ahead of the receiver's answers. */
+/** Chunks sent ahead of the receiver's responses. */
 const chunksAhead = 4;
-/** How often a silent receiver is asked again before the transfer is given up. */
+/** Attempts without a response before the send is abandoned. */
 const maxAttempts = 5;
 
 /** The rest of a chunk's header: numbers, and the ids of removed members. */
@@ -21,18 +21,20 @@ interface Transfer {
   readonly peer: string;
   readonly snapshot: StoredSnapshot;
   readonly term: number;
-  /** What the receiver has said it has, and what was sent. */
+  /** The bytes acknowledged by the receiver, and the bytes sent. */
   acknowledged: number;
   sent: number;
   attempts: number;
-  /** Chunks that may be sent ahead: one after a silence, because those before it may be on their way over a slow link. */
+  /**
+   * Chunks that may be sent ahead. One after a timeout, because earlier chunks may still be in flight on a slow link.
+   */
   ahead: number;
-  /** How long the last answer took after the one before it, and when it came. */
+  /** The interval between the last two responses, and the time of the last. */
   answerMs: number;
   answeredAt: number;
   timer: Timer | null;
   pumping: boolean;
-  /** When what was sent is paid for, at the rate that the options allow. */
+  /** The earliest time for the next chunk under the rate limit. */
   paidAt: number;
 }
 
@@ -49,16 +51,16 @@ export interface SnapshotSenderParts {
     readonly snapshotBytesPerSecond: number;
     readonly snapshotChunkBytes: number;
   };
-  /** The transfer is over, and consensus takes it from there. */
+  /** The send was abandoned; consensus decides what follows. */
   onFailed(peer: string): void;
-  /** The snapshot cannot be read any more: the peer has to wait for another one. */
+  /** The snapshot is corrupt, and the peer must wait for a new one. */
   onDamaged(peer: string): void;
   onFailure(error: unknown): void;
 }
 
 /**
- * Streams the latest snapshot to followers, a few chunks ahead of their answers. Every answer names the offset that is
- * wanted next, so a transfer goes on where it was interrupted.
+ * Streams the latest snapshot to followers, a few chunks ahead of their responses. Each response names the next offset,
+ * so an interrupted send resumes there.
  */
 export class SnapshotSender {
   private readonly transfers = new Map<string, Transfer>();
@@ -108,7 +110,7 @@ export class SnapshotSender {
     this.pump(transfer);
   }
 
-  /** Ends the transfers of a leadership that is over. */
+  /** Ends all sends when leadership ends. */
   stopAll(): void {
     for (const peer of [...this.transfers.keys()]) this.end(peer);
   }
@@ -121,11 +123,11 @@ export class SnapshotSender {
     this.parts.readers.leave(transfer.snapshot);
   }
 
-  /** Nobody answers while nothing is sent. */
+  /** Arms the response timeout, extended by any rate-limit pause. */
   private expectAnswer(transfer: Transfer): void {
     const { clock, options } = this.parts;
     const silentMs = Math.max(0, transfer.paidAt - clock.now());
-    // A slow link needs longer for a chunk; but who was away is not to wait for long when it is back.
+    // A slow link needs longer per chunk. The allowance is capped, so that a peer that was down resumes promptly.
     const slowMs = 2 * Math.min(transfer.answerMs, 2 * options.electionTimeoutMaxMs);
     transfer.timer?.cancel();
     transfer.timer = clock.setTimer(
@@ -149,7 +151,7 @@ export class SnapshotSender {
     transfer.pumping = true;
     this.sendChunks(transfer)
       .catch((error: unknown) => {
-        // Over, its snapshot may have been removed while a chunk was being read: that is nobody's failure.
+        // After a send has ended, its snapshot may be removed during a read. That is not a failure.
         if (this.transfers.get(transfer.peer) !== transfer) return;
         if (!isDamage(error)) {
           this.parts.onFailure(error);

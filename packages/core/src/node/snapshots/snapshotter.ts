@@ -10,7 +10,7 @@ import { chunksOf } from '../../util/chunks.js';
 import type { Applier, Capture } from '../apply/applier.js';
 import { Call } from '../loop/pending-calls.js';
 
-/** Asked for too early or too late: the caller hears so, and nothing has failed. */
+/** The request came too early or too late. The caller gets the error, but no snapshot has failed. */
 const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_STOPPED']);
 
 /** A caller that waits for a snapshot. */
@@ -35,7 +35,7 @@ export interface SnapshotterParts {
   onFailed(error: RaftError): void;
 }
 
-/** Writes the state machine's state to the disk, chunk by chunk, while applies go on. One at a time. */
+/** Writes the state machine's state to disk in chunks, while entries continue to be applied. One at a time. */
 export class Snapshotter {
   private running: Promise<SnapshotResult> | null = null;
   private stopped = false;
@@ -46,7 +46,7 @@ export class Snapshotter {
     return this.running !== null;
   }
 
-  /** Takes a snapshot, or joins the one that is being taken. Nothing new gives the existing one. */
+  /** Takes a snapshot, or joins the one in progress. Returns the existing one if nothing is new. */
   take(): Promise<SnapshotResult> {
     this.running ??= this.write()
       .catch((error: unknown) => {
@@ -85,7 +85,7 @@ export class Snapshotter {
     const { size, checksum } = await this.writeChunks(key, capture);
     const newest = replica.log.snapshot;
     if (newest !== null && newest.index >= capture.index) {
-      // Another node's newer snapshot has replaced the log meanwhile, and what it knew of the time of this one.
+      // A newer received snapshot has replaced the log meanwhile, including the configuration at this index.
       await store.remove(key, size);
       return resultOf(newest, 0);
     }
@@ -94,18 +94,18 @@ export class Snapshotter {
     try {
       await store.publish(snapshot, options.syncWrites);
     } catch (error) {
-      // Where nothing was written, nothing leads to its bytes.
+      // The pointer was definitely not written, so the chunks are unreferenced.
       if (error instanceof RaftError && error.code === 'RAFT_STORAGE_UNAVAILABLE') await store.remove(key, size);
       throw error;
     }
     const durationMs = clock.now() - startedAt;
     onCompleted(snapshot, durationMs);
-    // Only now, when nobody can begin to send it any more: a transfer that has begun removes it at its end.
+    // Only now can no new send of it begin. A send in progress removes it when it ends.
     if (previous !== null && !isInUse(previous)) await store.remove(previous.key, previous.metadata.size);
     return resultOf(snapshot.metadata, durationMs);
   }
 
-  /** The configuration is the one at the snapshot's index: committed, whatever has been appended since. */
+  /** Uses the committed configuration at the snapshot's index, not a later one. */
   private metadata({ index, term, clusterTime }: Capture, size: number, checksum: number): SnapshotMetadata {
     const { configuration, index: configurationIndex } = this.parts.replica.log.configurationAt(index);
     const created = this.parts.clock.wallNow();
@@ -117,7 +117,7 @@ export class Snapshotter {
     let size = 0;
     let checksum = 0;
     try {
-      // What an attempt that failed has left.
+      // Remove the leftovers of a failed attempt.
       await store.remove(key, 0);
       for await (const chunk of chunksOf(stream, options.snapshotChunkBytes)) {
         if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
@@ -127,7 +127,7 @@ export class Snapshotter {
       }
     } catch (error) {
       close().catch(() => {});
-      // Where this fails too, the next start does it.
+      // If this fails too, the next start removes them.
       if (!this.stopped) await store.remove(key, size).catch(() => {});
       throw error;
     }

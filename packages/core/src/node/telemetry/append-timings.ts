@@ -5,10 +5,10 @@ export interface Flight {
   readonly sentAt: number;
 }
 
-/** More than any window has; the oldest of those that are never acknowledged go. */
+/** Larger than any window. Beyond this, the oldest unacknowledged appends are dropped. */
 const maxFlights = 1_024;
 
-/** Which entries were sent to whom and when, until they are acknowledged. */
+/** The send times of unacknowledged appends, by peer. */
 export class Flights {
   private readonly byPeer = new Map<string, Flight[]>();
 
@@ -18,7 +18,9 @@ export class Flights {
     else if (flights.push(flight) > maxFlights) flights.shift();
   }
 
-  /** The entries up to `index` that were not acknowledged before, as one, sent when the last of them was; null for none. */
+  /**
+   * Removes the appends up to `index` and returns them merged, with the send time of the last; null if there are none.
+   */
   acknowledged(peer: string, index: number): Flight | null {
     const flights = this.byPeer.get(peer) ?? [];
     const newest = flights.findLastIndex(({ lastIndex }) => lastIndex <= index);

@@ -12,15 +12,12 @@ class Period {
   sum = 0;
 }
 
-/**
- * Durations of the last period or two, in buckets that grow with the value: recording costs a logarithm, and the memory
- * stays the same however many there are.
- */
+/** A histogram of the last one to two periods, with logarithmic buckets and constant memory. */
 export class Histogram {
   private current = new Period();
   private previous = new Period();
 
-  /** Takes `count` values of `ms` each. */
+  /** Records `count` values of `ms` each. */
   record(ms: number, count = 1): void {
     const bucket = Math.ceil(Math.log2(Math.max(ms, smallest) / smallest) * perDoubling);
     const { current } = this;
@@ -29,19 +26,19 @@ export class Histogram {
     current.sum += ms * count;
   }
 
-  /** Begins a new period; the one before the last is forgotten. */
+  /** Starts a new period, and drops the oldest. */
   rotate(): void {
     this.previous = this.current;
     this.current = new Period();
   }
 
-  /** The mean; 0 when there is nothing. */
+  /** The mean; 0 without values. */
   get mean(): number {
     const count = this.current.count + this.previous.count;
     return count === 0 ? 0 : (this.current.sum + this.previous.sum) / count;
   }
 
-  /** The value that the share `quantile` of all does not exceed; 0 when there is nothing. */
+  /** The value at `quantile`, from 0 to 1; 0 without values. */
   percentile(quantile: number): number {
     const { current, previous } = this;
     const wanted = Math.max(1, Math.ceil((current.count + previous.count) * quantile));

@@ -6,8 +6,8 @@ interface Mark {
 const maxMarks = 256;
 
 /**
- * When a growing index passed which value: turns a lag in entries into one in time. There are few marks, the fewer the
- * further back, so that an answer is off by a small part of itself whatever its size.
+ * Records when a growing index passed each value, to convert a lag in entries into a lag in time. Older marks are
+ * sparser, which keeps the relative error small.
  */
 export class IndexTimes {
   private marks: Mark[] = [];
@@ -15,24 +15,24 @@ export class IndexTimes {
   look(index: number, now: number): void {
     const last = this.marks.at(-1)?.index ?? 0;
     if (index === last) return;
-    // It went back: a log was replaced, and nothing before that counts.
+    // The index decreased because the log was replaced, so earlier marks are invalid.
     if (index < last) this.marks = [];
     this.marks.push({ index, at: now });
     if (this.marks.length > maxMarks) this.marks.splice(this.mostExpendable(now), 1);
   }
 
-  /** For how many milliseconds there has been something after `index`; 0 while there is nothing. */
+  /** Milliseconds since the index passed `index`; 0 if it has not. */
   since(index: number, now: number): number {
     const next = this.marks.find((mark) => mark.index > index);
     return next === undefined ? 0 : Math.max(0, now - next.at);
   }
 
-  /** What the index was at a time; 0 when that was before it was watched. */
+  /** The index at `time`; 0 before the first mark. */
   at(time: number): number {
     return this.marks.findLast((mark) => mark.at <= time)?.index ?? 0;
   }
 
-  /** The mark without which the gap is smallest, measured by its age. */
+  /** The mark whose removal leaves the smallest gap relative to its age. */
   private mostExpendable(now: number): number {
     const { marks } = this;
     const gapWithout = (i: number): number => (marks[i + 1]!.at - marks[i - 1]!.at) / (1 + now - marks[i]!.at);

@@ -15,7 +15,7 @@ export interface InstrumentationParts {
   readonly options: { readonly logger: Logger; readonly logRaftDetails: boolean };
 }
 
-/** Tells the observers what the parts of a node do. While there are none, each of these is a look at a field. */
+/** Reports a node's activity to its observers. Without observers, each method costs only a field check. */
 export class Instrumentation {
   readonly traced: TracedEntries;
   private readonly flights = new Flights();
@@ -26,7 +26,7 @@ export class Instrumentation {
     this.traced = new TracedEntries({ observers, clock, log, logger: options.logger });
   }
 
-  /** What has just been sent, and handed to the storage. */
+  /** Reports the messages just sent and the write just submitted. */
   carriedOut({ messages, write }: Effects): void {
     if (write !== null) this.traced.appended(write.blocks);
     const { observers, options } = this.parts;

@@ -5,11 +5,11 @@ import type { Observers } from '../loop/observers.js';
 import { Histogram } from './histogram.js';
 import type { Handover, TracedEntries } from './traced-entries.js';
 
-/** What becomes of this node's calls of `apply`, told in batches. */
+/** Reports the outcomes of this node's calls of `apply`, in batches. */
 export class ProposalMetrics {
-  /** From the call to its result, told once for each write: by the call that waited longest. */
+  /** From the call to its result. Sampled once per write, from its slowest call. */
   readonly latency = new Histogram();
-  /** Of this turn of the event loop. */
+  /** Failures in this event-loop iteration. */
   private failures = new Map<FailedCalls['reason'], number>();
 
   constructor(
@@ -22,7 +22,7 @@ export class ProposalMetrics {
     this.observers.current?.callsAccepted?.({ commands });
   }
 
-  /** Another node has appended them: asked at `sentAt`, answered now. */
+  /** The leader has appended forwarded commands: sent at `sentAt`, acknowledged now. */
   forwarded(
     calls: readonly { readonly trace: string }[],
     { sentAt, ...handover }: Omit<Handover, 'durationMs'> & { readonly sentAt: number },

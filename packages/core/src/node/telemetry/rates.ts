@@ -1,4 +1,4 @@
-/** What has been counted up to a moment. */
+/** The counters at one time. */
 export interface Sample {
   readonly at: number;
   readonly applied: number;
@@ -8,11 +8,11 @@ export interface Sample {
 const errorWindowMs = 60_000;
 const sampleEveryMs = 1_000;
 
-/** Speeds out of counters that are looked at once a second: whoever counts does nothing but count. */
+/** Derives rates from counters sampled once a second, so that the hot path only increments. */
 export class Rates {
   private samples: Sample[];
 
-  /** `options.statsPeriodMs` is what a speed is about. */
+  /** `options.statsPeriodMs` is the window of a rate. */
   constructor(
     first: Sample,
     private readonly options: { readonly statsPeriodMs: number },
@@ -34,7 +34,7 @@ export class Rates {
     return (1_000 * (now.applied - since.applied)) / Math.max(now.at - since.at, sampleEveryMs);
   }
 
-  /** The share of the last minute's commands that failed; 0 when there were none. */
+  /** The fraction of the last minute's commands that failed; 0 if there were none. */
   errorShare(now: Sample): number {
     const since = this.since(now.at - errorWindowMs);
     return now.applied === since.applied ? 0 : (now.failed - since.failed) / (now.applied - since.applied);

@@ -3,7 +3,7 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Observers } from '../loop/observers.js';
 
-/** The same answer; whoever observes reads hears of it when it is there. */
+/** Returns `answer` itself, and reports the read to observers when it settles. */
 export function observedRead<A>(
   answer: Promise<A>,
   consistency: FinishedRead['consistency'],

@@ -3,7 +3,7 @@ import type { Emitter } from '../loop/emitter.js';
 import type { LeaderMethods } from '../loop/leader-rpc.js';
 import type { Observers } from '../loop/observers.js';
 
-/** Elections, snapshots and changes of the membership, from their beginning to their end. */
+/** Creates spans for elections, snapshots and membership changes. */
 export class Spans {
   /** There is one election and one snapshot at a time. */
   private readonly open = new Map<ObservedSpan['name'], (end: SpanEnd) => void>();
@@ -21,7 +21,7 @@ export class Spans {
     emitter.on('snapshot.failed', ({ data: { error } }) => this.end('snapshot', {}, error));
   }
 
-  /** The methods that change who takes part or who leads, each with a span of its own. */
+  /** Wraps each method that changes the membership or the leader in a span. */
   around(methods: LeaderMethods): LeaderMethods {
     const wrapped = Object.entries(methods).map(([method, run]): [string, typeof run] => [
       method,

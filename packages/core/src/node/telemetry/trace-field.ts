@@ -1,16 +1,16 @@
 import { RaftError } from '../../contracts/errors.js';
 
-/** What a caller has said about a command, to find it again on every node. */
+/** The caller's identifiers for a command, to find it on every node. */
 export interface CommandContext {
   /** W3C `traceparent`, or empty. */
   readonly trace: string;
-  /** The caller's own name for what it does, or empty. */
+  /** The caller's request id, or empty. */
   readonly requestId: string;
 }
 
 const pattern = /^[\x21-\x7e]{0,126}$/;
 
-/** Both as they travel with the command, in one field of the entry: with a space between when there is a request id. */
+/** Encodes both as the entry's trace field, separated by a space if there is a request id. */
 export function traceField({ trace = '', requestId = '' }: Partial<CommandContext> = {}): string {
   if (trace === '' && requestId === '') return '';
   if (!pattern.test(trace)) throw invalid('trace');

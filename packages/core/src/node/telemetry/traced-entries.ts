@@ -17,12 +17,12 @@ export interface TracedEntriesParts {
 type Timing = Pick<TracedStep, 'step' | 'peer' | 'durationMs'>;
 type Traced = Pick<LogEntry, 'index' | 'term' | 'trace'>;
 
-/** Commands that another node has put into its log. */
+/** Commands that were forwarded to the leader and appended. */
 export interface Handover {
   readonly leader: string;
   readonly firstIndex: number;
   readonly term: number;
-  /** From the question to the answer. */
+  /** From the request to the response. */
   readonly durationMs: number;
 }
 
@@ -34,9 +34,9 @@ const lines = {
   apply: 'command applied',
 } as const;
 
-/** Follows the commands that were given a trace or a request id. Blocks without one cost a look at a flag. */
+/** Reports the steps of commands that have a trace or a request id. Other blocks cost only a flag check. */
 export class TracedEntries {
-  /** The last entry of the newest block that has any. */
+  /** The last index of the newest traced block. */
   private newest = 0;
 
   constructor(private readonly parts: TracedEntriesParts) {}
@@ -46,7 +46,7 @@ export class TracedEntries {
     for (const block of blocks) if (block.traced) this.newest = block.lastIndex;
   }
 
-  /** The leader has taken these commands of this node's callers, at indexes that begin with `firstIndex`. */
+  /** The leader has appended these forwarded commands from `firstIndex` on. */
   forwarded(commands: readonly { readonly trace: string }[], { leader, firstIndex, term, durationMs }: Handover): void {
     const entries = commands.map(({ trace }, i) => ({ index: firstIndex + i, term, trace }));
     this.tell(entries, { step: 'forward', peer: leader, durationMs });

@@ -4,12 +4,12 @@ import type { Calls } from '../loop/pending-calls.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { type ApplyCall, unsettled } from './proposal.js';
 
-/** At consecutive indexes of one term. */
+/** Calls whose commands are at consecutive indexes of one term. */
 export interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
-  /** When the calls are given up because the leader that took them is gone; Infinity while it leads. */
+  /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
 }
 
@@ -22,17 +22,17 @@ function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
 }
 
 /**
- * Calls whose commands are in somebody's log: what is applied at their index *and* term settles them. A node that lags has
- * very many of them, and only looks at those whose turn it is.
+ * Calls whose commands a leader has appended. Each is settled by the entry applied at its index *and* term. A lagging
+ * node has very many, so only the first are examined.
  */
 export class AppendedProposals<R> {
-  /** By term, then by index: those that what is applied next concerns are always the first. */
+  /** Sorted by term, then index, so the next applied entries always concern the first batches. */
   private all: Batch<R>[] = [];
 
   constructor(
     private readonly calls: Calls,
     private readonly proposalMetrics: ProposalMetrics,
-    /** The command of this call did not happen, or nobody can tell. */
+    /** The call's command was not applied, or its outcome is unknown. */
     private readonly lose: (call: ApplyCall<R>, error: RaftError) => void,
   ) {}
 
@@ -43,17 +43,17 @@ export class AppendedProposals<R> {
   add(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
     const batch = { firstIndex, term, calls, giveUpAt: Number.POSITIVE_INFINITY };
     let at = this.all.length;
-    // Answers of a leader may have overtaken each other.
+    // The leader's responses may arrive out of order.
     while (at > 0 && isBefore(batch, this.all[at - 1]!)) at--;
     this.all.splice(at, 0, batch);
   }
 
-  /** Lets go of the batches that nobody waits for any more. */
+  /** Drops the batches whose calls have all settled. */
   sweep(): void {
     this.all = this.all.filter(({ calls }) => calls.some(({ settled }) => !settled));
   }
 
-  /** Lets go of the batches whose time has come, and returns their calls. */
+  /** Removes the batches past their `giveUpAt`, and returns their calls. */
   giveUp(now: number): readonly ApplyCall<R>[] {
     const isOver = ({ giveUpAt }: Batch<R>): boolean => giveUpAt <= now;
     const over = this.all.filter(isOver);
@@ -75,7 +75,7 @@ export class AppendedProposals<R> {
     for (; done < this.all.length; done++) {
       const batch = this.all[done]!;
       if (batch.term > term || (batch.term === term && batch.firstIndex > last)) break;
-      // Terms only grow along the log: after this term, nothing of an older one can still come.
+      // Terms never decrease along the log, so no entry of an older term can follow.
       if (batch.term < term) this.overwritten(batch, term);
       else this.settle(batch, first, results);
       if (batch.term === term && lastIndexOf(batch) > last) break;
@@ -96,20 +96,20 @@ export class AppendedProposals<R> {
     }
   }
 
-  /** Those of its calls that were not settled: entries of still older terms may have taken their places. */
+  /** Fails the batch's pending calls. Their indexes may hold entries of even older terms. */
   private overwritten({ term, calls }: Batch<R>, by: number): void {
     const error = overwritten(term, by);
     for (const call of calls) if (!call.settled) this.lose(call, error);
   }
 
-  /** A snapshot took the place of the entries up to `index`: what became of them cannot be told. */
+  /** A snapshot replaced the entries up to `index`, so their outcomes are unknown. */
   skipped(index: number): void {
     const error = unsettled(LeadershipLostError, 'a snapshot replaced the entry before its result was known');
     const rest: Batch<R>[] = [];
     for (const batch of this.all) {
       const count = Math.max(0, index + 1 - batch.firstIndex);
       for (const call of batch.calls.slice(0, count)) this.lose(call, error);
-      // Lost once, they are not to be lost again with the others.
+      // Keep only the remaining calls, so that none is reported as lost twice.
       if (count === 0) rest.push(batch);
       else if (count < batch.calls.length)
         rest.push({ ...batch, firstIndex: index + 1, calls: batch.calls.slice(count) });

@@ -8,19 +8,19 @@ import { Window } from './sequence-window.js';
 import { checkedId, type SessionCalls } from './session-proposer.js';
 
 export interface SessionOptions {
-  /** Goes on with the session of this id, or opens it: see `ClientSession.id`. Default: a new one. */
+  /** Resumes the session with this id, or opens it: see `ClientSession.id`. Default: a new session. */
   readonly id?: string;
 }
 
 /**
- * Has each command applied exactly once: it is repeated until its deadline, whoever leads meanwhile, and a repetition
- * gets the first answer. Commands may be under way at the same time; to keep their order, await each.
+ * Applies each command exactly once. A command is retried until its deadline, across leader changes, and a retry gets
+ * the first response. Commands may run concurrently; to keep their order, await each.
  *
- * It is opened by its first command. One that is silent for `sessionTtlMs` expires: `RAFT_SESSION_EXPIRED`. When another
- * `ClientSession` goes on under the same id, this one ends: `RAFT_SESSION_CONFLICT`.
+ * The first command opens the session. After `sessionTtlMs` without activity it expires: `RAFT_SESSION_EXPIRED`. If
+ * another `ClientSession` resumes the same id, this one ends: `RAFT_SESSION_CONFLICT`.
  */
 export class ClientSession<C, R> {
-  /** Unique, and good for going on in another process or through another node. */
+  /** Unique. Use it to resume the session in another process or on another node. */
   readonly id: string;
   private readonly holder: number;
   private window: Window | null = null;
@@ -41,8 +41,8 @@ export class ClientSession<C, R> {
   }
 
   /**
-   * Resolves like `RaftNode.apply`. An indeterminate error has the command's `sequence` in its details: under this number
-   * `RaftNode.apply` can ask for it again.
+   * Resolves like `RaftNode.apply`. An indeterminate error has the command's `sequence` in its details, with which
+   * `RaftNode.apply` can retry it.
    */
   async apply(command: C, options: ApplyOptions = {}): Promise<ApplyResult<R>> {
     if (this.window !== null) return this.applyIn(this.window, command, options);
@@ -75,7 +75,7 @@ export class ClientSession<C, R> {
     }
   }
 
-  /** Everybody who comes before it is open shares one opening, and waits until a deadline of their own. */
+  /** All commands issued before the session is open share one open request, each with its own deadline. */
   private opened(timeoutMs: number, options: ApplyOptions): Promise<void> {
     const { conditions, driver } = this.calls.parts.running();
     if (this.opening === null) this.refusal = null;
@@ -88,7 +88,7 @@ export class ClientSession<C, R> {
     return conditions.until(isOpen, this.late, timeoutMs, options);
   }
 
-  /** Never rejects: those who wait find out by looking, and try again while they have time. */
+  /** Never rejects. The waiters poll for the result, and retry until their deadlines. */
   private async open(): Promise<void> {
     try {
       this.window = new Window(await this.calls.open(this.id, this.holder));

@@ -10,7 +10,7 @@ export interface CommandOptions<C> {
   readonly maxCommandBytes: number;
 }
 
-/** The bytes of a command, which may still be the caller's (see `sharesMemory`). One that is too large is refused here, before any log. */
+/** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, { codec, maxCommandBytes }: CommandOptions<C>): Uint8Array {
   const data = codec.encode(command);
   if (!isBytes(data)) {
@@ -20,7 +20,7 @@ export function encodeCommand<C>(command: C, { codec, maxCommandBytes }: Command
   return data;
 }
 
-/** How large a proposed command is, without what belongs to its session. */
+/** The size of a proposed command, without its session header. */
 export function commandBytes({ data, type }: Proposal): number {
   return type === EntryType.session ? commandBytesOf(data) : data.length;
 }

@@ -21,7 +21,7 @@ export interface ForwardedProposalsParts {
   notLeader(): RaftError;
 }
 
-/** Commands of another node's callers: appended as a whole, or refused as a whole. */
+/** Handles commands forwarded by a peer. A request is appended or rejected as a whole. */
 export class ForwardedProposals {
   constructor(private readonly parts: ForwardedProposalsParts) {}
 

@@ -7,14 +7,14 @@ import type { ApplyCall } from './proposal.js';
 export interface QueueLimits {
   readonly replicationBatchSize: number;
   readonly maxBatchDelayMs: number;
-  /** Commands of more than this together are not proposed at once. */
+  /** Maximum bytes of one batch. */
   readonly maxUncommittedBytes: number;
 }
 
-/** Calls whose commands are in nobody's log: they wait for a leader, or for the write before theirs. */
+/** Calls whose commands are in no log yet. They wait for a leader, or for the previous write. */
 export class ProposalQueue<R> {
   private waiting: ApplyCall<R>[] = [];
-  /** So many at the front may go to another node; the others were not looked at yet. */
+  /** The number of calls at the front that were already checked for `mayForward`. */
   private sorted = 0;
   /** A timer ends the wait for more proposals. */
   private gathering = false;
@@ -26,7 +26,7 @@ export class ProposalQueue<R> {
     private readonly wake: () => void,
   ) {}
 
-  /** Calls that have settled by their deadline are among them until the next `sweep`. */
+  /** Includes calls that have timed out, until the next `sweep`. */
   get all(): readonly ApplyCall<R>[] {
     return this.waiting;
   }
@@ -35,19 +35,19 @@ export class ProposalQueue<R> {
     this.waiting.push(call);
   }
 
-  /** They come first again. */
+  /** Puts calls back at the front. */
   putBack(calls: readonly ApplyCall<R>[]): void {
     this.waiting = [...calls.filter((call) => !call.settled), ...this.waiting];
     this.sorted = 0;
   }
 
-  /** Lets go of what has settled. */
+  /** Drops the settled calls. */
   sweep(): void {
     this.waiting = this.waiting.filter((call) => !call.settled);
     this.sorted = 0;
   }
 
-  /** This node does not lead: refuses the calls that are meant for it alone. */
+  /** This node is not the leader: rejects the calls that may not be forwarded. */
   refuseLocal(notLeader: () => RaftError): void {
     for (; this.sorted < this.waiting.length; this.sorted++) {
       const call = this.waiting[this.sorted]!;
@@ -55,7 +55,7 @@ export class ProposalQueue<R> {
     }
   }
 
-  /** Whether more proposals are waited for, because none of those here has waited for long. */
+  /** Whether to wait for more proposals, because the oldest has waited less than `maxBatchDelayMs`. */
   gathers(now: number): boolean {
     const { maxBatchDelayMs, replicationBatchSize } = this.limits;
     if (maxBatchDelayMs === 0 || this.waiting.length >= replicationBatchSize) return false;
@@ -70,7 +70,9 @@ export class ProposalQueue<R> {
     return waitMs > 0;
   }
 
-  /** The next batch, in `term`. A node that does not lead leaves it to the leader to refuse terms that are still to come. */
+  /**
+   * Takes the next batch for `term`. A non-leader leaves it to the leader to reject commands fenced to a later term.
+   */
   take(term: number, leads: boolean): readonly ApplyCall<R>[] {
     const { waiting } = this;
     const end = this.batchEnd();

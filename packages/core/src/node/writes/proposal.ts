@@ -4,17 +4,17 @@ import { type LeadershipLostError, RaftError, TimeoutError } from '../../contrac
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 
-/** One `apply` on its way: a call and a proposal in one, so that an entry costs no object of its own. */
+/** One pending `apply`: both the call and the proposal, so that an entry needs no extra object. */
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
-  /** `normal`, or `session` for a command that is done once however often it is proposed. */
+  /** `normal`, or `session` for a command that is applied once however often it is proposed. */
   type: EntryType = EntryType.normal;
-  /** Handed to a leader: from here on the command may commit. */
+  /** Sent to a leader, so the command may commit. */
   proposed = false;
-  /** What became of an earlier proposal of it is not known: it may still commit, whatever becomes of this one. */
+  /** The outcome of an earlier attempt is unknown: it may still commit, whatever happens to this one. */
   uncertain = false;
 
   constructor(
-    /** Empty once the call has settled: lists that still have the call do not hold its bytes. */
+    /** Emptied when the call settles, so that lists that still have the call do not retain its bytes. */
     public data: Uint8Array,
     readonly trace: string,
     readonly fence: number | undefined,
@@ -39,7 +39,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     this.data = nothing;
   }
 
-  /** It may be proposed again when it was lost: that cannot do it twice, and nothing says who has to lead. */
+  /** Whether a lost proposal may be retried: a session deduplicates it, and it is not tied to one leader. */
   get repeatable(): boolean {
     return this.type === EntryType.session && this.mayForward && this.fence === undefined;
   }
@@ -56,7 +56,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
 
   override stopError(why: RaftError): RaftError {
     if (!this.proposed) return why;
-    // What has ended the node may have been this very command.
+    // This very command may have stopped the node.
     const { code, details } = why.cause instanceof RaftError ? why.cause : why;
     return new RaftError(code, `${why.message}; the command may still commit`, {
       cause: why,
@@ -68,7 +68,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
 
 const nothing = new Uint8Array(0);
 
-/** What became of a command cannot be told. */
+/** The error for a command whose outcome is unknown. */
 export function unsettled(
   kind: typeof TimeoutError | typeof LeadershipLostError,
   what: string,

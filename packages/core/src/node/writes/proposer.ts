@@ -27,11 +27,11 @@ interface Forwarded<R> {
   /** The term of that leader. */
   readonly term: number;
   readonly sentAt: number;
-  /** As in `Batch`: when an answer is no longer waited for. */
+  /** As in `Batch`: when to stop waiting for the response. */
   giveUpAt: number;
 }
 
-/** Commands in one message at most: the bound of the wire protocol. */
+/** Maximum commands per message: the limit of the wire protocol. */
 const maxForwarded = 65_536;
 
 function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
@@ -42,7 +42,7 @@ function isRepeatable<R>({ calls }: Forwarded<R>): boolean {
   return calls[0]!.repeatable;
 }
 
-/** What a command takes in a message, with the fields around it. */
+/** A command's size in a message, including its fields. */
 function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
   return data.length + trace.length + 16;
 }
@@ -50,15 +50,15 @@ function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
 export interface ProposalLimits extends QueueLimits {
   readonly maxPendingProposals: number;
   readonly maxCommandBytes: number;
-  /** Commands of more than this are forwarded in several messages. */
+  /** A larger batch is forwarded in several messages. */
   readonly maxAppendBytes: number;
   readonly heartbeatIntervalMs: number;
   readonly electionTimeoutMaxMs: number;
 }
 
 /**
- * The commands of this node's callers: queued, proposed here or forwarded to the leader, and settled by what is applied
- * at their index *and* term.
+ * Handles the commands submitted to this node: queues them, proposes them or forwards them to the leader, and settles
+ * each by the entry applied at its index *and* term.
  */
 export class Proposals<R> {
   /** Invariant: a staged command is read only while its call is in the queue, or after it was forwarded and so pinned. */
@@ -66,11 +66,11 @@ export class Proposals<R> {
   private readonly queue: ProposalQueue<R>;
   private readonly logged: AppendedProposals<R>;
   private readonly forwarded = new Map<number, Forwarded<R>>();
-  /** After a refusal, the leader is not asked again before this. */
+  /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
-  /** Calls that left the queue for a log, counted again when they seem to be too many. */
+  /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
   private underWay = 0;
-  /** When calls that have settled are next let go. */
+  /** When settled calls are next dropped. */
   private sweepAt = 0;
 
   constructor(
@@ -89,7 +89,7 @@ export class Proposals<R> {
     this.logged = new AppendedProposals(calls, proposalMetrics, (call, error) => this.lose(call, error));
   }
 
-  /** What left the queue: appended here, or handed to another node. */
+  /** The batches that left the queue: appended or forwarded. */
   private get taken(): readonly (Batch<R> | Forwarded<R>)[] {
     return [...this.logged.batches, ...this.forwarded.values()];
   }
@@ -122,7 +122,7 @@ export class Proposals<R> {
     return this.memory.admits(call.bytes) ? null : memoryIsShort;
   }
 
-  /** Whether as many commands as may be wait for a leader, or for what becomes of them. */
+  /** Whether `maxPendingProposals` is reached. */
   private get isFull(): boolean {
     const { maxPendingProposals } = this.limits;
     if (this.queue.all.length + this.underWay < maxPendingProposals) return false;
@@ -132,7 +132,7 @@ export class Proposals<R> {
     return this.queue.all.length + this.underWay >= maxPendingProposals;
   }
 
-  /** Lets go of calls that have settled by their deadline, however far their commands have come. */
+  /** Drops the calls that have timed out, at any stage. */
   private sweep(): void {
     const now = this.clock.now();
     if (now < this.sweepAt) return;
@@ -142,7 +142,7 @@ export class Proposals<R> {
     for (const [id, { calls }] of this.forwarded) if (calls.every(({ settled }) => settled)) this.forwarded.delete(id);
   }
 
-  /** Proposes or forwards what waits; while a write is in flight, the next batch gathers. */
+  /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
   feed(replica: Replica, time: Time, leaderAddress: (id: string) => string | null): void {
     if (this.queue.all.length === 0) return;
     if (replica.leadership !== null) {
@@ -158,20 +158,20 @@ export class Proposals<R> {
     });
     if (leader === null || time.now < this.holdUntil) return;
     this.forward(leader, replica.term, this.take(replica.term, false));
-    // No write of this node ends to send the next batch.
+    // A follower has no write whose completion would trigger the next batch.
     if (this.queue.all.length > 0) this.wake();
   }
 
   private take(term: number, leads: boolean): readonly ApplyCall<R>[] {
     let calls: readonly ApplyCall<R>[];
-    // Nothing follows from an empty batch, so that those behind it would wait for something else to happen.
+    // An empty batch triggers nothing, so the calls behind it would be stuck.
     do calls = this.receivable(this.queue.take(term, leads));
     while (calls.length === 0 && this.queue.all.length > 0);
     this.underWay += calls.length;
     return calls;
   }
 
-  /** A command that one member cannot receive would hold up everything behind it there. */
+  /** A command that a member cannot receive would block all later entries to it. */
   private receivable(calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
     const { limit } = this.capabilities;
     if (limit.payloadBytes >= this.limits.maxCommandBytes) return calls;
@@ -182,7 +182,7 @@ export class Proposals<R> {
     if (calls.length === 0) return;
     const outcome = replica.propose(calls, time);
     if (!outcome.accepted && outcome.reason === 'transferring') {
-      // Leadership is moving: they go to whoever has it then.
+      // Leadership is being transferred: they go to the next leader.
       this.requeue(calls);
       return;
     }
@@ -218,7 +218,7 @@ export class Proposals<R> {
       const sentAt = this.clock.now();
       const forwarded = { leader, calls: group, term, sentAt, giveUpAt: Number.POSITIVE_INFINITY };
       this.forwarded.set(id, forwarded);
-      // The question or the answer may get lost without a sign.
+      // The request or the response may be lost unnoticed.
       if (isRepeatable(forwarded)) this.giveUpLater([forwarded], this.limits.electionTimeoutMaxMs);
       const commands = group.map(({ data, trace }) => ({ data, trace, session: type === EntryType.session }));
       this.transport.send(leader, { type: 'proposeRequest', id, term: fence ?? 0, commands });
@@ -226,10 +226,7 @@ export class Proposals<R> {
     }
   }
 
-  /**
-   * The leader has taken a batch that was forwarded to it, or has refused it. `appliedIndex` and `currentTerm` are this
-   * node's.
-   */
+  /** The leader has accepted or rejected a forwarded batch. `appliedIndex` and `currentTerm` are this node's. */
   answered(
     from: string,
     { id, term, firstIndex, error }: ProposeResponse,
@@ -243,20 +240,20 @@ export class Proposals<R> {
     if (error === '') {
       this.proposalMetrics.forwarded(calls, { leader: from, firstIndex, term, sentAt });
       this.track(firstIndex, term, calls);
-      // The answer was overtaken by the entries: their results have gone by.
+      // The entries were applied before the response arrived, so their results are gone.
       if (firstIndex <= appliedIndex) this.skipped(appliedIndex);
-      // It has been replaced, and may not know.
+      // That leader has been replaced, and may not know it.
       if (term < currentTerm) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < currentTerm));
       return;
     }
     const refusal = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
     if (refusal.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, refusal, calls);
     else if (refusal.code !== 'RAFT_NOT_LEADER') this.refuse(calls, refusal);
-    // The refusal of a former leader is no reason to spare the present one.
+    // A former leader's rejection is no reason to back off from the current one.
     else this.requeue(calls, forwarded.term < currentTerm ? 0 : this.limits.heartbeatIntervalMs);
   }
 
-  /** The leader accepts only smaller commands than this node: the others of the batch are sent again. */
+  /** The leader has a lower command size limit than this node. The commands that fit are resent. */
   private limited(leader: string, refusal: RaftError, calls: readonly ApplyCall<R>[]): void {
     const maxCommandBytes = Number(refusal.details.maxCommandBytes);
     const ofMember = refusal.details.member !== undefined;
@@ -280,13 +277,16 @@ export class Proposals<R> {
     });
   }
 
-  /** The leader did not take them. One that may be in a log already is not told that nothing happened: it tries again. */
+  /**
+   * The leader rejected them. A command that an earlier attempt may have appended is retried instead of reported as not
+   * applied.
+   */
   private refuse(calls: readonly ApplyCall<R>[], refusal: RaftError): void {
     for (const call of calls) if (!call.uncertain) this.calls.reject(call, refusal);
     if (calls.some((call) => call.uncertain)) this.requeue(calls);
   }
 
-  /** What became of it cannot be told. A command of a session is proposed again, and answered then. */
+  /** The proposal was lost. A session command is proposed again; any other fails with `error`. */
   private lose(call: ApplyCall<R>, error: RaftError): void {
     if (!call.repeatable || call.settled) {
       this.calls.reject(call, error);
@@ -298,7 +298,7 @@ export class Proposals<R> {
     this.wake();
   }
 
-  /** Definitely not in any log: try again, a little later. */
+  /** This attempt definitely reached no log: retries after a pause. */
   private requeue(calls: readonly ApplyCall<R>[], pauseMs = this.limits.heartbeatIntervalMs): void {
     for (const call of calls) call.proposed = call.uncertain;
     this.queue.putBack(calls);
@@ -307,8 +307,8 @@ export class Proposals<R> {
   }
 
   /**
-   * Another leader, or none. What was appended may still commit, and a leader that stepped down still answers what it
-   * was asked: both are waited for a while. What the present leader has is waited for as long as it leads.
+   * The leader has changed or is unknown. Appended commands may still commit and a former leader still responds, so
+   * both get a grace period. Commands at the current leader are awaited for as long as it is the leader.
    */
   leaderChanged(leader: string | null, term: number): void {
     this.holdUntil = 0;
@@ -318,7 +318,7 @@ export class Proposals<R> {
     this.giveUpLater(this.taken.filter((batch) => isUntimed(batch) && !isCurrent(batch)));
   }
 
-  /** Messages to the node were lost, and what was forwarded to it may have been among them. */
+  /** Messages to the peer were lost, possibly including forwarded commands. */
   unreachable(peer: string): void {
     const asked = [...this.forwarded.values()].filter((one) => one.leader === peer);
     this.giveUpLater(asked.filter(isRepeatable), 2 * this.limits.heartbeatIntervalMs);
@@ -343,7 +343,7 @@ export class Proposals<R> {
     for (const call of lost) this.lose(call, error);
   }
 
-  /** Whether the entries from `first` to `last`, all of `term`, decide anything for a caller here. */
+  /** Whether the entries from `first` to `last`, all of `term`, affect any pending call. */
   concerns(first: number, last: number, term: number): boolean {
     for (const forwarded of this.forwarded.values()) if (forwarded.term < term) return true;
     return this.logged.concerns(first, last, term);
@@ -352,12 +352,12 @@ export class Proposals<R> {
   /** The entries from `first` on, all of `term`, are applied with these results. */
   applied(first: number, term: number, results: readonly (R | Rejection)[]): void {
     this.logged.applied(first, term, results);
-    // An older leader has said by now what it took, or says within a moment that it does not lead.
+    // An older leader has responded by now, or will shortly respond that it is not the leader.
     const asked = [...this.forwarded.values()].filter((forwarded) => forwarded.term < term);
     this.giveUpLater(asked, 2 * this.limits.heartbeatIntervalMs);
   }
 
-  /** A snapshot took the place of the entries up to `index`. */
+  /** A snapshot replaced the entries up to `index`. */
   skipped(index: number): void {
     this.logged.skipped(index);
   }

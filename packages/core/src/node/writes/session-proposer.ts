@@ -17,10 +17,10 @@ import { encodeCommand } from './commands.js';
 import { ApplyCall } from './proposal.js';
 import type { Proposals } from './proposer.js';
 
-/** How a command is known in its session. */
+/** Identifies a command within its session. */
 export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
 
-/** What the command of a session gave is on its way to the disk, where the answers to its repetitions come from. */
+/** Waits until a session command's response is persisted, since retries are served from there. */
 class WrittenCall extends Call<void> {
   override get isNear(): boolean {
     return true;
@@ -61,7 +61,7 @@ type Options<C, R> = Pick<
 
 export interface SessionCallsParts<C, R> {
   readonly options: Options<C, R>;
-  /** Throws when the node does not run. */
+  /** Throws if the node is not running. */
   running(): {
     readonly proposals: Proposals<R>;
     readonly sessions: Sessions<R>;
@@ -73,11 +73,11 @@ export interface SessionCallsParts<C, R> {
   knowsLeader(): boolean;
 }
 
-/** Puts the commands of sessions on their way, and tells the callers what came of them. */
+/** Proposes session commands, and turns their deduplication results into results or errors. */
 export class SessionCalls<C, R> {
   constructor(readonly parts: SessionCallsParts<C, R>) {}
 
-  /** By a `ClientSession`, or as its caller has numbered it. */
+  /** Applies a command through a `ClientSession`, or with the caller's own sequence number. */
   async applyWith(
     command: C,
     session: NumberingSession | SessionCommand,
@@ -88,7 +88,7 @@ export class SessionCalls<C, R> {
     }
     if (!('apply' in session)) return this.applyNumbered(command, session, options);
     const { session: _, ...others } = options;
-    // The caller has got the session from a node with the same commands and results.
+    // The session comes from a node with the same command and result types.
     return session.apply(command as never, others) as Promise<ApplyResult<R>>;
   }
 
@@ -106,12 +106,12 @@ export class SessionCalls<C, R> {
     const encoded = encodeCommand(command, this.parts.options);
     const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
     const { verdict, uncertain } = await this.propose(numbered, data, options);
-    // Only its caller knows whether a command that was numbered elsewhere was tried before.
+    // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
     const mayBeDone = uncertain || numbered.holder === 0;
     return answerOf(verdict, { ...numbered, mayBeDone }, this.parts.options.resultCodec);
   }
 
-  /** Opens a session for `holder`, or has it take over one that exists. Gives the first number that was never used. */
+  /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
   async open(id: string, holder: number): Promise<number> {
     const { verdict } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, {});
     if (verdict.type !== 'opened') throw RaftError.internal(`opening a session returned '${verdict.type}'`);
@@ -129,14 +129,14 @@ export class SessionCalls<C, R> {
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
     const { term, forward = true } = options;
-    // Only when it is needed, so that a cluster with few sessions can still go back to the release before.
+    // Only when needed, so that a cluster with few sessions can still be downgraded to the previous release.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
     const data = encodeRequest({ ...numbered, ttlMs, command, keepsEvicted });
     let call: ApplyCall<DeduplicationResult>;
     const { value: verdict } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
       call.type = EntryType.session;
-      // Entries of this type are answered with a verdict, see `Applier`.
+      // Entries of this type resolve with a `DeduplicationResult`; see `Applier`.
       runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs);
     });
     if (verdict.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
@@ -152,7 +152,7 @@ export class SessionCalls<C, R> {
       written.then(
         () => calls.resolve(call, undefined),
         (error: unknown) => {
-          // It is committed and applied: only the memory of its answer is at stake.
+          // The command is committed and applied; only its cached response is at stake.
           const { code, message } = RaftError.from(error, 'RAFT_STORAGE_FAILED');
           calls.reject(call, new RaftError(code, notKept(message), { cause: error, indeterminate: true }));
         },
@@ -172,12 +172,12 @@ function notKept(why: string): string {
   return `${why}; the command was applied nevertheless`;
 }
 
-/** What a caller that does not say so has seen the answers to. */
+/** The default of `acknowledged`. */
 function acknowledgedBefore(sequence: number): number {
   return Math.max(0, sequence - openingNumbers);
 }
 
-/** The name of a session, checked. */
+/** Validates a session id. */
 export function checkedId(id: string): string {
   if (typeof id === 'string' && idPattern.test(id)) return id;
   const message = `a session's id must be 1 to 128 printable ASCII characters without spaces, not '${id}'`;
@@ -188,7 +188,10 @@ function isNumber(value: number): boolean {
   return Number.isInteger(value) && value >= 0 && value < sequenceLimit;
 }
 
-/** The options of the command that comes `i` after the first: nobody has seen the answers to those before it yet. */
+/**
+ * The options for the command `i` places after the first. `acknowledged` stays, because the earlier responses are still
+ * pending.
+ */
 export function numbered(options: ApplyOptions | undefined, i: number): ApplyOptions | undefined {
   if (options?.session === undefined || !('sequence' in options.session)) return options;
   const { id, sequence, acknowledged = acknowledgedBefore(sequence) } = options.session;

@@ -8,8 +8,8 @@ const renewOwn = 'renew the certificate; a running node reloads it';
 const renewIssuer = 'have every node trust a new authority, then issue new certificates from it';
 
 /**
- * A certificate that ends within two weeks is `degraded`, one that has ended or not begun `unhealthy`. That holds for the
- * node's own certificate and for each of its issuers.
+ * A certificate that expires within two weeks is `degraded`; one that has expired or is not yet valid is `unhealthy`.
+ * Checks the node's own certificate and each of its issuers.
  */
 export function certificatesCheck(transport: Transport, clock: Clock): HealthProbe {
   return () => {

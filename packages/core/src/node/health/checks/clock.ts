@@ -22,7 +22,7 @@ export function clockCheck({ peers, options, others }: ClockCheckParts): HealthP
       if (Math.abs(skew.drift) > options.maxClockDrift) return drifts(id, skew.drift, options.enableLeasedReads);
       if (Math.abs(skew.wallMs) > maxSkewMs) offset ??= differs(id, skew.wallMs);
     }
-    // Only after all were compared: another's drift is worse.
+    // Only after all peers were compared, because drift is worse than an offset.
     if (offset !== undefined) return offset;
     return compared === 0 ? null : { level: 'healthy', message: `the clock agrees with ${compared} other members` };
   };

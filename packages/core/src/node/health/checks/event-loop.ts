@@ -2,7 +2,7 @@ import type { HealthProbe } from '../../../api/health.js';
 
 export interface EventLoopCheckParts {
   readonly options: { readonly heartbeatIntervalMs: number; readonly electionTimeoutMinMs: number };
-  /** How late timers fire: the 99th percentile. */
+  /** Event-loop delay p99. */
   delayMs(): number;
 }
 

@@ -7,7 +7,7 @@ export interface MemoryCheckParts {
 
 const MiB = 1024 ** 2;
 
-/** Past `maxMemoryBytes` is `degraded`: proposals were refused before, and it still grew. */
+/** Above `maxMemoryBytes` is `degraded`: memory kept growing although proposals were rejected. */
 export function memoryCheck({ memory, options }: MemoryCheckParts): HealthProbe {
   return () => {
     const { bytes } = memory;

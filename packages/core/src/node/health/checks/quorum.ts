@@ -6,7 +6,7 @@ export interface QuorumCheckParts {
   why(): string;
 }
 
-/** Without a quorum nothing is committed; with voters missing, fewer may still fail. */
+/** No quorum is `unhealthy`. Missing voters are `degraded`, because they reduce the failure tolerance. */
 export function quorumCheck({ clusterInfo, why }: QuorumCheckParts): HealthProbe {
   return () => {
     const { hasQuorum, healthyNodes, clusterSize, quorumSize, leader } = clusterInfo();

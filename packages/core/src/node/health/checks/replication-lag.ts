@@ -1,12 +1,12 @@
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import type { ClusterInfo } from '../../../api/types.js';
 
-/** Milliseconds. Load makes entries wait for a moment; only what waits for longer is a lag. */
+/** Short delays are normal under load; only longer ones count as lag. */
 const maxLagMs = 5_000;
 
 export interface ReplicationLagCheckParts {
   clusterInfo(): ClusterInfo;
-  /** For how long there has been something committed and not applied here. */
+  /** How long the oldest committed entry has been waiting to be applied here. */
   applyLagMs(): number;
 }
 

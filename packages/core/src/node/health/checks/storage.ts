@@ -6,13 +6,13 @@ import { healthCheckKey } from '../../../disk/keys.js';
 export interface StorageCheckParts {
   readonly storage: Storage;
   readonly options: { readonly syncWrites: boolean; readonly diskStallTimeoutMs: number };
-  /** For how long a write of the log has been under way; 0 when none is. */
+  /** How long the current log write has been pending; 0 if there is none. */
   writingForMs(): number;
-  /** What the disk holds is unknown after this. */
+  /** The on-disk state is unknown after this failure. */
   onFailure(error: RaftError): void;
 }
 
-/** Writes, reads and removes a record of its own, as every write of the log does it. */
+/** Writes, reads and removes a scratch record, synced like a log write. */
 export function storageCheck(parts: StorageCheckParts): HealthProbe {
   const { storage, options, onFailure } = parts;
   let count = 0;

@@ -10,7 +10,7 @@ export interface TransportCheckParts {
 
 const nextStep = 'check that they are running, and that their addresses and ports are reachable from this node';
 
-/** Members to whom messages are lost: some is `degraded`, all is `unhealthy`. */
+/** Some unreachable members are `degraded`; all are `unhealthy`. */
 export function transportCheck({ peers, clock, others }: TransportCheckParts): HealthProbe {
   return () => {
     const ids = others();
