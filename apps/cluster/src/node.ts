@@ -3,13 +3,13 @@
  *
  *     node dist/node.js CONFIG.yaml
  *
- * It logs to its standard output, a JSON object a line. SIGTERM and SIGINT stop it in order, and so does the end of the
- * process that started it: the channel between the two closes then.
+ * It logs one JSON object per line to standard output. SIGHUP reloads the configuration. SIGTERM and SIGINT stop it
+ * gracefully, and it also stops when its parent process ends.
  */
 
 import { messageOf, reportToLauncher } from '@raft/cli/launcher';
 import { boundedLogger } from '@raft/core';
-import { readHttpConfig, urlOf } from './config.js';
+import { httpConfigOf, urlOf } from './config.js';
 import { kvRoutes } from './http/kv-routes.js';
 import { HttpServer } from './http/server.js';
 import { statusRoutes } from './http/status-routes.js';
@@ -17,11 +17,11 @@ import { jsonLogger } from './log.js';
 import { makeService } from './service.js';
 import { exportTraces } from './tracing.js';
 
-/** How long a stop may take before the process ends all the same: what is acknowledged is on the disk already. */
+/** The process exits if a stop takes longer. That is safe: acknowledged writes are already on disk. */
 const stopDeadlineMs = 10_000;
 
 const [configPath] = process.argv.slice(2);
-// To a file or a pipe this writes at once, so that the last lines before a crash are there.
+// Writes to a file or a pipe are synchronous, so the last lines before a crash are kept.
 const logger = jsonLogger((line) => process.stdout.write(line));
 // A log that cannot be written loses lines, and must not end the node.
 process.stdout.on('error', () => {});
@@ -31,15 +31,15 @@ try {
   if (configPath === undefined) throw new Error('usage: node dist/node.js CONFIG.yaml');
   await run(configPath);
 } catch (error) {
-  // A stop ends a start that is under way, and the process too.
+  // A stop rejects a start in progress, and then exits by itself.
   if (!stopping) await fail(error);
 }
 
 async function run(path: string): Promise<void> {
-  const config = await readHttpConfig(path);
   const sendLastSpans = await exportTraces(process.env);
   const service = await makeService(path, logger);
   const { node, kv } = service;
+  const config = httpConfigOf(service.sections);
   const log = logger.child({ node: node.nodeId });
   const { requestTimeoutMs, maxBodyBytes, host, port } = config;
   const routes = { ...kvRoutes(kv, requestTimeoutMs), ...statusRoutes(service) };
@@ -56,9 +56,11 @@ async function run(path: string): Promise<void> {
     log.info({}, 'stopped');
     process.exit(0);
   };
+  // The node logs the outcome of a reload.
+  process.on('SIGHUP', () => void service.reload().catch(() => {}));
   process.on('SIGTERM', () => void stop('SIGTERM', true));
   process.on('SIGINT', () => void stop('SIGINT', true));
-  // The whole cluster ends then: there is nobody to hand leadership over to, and requests are answered by now.
+  // The whole cluster is stopping, so there is no node to transfer leadership to.
   const orphaned = (): void => void stop('the process that started this node has ended', false);
   process.on('disconnect', orphaned);
   if (process.send !== undefined && !process.connected) return orphaned();

@@ -1,6 +1,7 @@
-import { createNode } from '@raft/config';
+import { type ConfiguredNode, createNode } from '@raft/config';
 import type { Logger, RaftNode } from '@raft/core';
 import { type KvAnswer, KvClient, type KvCommand, type KvQuery, type KvResult, KvStateMachine } from '@raft/kv';
+import { sections } from './config.js';
 
 /** One node of the replicated map, put together as its configuration file says. */
 export interface Service {
@@ -9,9 +10,17 @@ export interface Service {
   readonly kv: KvClient;
 }
 
-export async function makeService(configPath: string, logger: Logger): Promise<Service> {
+export async function makeService(
+  configPath: string,
+  logger: Logger,
+): Promise<Service & Pick<ConfiguredNode, 'sections' | 'reload'>> {
   const machine = new KvStateMachine();
-  const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(configPath, { stateMachine: machine, logger });
+  const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(configPath, {
+    stateMachine: machine,
+    logger,
+    sections,
+    checkFiles: 'error',
+  });
   node.watchConfig();
-  return { node, machine, kv: new KvClient(node) };
+  return { node, machine, kv: new KvClient(node), sections: node.sections, reload: () => node.reload() };
 }

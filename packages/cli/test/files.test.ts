@@ -30,6 +30,24 @@ it('a configuration file is checked and shown, its secrets masked', async () => 
   expect(JSON.parse((await raft(['config', 'schema'])).out)).toHaveProperty('$schema');
 });
 
+it('validate exits with 0 for notes and 2 for warnings, and accepts the output of show', async () => {
+  const file = join(folder, 'notes.yaml');
+  const security = '{ enable_mtls: yes, cert_file: /nope/a, key_file: /nope/b, ca_file: /nope/c }';
+  writeFileSync(file, `consensus:\n  node_id: a\n  storage: { type: badger }\n  security: ${security}\n`);
+  const validate = (...flags: string[]) => raft(['config', 'validate', file, ...flags]);
+  expect(await validate()).toMatchObject({
+    code: 0,
+    notes: expect.stringContaining('"/nope/c", which does not exist'),
+  });
+  expect((await validate('--strict')).code).toBe(2);
+  expect(JSON.parse((await validate('-o', 'json')).out).data.warnings).toHaveLength(4);
+  expect(await raft(['start', '-c', file])).toMatchObject({ code: 1, notes: expect.stringContaining('/nope/b') });
+  writeFileSync(file, (await raft(['config', 'show', file])).out);
+  expect((await validate()).code).toBe(0);
+  writeFileSync(file, 'consensus: { node_id: a, storage: { sync_writes: off } }');
+  expect((await validate()).code).toBe(2);
+});
+
 it('the disk is measured', async () => {
   expect((await raft(['check', 'disk', folder])).out).toMatch(/^(PASS|FAIL): a synced write takes [\d.]+ ms/);
 });

@@ -1,5 +1,5 @@
 /**
- * Writes what is made of the declared keys: schema.json, and docs/configuration.md of the project, whose text stands in
+ * Generates schema.json and the project's docs/configuration.md from the declared keys. The manual's text is in
  * scripts/configuration.md.
  *
  *   pnpm --filter @raft/config generate
@@ -9,7 +9,7 @@ import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { configJsonSchema, configReference } from '@raft/config';
 
-/** The files, by their place relative to this one. */
+/** The generated files, by their path relative to this script. */
 export function generate() {
   const text = readFileSync(new URL('configuration.md', import.meta.url), 'utf8');
   return {

@@ -1,13 +1,16 @@
+import { isTree, valueAt } from './path.js';
 import type { ResolvedConfig } from './schema/config.js';
+import type { Layer } from './sources/layer.js';
+import { merged } from './sources/merge.js';
 
 const defaultPort = 7_000;
 
-/** This node in the list of members. */
+/** This node's entry in `peers`. */
 export function ownEntry({ node_id, peers }: ResolvedConfig) {
   return peers.find(({ id }) => id === node_id);
 }
 
-/** Where this node listens for others: as said, else where the list of members has it. */
+/** The peer port: `bind_port`, else the port in `peers`, else the default. */
 export function listeningPort(config: ResolvedConfig): number {
   return config.bind_port ?? ownEntry(config)?.port ?? defaultPort;
 }
@@ -28,4 +31,12 @@ export function withDerived(config: ResolvedConfig) {
     advanced: { ...advanced, disk_stall_timeout, loop_stall_timeout },
     security: { ...security, enable_tls: security.enable_tls || security.enable_mtls },
   };
+}
+
+/** With the Go package's metric names, the default prefix is the Go package's too. */
+export function withMetricsPrefix(given: Layer): Layer {
+  const metrics = valueAt(given.values, ['observability', 'metrics']);
+  if (!isTree(metrics) || metrics.names !== 'go' || metrics.prefix !== undefined) return given;
+  const values = { observability: { metrics: { prefix: 'forge_consensus_' } } };
+  return merged([given, { values, originOf: (path) => given.originOf(path) }]);
 }

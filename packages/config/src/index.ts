@@ -23,3 +23,4 @@ export { forOperators } from './node/operator-words.js';
 export type { ConfigProblem } from './problems.js';
 export { type ConfigGroup, type ConfigKey, configReference } from './reference.js';
 export type { Config, ResolvedConfig } from './schema/config.js';
+export type { SectionKeyType, Sections, SectionTypes } from './sources/sections.js';

@@ -5,12 +5,12 @@ import { aboutGroup, keyInfoOf } from './schema/key.js';
 /** A schema, or a part of one. */
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
-/** Any value may stand in a variable instead. */
+/** Any value may be a variable instead. */
 const variable = { $ref: '#/$defs/variable' };
 
 /** The JSON Schema (2020-12) of a configuration file, for editors and for other tools. */
 export function configJsonSchema(): JsonSchema {
-  // Nothing is required: the environment may have it.
+  // Nothing is required: the environment may supply it.
   const { $schema, required: _, ...consensus } = z.toJSONSchema(configSchema, { io: 'input', override: documented });
   return {
     $schema,
@@ -31,7 +31,7 @@ export function configJsonSchema(): JsonSchema {
   };
 }
 
-/** Gives each key and group its description, and each key its default and the choice of a variable. */
+/** Adds descriptions and defaults, and allows a variable for each key. */
 function documented({
   zodSchema,
   jsonSchema,
@@ -44,10 +44,12 @@ function documented({
   if (group !== undefined) replace(jsonSchema, { description: group, ...own, type: ['object', 'null'] });
   const key = keyInfoOf(zodSchema);
   if (key === undefined) return;
-  replace(jsonSchema, { description: key.about, ...defaultOf(key.default), anyOf: [own, variable] });
+  // The schema describes one spelling of most values; the loader accepts more.
+  const items = key.type.name === 'list of members' && { items: { anyOf: [own.items, { type: 'string' }] } };
+  replace(jsonSchema, { description: key.about, ...defaultOf(key.default), anyOf: [{ ...own, ...items }, variable] });
 }
 
-/** In place: others hold the object. */
+/** Replaces the members in place, because the parent schema refers to the object. */
 function replace(target: object, members: object): void {
   for (const name of Object.keys(target)) Reflect.deleteProperty(target, name);
   Object.assign(target, members);

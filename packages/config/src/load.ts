@@ -1,85 +1,122 @@
 import { fileURLToPath } from 'node:url';
 import { RaftError } from '@raft/core';
-import { withDerived } from './derived.js';
-import type { ConfigProblem } from './problems.js';
+import { withDerived, withMetricsPrefix } from './derived.js';
+import { type ConfigProblem, maxProblems } from './problems.js';
+import { describeFinding } from './rules/describe.js';
+import { unreadableFiles } from './rules/files.js';
+import { maskedSecrets } from './rules/masked.js';
 import { validate } from './rules/validate.js';
 import type { Config, ResolvedConfig } from './schema/config.js';
-import { environmentLayer } from './sources/environment.js';
+import { withPeerIds } from './sources/addresses.js';
+import { environmentLayer, reportNearMisses } from './sources/environment.js';
 import type { Environment } from './sources/expand.js';
-import { fileLayer, objectLayer } from './sources/file.js';
-import { type EarlyProblem, expanded, type Layer } from './sources/layer.js';
+import { fileSource, objectSource } from './sources/file.js';
+import type { Finding, Report } from './sources/layer.js';
 import { merged } from './sources/merge.js';
+import { Normalizer } from './sources/normalize.js';
+import { withSecretFiles } from './sources/secret-files.js';
+import { readSections, type Sections, type SectionTypes } from './sources/sections.js';
 
 /** A file, or a configuration in code. */
 export type ConfigSource = string | URL | Config;
 
 export interface LoadOptions {
-  /** The variables that `${NAME}` and `RAFT_…` stand for. Default: `process.env`. */
+  /** The variables for `${NAME}` and `RAFT_…`. Default: `process.env`. */
   readonly env?: Environment;
-  /** Refuse a file that is missing, as `advanced.require_config` does. Default false: the environment may say it all. */
+  /** Reject a missing file, as `advanced.require_config` does. Default false: the environment may be enough. */
   readonly requireConfig?: boolean;
+  /** The application's own sections beside `consensus:`, to be read and checked with it. Default: none. */
+  readonly sections?: SectionTypes;
+  /** Check that certificate files can be read, and report those that cannot as notes or as errors. Default: no check. */
+  readonly checkFiles?: 'note' | 'error';
 }
 
 export interface LoadedConfig {
   /** With every default filled in: durations are milliseconds, sizes bytes. */
   readonly config: ResolvedConfig;
-  /** What is allowed, and had better be otherwise. */
+  /** Settings that are valid, but inadvisable or probably not meant. */
   readonly warnings: readonly ConfigProblem[];
-  /** The files that it was read from, or would have been. */
+  /** The configuration files, including missing ones. */
   readonly files: readonly string[];
-  /** Those of `files` that there are not. */
+  /** Those of `files` that do not exist. */
   readonly missing: readonly string[];
-}
-
-interface Sources {
-  readonly layers: readonly Layer[];
-  readonly files: readonly string[];
-  /** Those of `files` that there are not. */
-  readonly missing: readonly string[];
+  /** The files that secrets were read from. */
+  readonly secretFiles?: readonly string[];
+  /** The values of `LoadOptions.sections`. */
+  readonly sections?: Sections;
 }
 
 /**
- * Reads a configuration, or several, each of which overrides those before it; the environment overrides them all. Rejects
- * with `RAFT_INVALID_CONFIG`, whose `details.problems` are all problems there are (`ConfigProblem`).
+ * Reads one configuration or several. Later ones override earlier ones, and the environment overrides all. Rejects with
+ * `RAFT_INVALID_CONFIG`, whose `details.problems` lists every `ConfigProblem`.
  */
 export async function loadConfig(
   source: ConfigSource | readonly ConfigSource[],
   options?: LoadOptions,
 ): Promise<LoadedConfig> {
-  const loaded = await readConfig(source, options);
+  const loaded = await readConfig(source, options, 'note');
   return { ...loaded, config: withDerived(loaded.config) };
 }
 
-/** The same without the defaults that follow from other keys: a node derives them again whenever one of those changes. */
+/**
+ * `loadConfig` for a node: without the derived defaults, which a node derives again after each change. `masked` is
+ * the severity of a secret that is `***`.
+ */
 export async function readConfig(
   source: ConfigSource | readonly ConfigSource[],
-  { env = process.env, requireConfig = false }: LoadOptions = {},
+  options: LoadOptions = {},
+  masked: 'note' | 'error' = 'error',
 ): Promise<LoadedConfig> {
-  const early: EarlyProblem[] = [];
-  const { layers, files, missing } = await read(isList(source) ? source : [source], env, early);
-  const { config, problems, warnings } = validate(merged([...layers, environmentLayer(env)]), early);
-  const isRequired = requireConfig || config.advanced.require_config;
-  const absent = missing.map((file) => missingFile(file, isRequired ? 'must' : 'should'));
-  // A file that is missing is also the likely reason of whatever else is.
+  const findings: Finding[] = [];
+  const { given, ...read } = await readSources(isList(source) ? source : [source], options, (one) =>
+    findings.push(one),
+  );
+  const { config, ...checked } = validate(given, findings.filter(isError));
+  for (const found of maskedSecrets(config, given)) findings.push({ ...found, severity: masked });
+  if (options.checkFiles !== undefined) {
+    for (const found of await unreadableFiles(config, given)) findings.push({ ...found, severity: options.checkFiles });
+  }
+  const isRequired = options.requireConfig || config.advanced.require_config;
+  const absent = read.missing.map((file) => missingFile(file, isRequired ? 'must' : 'should'));
+  const problems = [...findings.filter(isError).map(describeFinding), ...checked.problems];
+  // A missing file is listed with other problems, because it is their likely cause.
   if (problems.length > 0 || (isRequired && absent.length > 0)) throw invalidConfig([...absent, ...problems]);
-  return { config, warnings: [...absent, ...warnings], files, missing };
+  const doubts = findings.filter((finding) => !isError(finding)).slice(0, maxProblems);
+  return { config, warnings: [...absent, ...doubts.map(describeFinding), ...checked.warnings], ...read };
 }
 
-async function read(sources: readonly ConfigSource[], env: Environment, early: EarlyProblem[]): Promise<Sources> {
-  const report = (problem: EarlyProblem): void => void early.push(problem);
+async function readSources(
+  list: readonly ConfigSource[],
+  { env = process.env, sections = {} }: LoadOptions,
+  report: Report,
+) {
+  const names = Object.keys(sections);
   const found = await Promise.all(
-    sources.map(async (source) => {
-      if (typeof source === 'object' && !(source instanceof URL)) return { file: null, layer: objectLayer(source) };
-      const file = source instanceof URL ? fileURLToPath(source) : source;
-      return { file, layer: await fileLayer(file, report) };
+    list.map(async (one) => {
+      if (typeof one === 'object' && !(one instanceof URL))
+        return { file: null, source: objectSource(one, names, report) };
+      const file = one instanceof URL ? fileURLToPath(one) : one;
+      return { file, source: await fileSource(file, names, report) };
     }),
   );
+  const sources = found.flatMap(({ source }) => source ?? []);
+  const context = { environment: env, report, usedVariables: new Set<string>() };
+  const layers = [...sources, { kind: 'variable', layer: environmentLayer(env) } as const].map(({ layer, kind }) =>
+    new Normalizer(layer, context).normalized(kind),
+  );
+  const sectionValues = readSections(sources, sections, context);
+  reportNearMisses(env, context.usedVariables, report);
+  const given = await withSecretFiles(withMetricsPrefix(withPeerIds(merged(layers), report)), report);
   return {
-    layers: found.flatMap(({ layer }) => (layer === null ? [] : [expanded(layer, env, report)])),
+    given,
     files: found.flatMap(({ file }) => file ?? []),
-    missing: found.flatMap(({ file, layer }) => (layer === null ? (file ?? []) : [])),
+    missing: found.flatMap(({ file, source }) => (source === null ? (file ?? []) : [])),
+    secretFiles: given.files,
+    sections: sectionValues,
   };
 }
+
+const isError = ({ severity = 'error' }: Finding): boolean => severity === 'error';
 
 const isList = (source: ConfigSource | readonly ConfigSource[]): source is readonly ConfigSource[] =>
   Array.isArray(source);
@@ -89,10 +126,12 @@ export function missingFile(file: string, verb: 'must' | 'should'): ConfigProble
   return { path: '', source: file, line: null, value: null, rule: 'exist', nearest: null, message };
 }
 
-/** The error that tells all problems, file by file and line by line. */
+/** One error for all problems, sorted by file and line. */
 export function invalidConfig(found: readonly ConfigProblem[]): RaftError {
-  const problems = found.toSorted((a, b) => a.source.localeCompare(b.source) || (a.line ?? 0) - (b.line ?? 0));
-  const count = problems.length === 1 ? 'a problem' : `${problems.length} problems`;
+  const sorted = found.toSorted((a, b) => a.source.localeCompare(b.source) || (a.line ?? 0) - (b.line ?? 0));
+  const problems = sorted.slice(0, maxProblems);
+  const more = found.length > maxProblems ? 'more than ' : '';
+  const count = problems.length === 1 ? 'a problem' : `${more}${problems.length} problems`;
   const message = [`the configuration has ${count}`, ...problems.map((problem) => problem.message)].join('\n  ');
   return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems } });
 }

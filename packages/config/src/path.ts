@@ -1,7 +1,7 @@
 /** The names and list positions that lead to a value. */
 export type Path = readonly (string | number)[];
 
-/** As people write it: `peers[1].port`. */
+/** In the usual notation: `peers[1].port`. */
 export function pathText(path: Path): string {
   return path.reduce<string>((text, part) => {
     if (typeof part === 'number') return `${text}[${part}]`;
@@ -9,7 +9,10 @@ export function pathText(path: Path): string {
   }, '');
 }
 
-/** The key that a path leads to or into: a list is one value. */
+/** A key for a message. It is cut where a missing space may have joined it to its value, which may be a secret. */
+export const printableKey = (name: string): string => name.replace(/(?<=^.{64}|[:= ]).+/s, '…');
+
+/** The key that contains `path`. A list counts as one value. */
 export function keyOf(path: Path): string[] {
   const item = path.findIndex((part) => typeof part === 'number');
   return path.slice(0, item === -1 ? path.length : item).map(String);
@@ -22,11 +25,11 @@ export function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** What stands at `path`; undefined when nothing does. */
+/** The value at `path`, or undefined. */
 export function valueAt(tree: unknown, path: Path): unknown {
   return path.reduce<unknown>((value, part) => {
     const holder = typeof part === 'number' ? Array.isArray(value) : isTree(value);
-    // The part was checked to fit the value.
+    // `holder` shows that `part` can index the value.
     return holder && Object.hasOwn(value as object, part)
       ? (value as Record<string | number, unknown>)[part]
       : undefined;

@@ -1,17 +1,22 @@
-/** Something that is wrong with a configuration, or worth a second look. */
+/** An error or a warning about a configuration. */
 export interface ConfigProblem {
-  /** The key, as `raft.heartbeat_interval` or `peers[1].port`; empty where it is about the whole. */
+  /** The key, such as `raft.heartbeat_interval` or `peers[1].port`; empty if the problem concerns a whole source. */
   readonly path: string;
   /** The file, or the environment variable, that the value comes from. */
   readonly source: string;
-  /** The line in the file, from 1; null where there is none. */
+  /** The line in the file, from 1; null if there is none. */
   readonly line: number | null;
-  /** What was given, as far as it may be shown: never a secret. */
+  /** The value as written; null if it may be a secret. */
   readonly value: string | null;
-  /** What must hold. */
+  /** The rule that the value breaks. */
   readonly rule: string;
   /** The known key that was probably meant. */
   readonly nearest: string | null;
-  /** All of it in a sentence. */
+  /** The whole problem as one sentence. */
   readonly message: string;
+  /** Set on a warning that may need no action, such as a certificate that is missing on this machine only. */
+  readonly severity?: 'note';
 }
+
+/** The most problems that one error lists. */
+export const maxProblems = 100;

@@ -2,34 +2,34 @@ import { isLive } from './node/live-keys.js';
 import { rules } from './rules/validate.js';
 import { type CatalogKey, catalog } from './schema/catalog.js';
 
-/** What there is to say about a key. */
+/** The documentation of a key. */
 export interface ConfigKey {
-  /** `raft.heartbeat_interval`; of the members of a list `peers[].id`. */
+  /** Such as `raft.heartbeat_interval`, or `peers[].id` for a key of list items. */
   readonly path: string;
   /** What the key does. */
   readonly about: string;
-  /** `duration`, `size`, `number`, `ratio`, `flag`, `name`, `text`, `secret`, or a list of these. */
+  /** `duration`, `size`, `number`, `ratio`, `flag`, `name`, `text`, `path`, `secret`, or a list of these. */
   readonly type: string;
-  /** What a value must be, and how it must fit other keys. */
+  /** The limits of the value, and its rules with other keys. */
   readonly rules: readonly string[];
   readonly required: boolean;
-  /** As a file would say it; null where there is none. */
+  /** In file notation; null if there is none. */
   readonly default: string | null;
-  /** What holds when the key is not set, where it has no default of its own; null elsewhere. */
+  /** What applies when a key without a default is not set; null if nothing does. */
   readonly otherwise: string | null;
-  /** Takes effect in a running node; else after a restart. */
+  /** Whether a reload applies it; otherwise it needs a restart. */
   readonly live: boolean;
 }
 
 /** Keys that belong together. */
 export interface ConfigGroup {
-  /** `observability.metrics`; empty for the keys that stand in no group. */
+  /** Such as `observability.metrics`; empty for the top-level keys. */
   readonly path: string;
   readonly about: string;
   readonly keys: readonly ConfigKey[];
 }
 
-/** Every key there is, by group: what the documentation is made of. */
+/** Every key, by group. The manual is generated from it. */
 export function configReference(): readonly ConfigGroup[] {
   return catalog.map(({ path, about, keys }) => ({ path, about, keys: keys.map(describedKey) }));
 }

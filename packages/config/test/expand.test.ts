@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { expand } from '../src/sources/expand.js';
 
-const environment = { HOST: 'db', EMPTY: '', TRICKY: '${HOST}}' };
+const variables: Record<string, string> = { HOST: 'db', EMPTY: '', TRICKY: '${HOST}}' };
+const environment = (name: string) => variables[name];
 
 describe('variables in text', () => {
   it.each([

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fileWith } from './support/files.js';
 import { problemsOf, refusalOf } from './support/problems.js';
 
-/** What stands behind `file:line:`. */
+/** The problems of a file, without its name. */
 async function messagesOf(text: string, env = {}): Promise<string[]> {
   const file = fileWith(text);
   const { message } = await refusalOf(file, { env });
@@ -11,9 +11,9 @@ async function messagesOf(text: string, env = {}): Promise<string[]> {
 }
 
 describe('a wrong configuration', () => {
-  it('is refused with all of its problems at once, each with its line, its value, its rule and the key that was meant', async () => {
+  it('is rejected with all problems at once, each with its line, value, rule and the likely key', async () => {
     const text = `consensus:
-  bind_port: "7000"
+  bind_port: 70000
   heartbeatInterval: 5
   peers:
     - { id: node-1, address: 10.0.1.10, port: 7000 }
@@ -27,26 +27,20 @@ describe('a wrong configuration', () => {
     election_timeout_max: 1h
     snapshot_interval: fast
     trailing_logs: \${TRAIL}
-    log_cache_size: 4MB
+    log_cache_size: 4m
 `;
     expect(await messagesOf(text, { RAFT_TRANSPORT__TYPE: 'http' })).toEqual([
       '1: node_id is missing: it must be 1 to 128 letters, digits, dots, underscores or hyphens',
-      '2: bind_port is "7000", but must be a whole number, from 0 to 65535',
-      '3: heartbeatInterval is no known key; did you mean raft.heartbeat_interval?',
+      '2: bind_port is 70000, but must be a whole number, from 0 to 65535',
+      '3: heartbeatInterval is not a known key; did you mean raft.heartbeat_interval?',
       '6: peers[1].address is missing: it must be a host name or an IP address',
-      '7: peers[1].adress is no known key; did you mean peers[].address?',
-      '10: raft.hartbeat_interval is no known key; did you mean raft.heartbeat_interval?',
+      '7: peers[1].adress is not a known key; did you mean peers[].address?',
+      '10: raft.hartbeat_interval is not a known key; did you mean raft.heartbeat_interval?',
       '12: raft.election_timeout_min is 1500ms, but must be at least twice raft.heartbeat_interval (1s)',
       '14: raft.snapshot_interval is "fast", but must be a duration such as 150ms, 1s or 1h30m',
       '15: raft.trailing_logs must have the environment variable TRAIL, or a default: ${TRAIL:-default}',
-      '16: raft.log_cache_size is "4MB", but must be a number of bytes or a size such as 4MiB',
+      '16: raft.log_cache_size is "4m", but must be a number of bytes or a size such as 4MiB',
       'RAFT_TRANSPORT__TYPE: transport.type is "http", but must be one of grpc, tcp, memory',
-    ]);
-  });
-
-  it('says what a number in the place of text lacks', async () => {
-    expect(await messagesOf('consensus: { node_id: 1 }')).toEqual([
-      '1: node_id is 1, but must be 1 to 128 letters, digits, dots, underscores or hyphens: put it between quotes',
     ]);
   });
 
@@ -60,24 +54,38 @@ describe('a wrong configuration', () => {
         value: '1',
         rule: 'be a known key',
         nearest: 'raft.pre_vote',
-        message: `${file}:4: raft.pre_vot is no known key; did you mean raft.pre_vote?`,
+        message: `${file}:4: raft.pre_vot is not a known key; did you mean raft.pre_vote?`,
       },
     ]);
   });
 
   it.each([
-    ['a: 1\n\tb: 2', '2: the file must be YAML: Tabs are not allowed as indentation'],
-    ['consensus: { node_id: a', '1: the file must be YAML: Flow map'],
-    ['consensus: { node_id: a, node_id: b }', '1: the file must be YAML: Map keys must be unique'],
-    ['consensus:\n  node_id: *a', '2: the file must be YAML: an alias without an anchor'],
-    ['node_id: a', ' the file must have a part named consensus'],
-    ['', ' the file must have a part named consensus'],
-    ['consensus: 5', ' the file must have a part named consensus'],
+    ['a: 1\n\tb: 2', '2: the file has a syntax error, but must be YAML or JSON: indent with spaces, not tabs'],
+    [
+      'consensus: { node_id: a',
+      '1: the file has a syntax error, but must be YAML or JSON: check the indentation, and that every {',
+    ],
+    ['consensus: { node_id: a, node_id: b }', '1: the file has the key node_id twice (first on line 1)'],
+    ['consensus:\n  node_id: *a', '2: the file has an alias without an anchor'],
+    ['Consensus: { node_id: a }', '1: the file has no settings of a node, but must have a section named consensus'],
+    ['', ' the file is empty'],
+    ['# nothing\n---\n', ' the file is empty'],
+    ['consensus: 5', '1: the file has no settings of a node'],
+    ['node_id: a\nsecuirty: { enable_tls: true }', '2: secuirty is not a known key; did you mean security?'],
+    ['consensus: { node_id: a, raft.pre_vote: no }', 'write each part of it as a key of its own'],
+    ['consensus: { node_id: a, bind_port: $PORT }', 'write an environment variable as ${NAME}'],
+    ['consensus: { node_id: a, bind_addr: "a:1", bind_port: 2 }', 'bind_addr has the port 1, but must agree with'],
+    ['consensus: { node_id: a, raft: { snapshot_interval: 30d } }', 'must be a duration of at most 24d'],
+    ['consensus: { node_id: a, peers: [10.0.0.1:1] }', 'peers[0] has no id, but must name the node_id'],
+    ['consensus: { node_id: a, bind_port: 2, peers: [localhost:1] }', 'peers[0] has no id'],
+    ['consensus: { node_id: a, "x\\e[2J": 1 }', 'x\\u001b[2J is not a known key'],
+    ['consensus: { node_id: a, <<: 5 }', 'has a merge key (<<) without keys'],
+    ['consensus: { node_id: a }\nextensions: { consensus: { node_id: b } }', '2: the file has both consensus: and'],
     ['consensus: { node_id: a, raft: 5 }', '1: raft is 5, but must be a group of keys'],
     ['consensus: { node_id: a, cluster_id: }', '1: cluster_id is empty, but must be text'],
-    ['consensus: { node_id: a, storage: { sqlite: { path: x } } }', '1: storage.sqlite.path is no known key'],
-    ['consensus: { node_id: a, __proto__: { raft: 1 } }', '1: __proto__ is no known key'],
-  ])('%j is told: %s', async (text, expected) => {
+    ['consensus: { node_id: a, storage: { sqlite: { path: x } } }', '1: storage.sqlite.path is not a known key'],
+    ['consensus: { node_id: a, __proto__: { raft: 1 } }', '1: __proto__ is not a known key'],
+  ])('%j is reported as: %s', async (text, expected) => {
     expect(await messagesOf(text)).toEqual([expect.stringContaining(expected)]);
   });
 
@@ -85,7 +93,7 @@ describe('a wrong configuration', () => {
     const env = { RAFT_RAFT__PRE_VOTE: 'maybe', RAFT_RAFT__BEAT: '1' };
     const messages = (await problemsOf({ node_id: 'a' }, { env })).map(({ message }) => message);
     expect(messages).toEqual([
-      'RAFT_RAFT__BEAT: raft.beat is no known key',
+      'RAFT_RAFT__BEAT: raft.beat is not a known key',
       'RAFT_RAFT__PRE_VOTE: raft.pre_vote is "maybe", but must be true or false',
     ]);
   });
@@ -113,9 +121,18 @@ describe('a secret', () => {
     'security: { cluster_secret: "\\hunter2" }',
     'security: { previous_encryption_keys: [hunter2] }',
     'security: { previous_encryption_keys: hunter2 }',
+    'security: { cluster_secret:hunter2 }',
+    'security: { cluster_secret: abc,hunter2 }',
+    'security: { cluster_secret_file: hunter2 }',
+    'security:\n    cluster_secret:hunter2',
+    'security:\n    cluster_secret hunter2',
+    'security: { key_file: "-----BEGIN\\nhunter2\\n-----END" }',
+    'admin_api:\n    bind_addr: a\n      api_key=hunter2',
+    'admin_api: { tokens: [{ hunter2: admin }, hunter2, { token: admin, role: hunter2 }] }',
+    'auth: hunter2',
     'admin_api: { tokens: [{ token: hunter2, role: hunter }] }',
     'admin_api: { api_key: [hunter2], my_password: hunter2 }',
-    'discovery: { endpoints: "http://me:hunter2@host" }',
+    'discovery: { type: "http://me:hunter2@host" }',
     'storage: { path: { dsn: hunter2 } }',
   ])('in %s is in no error', async (line) => {
     const error = await refusalOf(fileWith(`consensus:\n  node_id: a\n  ${line}\n`));
@@ -166,7 +183,7 @@ describe('the keys of a configuration', () => {
     expect(problems).toEqual([expect.objectContaining({ path, rule: expect.stringContaining(rule) })]);
   });
 
-  it('leave leader_stickiness free as long as nobody counts on a lease', async () => {
+  it('allow any leader_stickiness while no lease is used', async () => {
     const { config } = await loadConfig({ node_id: 'a', election: { leader_stickiness: 0 } }, { env: {} });
     expect(config.election.leader_stickiness).toBe(0);
   });

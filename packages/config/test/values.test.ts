@@ -11,13 +11,16 @@ describe('a duration', () => {
     ['1.5s', 1_500],
     ['30m', 1_800_000],
     ['1h30m', 5_400_000],
+    ['1h 30 m', 5_400_000],
+    ['.5 Seconds', 500],
+    ['1500us', 1.5],
     ['2d', 172_800_000],
     ['1m30s500ms', 90_500],
   ])('%s is %i ms', (text, milliseconds) => {
     expect(parseDuration(text)).toBe(milliseconds);
   });
 
-  it.each(['', 's', '1', '1 s', '-1s', '30m1h', '1s1s', '1e3ms', '.5s', '1sec'])('is not %j', (text) => {
+  it.each(['', 's', '1', '.', '-1s', '30m1h', '1s1s', '1e3ms', '1,5s', '1M', '1 month'])('is not %j', (text) => {
     expect(parseDuration(text)).toBeNaN();
   });
 
@@ -31,12 +34,15 @@ describe('a size', () => {
     ['4MiB', 4_194_304],
     ['1.5 KiB', 1_536],
     ['1GiB', 2 ** 30],
+    ['4Mi', 4_194_304],
+    ['4 mb', 4_194_304],
+    ['4M', 4_000_000],
     ['100B', 100],
   ])('%s is %i bytes', (text, bytes) => {
     expect(parseSize(text)).toBe(bytes);
   });
 
-  it.each(['', '4MB', '4M', '4 Mib', '-1B', 'MiB'])('is not %j', (text) => {
+  it.each(['', '4m', '4 Mbit', '1,5MiB', '-1B', 'MiB'])('is not %j', (text) => {
     expect(parseSize(text)).toBeNaN();
   });
 
@@ -55,7 +61,7 @@ describe('a size', () => {
 describe('a secret', () => {
   const secret = new Secret('hunter2');
 
-  it('shows itself only to the one who asks for it', () => {
+  it('is shown only by reveal()', () => {
     expect(secret.reveal()).toBe('hunter2');
     const shown = [
       `${secret}`,

@@ -1,24 +1,30 @@
-import { configJsonSchema, describeConfig, loadConfig } from '@raft/config';
+import { type ConfigProblem, configJsonSchema, describeConfig, loadConfig } from '@raft/config';
 import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { unlessNoRoute } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
+import type { Io } from '../io.js';
 import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
-/** Commands for configuration files: nothing has to run. */
+function printWarnings(warnings: readonly ConfigProblem[], io: Io): void {
+  for (const { severity = 'warning', message } of warnings) io.note(`${severity}: ${message}\n`);
+}
+
+/** Commands for configuration files. Only `reload` needs a running node. */
 export function addConfigCommands(program: Command, { io, act }: Shell): void {
   const config = program.command('config').description('check and show configuration files');
   config
     .command('validate')
     .argument('<file>')
-    .description('report every problem in a configuration file')
+    .option('--strict', 'treat notes as warnings, such as a certificate that is missing on this machine')
+    .description('report every problem in a configuration file; exit code 1 for errors, 2 for warnings')
     .action(
-      act(async (file: string) => {
-        const { warnings } = await loadConfig(file, { env: io.env });
-        for (const { path, message } of warnings) io.note(`warning: ${path}: ${message}\n`);
-        io.out(`${file} is valid\n`);
-        return warnings.length === 0 ? ExitCode.healthy : ExitCode.degraded;
+      act(async (file: string, { strict = false }: { strict?: boolean }, command: Command) => {
+        const { warnings } = await loadConfig(file, { env: io.env, checkFiles: 'note' });
+        printWarnings(warnings, io);
+        Session.of(command, io).print.one('validation', { file, valid: true, warnings }, `${file} is valid`);
+        return warnings.some(({ severity }) => strict || severity !== 'note') ? ExitCode.degraded : ExitCode.healthy;
       }),
     );
   config
@@ -27,7 +33,9 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     .description('show the effective configuration (file, environment and defaults), with secrets masked')
     .action(
       act(async (file: string, _, command: Command) => {
-        const shown = describeConfig((await loadConfig(file, { env: io.env })).config);
+        const loaded = await loadConfig(file, { env: io.env });
+        printWarnings(loaded.warnings, io);
+        const shown = describeConfig(loaded.config);
         const { output } = Session.of(command, io).options;
         io.out(output === 'json' ? `${JSON.stringify(shown, null, 2)}\n` : stringify(shown));
         return ExitCode.healthy;

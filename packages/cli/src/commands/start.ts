@@ -12,11 +12,11 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
   program
     .command('start')
     .requiredOption('-c, --config <file>', 'the configuration file: see docs/configuration.md')
-    .description('run a node with a replicated map, until Ctrl-C')
+    .description('run a node with a replicated map, until Ctrl-C; SIGHUP reloads the file')
     .action(
       act(async ({ config }: { config: string }, command: Command) => {
         if (command.optsWithGlobals<Flags>().dryRun) {
-          const configured = await createStorage(config, { env: io.env });
+          const configured = await createStorage(config, { env: io.env, checkFiles: 'error' });
           await checkStoragePlace(configured);
           isDry(command, io, `start ${configured.config.node_id}`);
           return ExitCode.healthy;
@@ -25,6 +25,7 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
           stateMachine: new KvStateMachine(),
           logTo: { write: io.note },
           env: io.env,
+          checkFiles: 'error',
         });
         const reload = (): void => void node.reload().catch(() => {});
         process.on('SIGHUP', reload);
@@ -37,7 +38,7 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
           });
           await node.start();
           const ended = io.signal.aborted ? undefined : once(io.signal, 'abort');
-          // Whatever starts this process again has to see that its node is gone.
+          // A failed node ends the process, so that its supervisor restarts it.
           return await Promise.race([failed, Promise.resolve(ended).then(() => ExitCode.healthy)]);
         } finally {
           process.off('SIGHUP', reload);

@@ -1,11 +1,12 @@
 import { z } from 'zod';
-import { type GroupConfig, group, key, optionalKey, requiredKey } from '../schema/key.js';
-import { address, choice, flag, list, listeningPort, secret, text } from '../schema/value-type.js';
+import { type GroupConfig, group, key, optionalKey, requiredKey, secretFileKey } from '../schema/key.js';
+import { address, choice, flag, list, listeningPort, path, secret, text, word } from '../schema/value-type.js';
 
 const tokensMust = 'a list of tokens, each with token and role';
 
 const token = z.strictObject({
   token: requiredKey('The token, sent as `Authorization: Bearer …`.', secret()),
+  token_file: secretFileKey('token'),
   role: requiredKey(
     'The role of the token: `admin` includes `write`, which includes `read`.',
     choice(['read', 'write', 'admin']),
@@ -17,19 +18,20 @@ export const adminApi = group('The HTTP interface for operators.', {
   enabled: key('Serve the admin API.', flag(), true),
   bind_addr: key('The address to listen on.', address(), '127.0.0.1'),
   bind_port: key('The port to listen on; 0 is any free one.', listeningPort(), 8_080),
-  path_prefix: key('The prefix of every path.', text('a path such as /consensus', /^\/[^\s?#]*$/), '/consensus'),
+  path_prefix: key('The prefix of every path.', word('a path such as /consensus', /^\/[^\s?#]*$/), '/consensus'),
   advertise_url: optionalKey(
     'The advertised URL of the admin API, used by redirects and other members.',
-    text('a URL such as http://node-1.example:8080', /^https?:\/\/[^\s?#]+$/),
+    word('a URL such as http://node-1.example:8080', /^https?:\/\/[^\s?#]+$/),
     { otherwise: '`bind_addr` and `bind_port`' },
   ),
   tls: group('Serve the admin API over HTTPS.', {
-    cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', text()),
-    key_file: optionalKey('Its private key, as PEM.', text()),
-    ca_file: optionalKey('The certificate authorities trusted for client certificates, as PEM.', text()),
+    cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
+    key_file: optionalKey('Its private key, as PEM.', path()),
+    ca_file: optionalKey('The certificate authorities trusted for client certificates, as PEM.', path()),
   }),
   enable_auth: key('Require a token.', flag(), false),
   api_key: optionalKey('A token with the role `admin`.', secret(), { live: true }),
+  api_key_file: secretFileKey('api_key', { live: true }),
   tokens: key(
     'Tokens, each with its role.',
     {

@@ -1,8 +1,8 @@
 import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
-import { count, duration, text } from '../schema/value-type.js';
+import { count, duration, path } from '../schema/value-type.js';
 
 export const backup = group('Scheduled backups, written by this node.', {
-  directory: optionalKey('Where backups are written. Without it, none are.', text()),
+  directory: optionalKey('Where backups are written. Without it, none are.', path()),
   interval: key('The age of the newest backup at which the next one is written.', duration({ min: 1_000 }), 3_600_000),
   retain: key('How many backups of this node are kept.', count({ min: 1 }), 24),
 });

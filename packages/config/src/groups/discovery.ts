@@ -1,10 +1,10 @@
-import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
-import { choice, duration, flag, list, secret, text } from '../schema/value-type.js';
+import { type GroupConfig, group, key, optionalKey, secretFileKey } from '../schema/key.js';
+import { choice, duration, flag, list, path, secret, text } from '../schema/value-type.js';
 
 export const discovery = group('How nodes find each other. It never decides who is a member.', {
   type: key(
     '`static` knows only `peers`; the others query a registry for addresses.',
-    choice(['static', 'dns', 'consul', 'etcd', 'kubernetes']),
+    choice(['static', 'dns', 'consul', 'etcd', 'kubernetes'], { k8s: 'kubernetes' }),
     'static',
   ),
   endpoints: key(
@@ -34,14 +34,16 @@ export const discovery = group('How nodes find each other. It never decides who 
     true,
   ),
   token: optionalKey('For `consul`: the ACL token.', secret()),
+  token_file: secretFileKey('token'),
   datacenter: optionalKey('For `consul`: the data centre.', text(), { otherwise: "the agent's" }),
   username: optionalKey('For `etcd`: the user.', text()),
   password: optionalKey('For `etcd`: the password of `username`.', secret()),
+  password_file: secretFileKey('password'),
   label_selector: optionalKey('For `kubernetes`: only endpoint slices with these labels.', text()),
   port_name: optionalKey('For `kubernetes`: the name of the port for traffic between nodes.', text(), {
     otherwise: '`raft`, or the only port',
   }),
-  kubeconfig: optionalKey('For `kubernetes`: a kubeconfig file.', text(), {
+  kubeconfig: optionalKey('For `kubernetes`: a kubeconfig file.', path(), {
     otherwise: 'the service account of the pod',
   }),
   record_type: optionalKey(

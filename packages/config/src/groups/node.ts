@@ -1,17 +1,17 @@
 import { z } from 'zod';
 import { key, optionalKey, requiredKey } from '../schema/key.js';
-import { address, count, listeningPort, port, text } from '../schema/value-type.js';
+import { address, count, listeningPort, port, text, word } from '../schema/value-type.js';
 
-const id = text('1 to 128 letters, digits, dots, underscores or hyphens', /^[A-Za-z0-9._-]{1,128}$/);
+const id = word('1 to 128 letters, digits, dots, underscores or hyphens', /^[A-Za-z0-9._-]{1,128}$/);
 
-/** One founding member. */
+/** An initial member. */
 const peer = z.strictObject({
   id: requiredKey('The `node_id` of that node.', id),
   address: requiredKey('The host name or IP address at which the others reach it.', address()),
   port: requiredKey('The port at which the others reach it.', port()),
 });
 
-/** The keys that stand in no group. */
+/** The top-level keys. */
 export const nodeKeys = {
   node_id: requiredKey('The name of this node: unique in the cluster, and the same at every start.', id),
   cluster_id: key('The name of the cluster. Nodes of other clusters are rejected.', text(), 'default'),

@@ -1,6 +1,6 @@
 import { defaultTuning as defaults } from '@raft/core';
 import { type GroupConfig, group, key } from '../schema/key.js';
-import { choice, duration, flag, ratio, text } from '../schema/value-type.js';
+import { choice, duration, flag, ratio, text, word } from '../schema/value-type.js';
 
 const live = { live: true };
 
@@ -12,9 +12,15 @@ const metrics = group('Prometheus metrics, at `GET /metrics` of the admin API.',
     defaults.statsPeriodMs,
     live,
   ),
+  names: key(
+    "`go`: the Go package's metric names, for dashboards that were written for it.",
+    choice(['raft', 'go']),
+    'raft',
+    live,
+  ),
   prefix: key(
-    'The prefix of metric names.',
-    text('letters, digits and underscores', /^[a-zA-Z_][a-zA-Z0-9_]*$/),
+    'The prefix of metric names. With `names: go`, the default is `forge_consensus_`.',
+    word('letters, digits and underscores', /^[a-zA-Z_][a-zA-Z0-9_]*$/),
     'raft_',
     live,
   ),
@@ -33,7 +39,12 @@ const tracing = group('OpenTelemetry spans, through the SDK that the application
 });
 
 const logging = group('The log output of the node.', {
-  level: key('The minimum log level.', choice(['trace', 'debug', 'info', 'warn', 'error', 'silent']), 'info', live),
+  level: key(
+    'The minimum log level.',
+    choice(['trace', 'debug', 'info', 'warn', 'error', 'silent'], { warning: 'warn', off: 'silent', none: 'silent' }),
+    'info',
+    live,
+  ),
   enable_structured: key(
     'One JSON object per line. `false`: human-readable text. Does not affect a custom `logger`.',
     flag(),

@@ -95,7 +95,8 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
   snapshot_timeout: key('The default timeout of `snapshot`.', duration({ min: 1 }), defaults.snapshotTimeoutMs),
   session_ttl: key(
     'A client session expires after being idle for this long, in cluster time.',
-    duration({ min: 1 }),
+    // Not a timer, so it may be longer than one.
+    duration({ min: 1, max: 365 * 86_400_000 }),
     defaults.sessionTtlMs,
   ),
   replication_batch_size: key(

@@ -1,20 +1,22 @@
-import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
-import { choice, flag, list, secret, text } from '../schema/value-type.js';
+import { type GroupConfig, group, key, optionalKey, secretFileKey } from '../schema/key.js';
+import { choice, flag, list, path, secret, text } from '../schema/value-type.js';
 
-/** 32 bytes: 64 hexadecimal digits, or 43 of base64 (either alphabet) and perhaps its padding. */
+/** 32 bytes: 64 hexadecimal digits, or 43 of base64 (either alphabet) with optional padding. */
 const keyText = '[0-9a-fA-F]{64}|[A-Za-z0-9+/_-]{43}=?';
 
 const encryptionKey = () => secret('32 bytes as base64 or hex', new RegExp(`^(?:${keyText})$`));
 const previousKey = () => secret('32 bytes as base64 or hex, or none', new RegExp(`^(?:${keyText}|none)$`));
 
+const tlsVersions = { 12: 'TLSv1.2', tls12: 'TLSv1.2', 13: 'TLSv1.3', tls13: 'TLSv1.3' } as const;
+
 export const security = group('Peer authentication, and encryption in transit and at rest.', {
   enable_tls: key('Encrypt traffic between nodes.', flag(), false),
   cert_file: optionalKey(
     "This node's certificate, as PEM. Replace the file, and the node uses the new one at once.",
-    text(),
+    path(),
   ),
-  key_file: optionalKey('Its private key, as PEM.', text()),
-  ca_file: optionalKey('The trusted certificate authorities, as PEM.', text(), {
+  key_file: optionalKey('Its private key, as PEM.', path()),
+  ca_file: optionalKey('The trusted certificate authorities, as PEM.', path(), {
     otherwise: "the system's",
   }),
   enable_mtls: key(
@@ -22,20 +24,27 @@ export const security = group('Peer authentication, and encryption in transit an
     flag(),
     false,
   ),
-  min_tls_version: key('The oldest version of TLS that is accepted.', choice(['TLSv1.2', 'TLSv1.3']), 'TLSv1.2'),
+  min_tls_version: key(
+    'The oldest version of TLS that is accepted.',
+    choice(['TLSv1.2', 'TLSv1.3'], tlsVersions),
+    'TLSv1.2',
+  ),
   cipher_suites: optionalKey('OpenSSL cipher names, in order of preference.', list(text()), { otherwise: "Node's" }),
   skip_verify: key('Accept any certificate: encryption without authentication. For tests.', flag(), false),
   cluster_secret: optionalKey(
     'A shared secret with which nodes authenticate each other. It encrypts nothing. For networks without TLS.',
     secret(),
   ),
+  cluster_secret_file: secretFileKey('cluster_secret'),
   enable_encryption: key('Encrypt data at rest.', flag(), false),
   encryption_key: optionalKey('The encryption key.', encryptionKey()),
+  encryption_key_file: secretFileKey('encryption_key'),
   previous_encryption_keys: key(
     'Previous keys, to read data encrypted with them; `none` for data stored unencrypted.',
     list(previousKey()),
     [],
   ),
+  previous_encryption_keys_file: secretFileKey('previous_encryption_keys'),
 });
 
 export type SecurityConfig = GroupConfig<typeof security>;

@@ -1,12 +1,12 @@
 import { defaultTuning as defaults } from '@raft/core';
-import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
-import { choice, count, duration, flag, secret, size, text } from '../schema/value-type.js';
+import { type GroupConfig, group, key, optionalKey, secretFileKey } from '../schema/key.js';
+import { choice, count, duration, flag, path, secret, size, text } from '../schema/value-type.js';
 
 const KiB = 1_024;
 const MiB = 1_024 * KiB;
 const maxBufferBytes = 0x7fffffff;
 
-/** Names of storages elsewhere, and the kin that is used for them here. */
+/** The Go package's storage types, and the similar store that each selects here. */
 export const storageAliases = { badger: 'level', boltdb: 'lmdb', pebble: 'rocksdb' } as const;
 
 const storageTypes = ['sqlite', 'level', 'rocksdb', 'lmdb', 'postgres', 'memory'] as const;
@@ -25,7 +25,7 @@ const sqlite = group('Only for `type: sqlite`.', {
   ),
 });
 
-/** LevelDB and RocksDB are of one kind. */
+/** LevelDB and RocksDB have the same keys. */
 const mergeTree = (type: string) =>
   group(`Only for \`type: ${type}\`.`, {
     cache_size: key('Bytes of the database kept in memory.', size({ min: 64 * KiB, max: maxBufferBytes }), 16 * MiB),
@@ -45,6 +45,7 @@ const postgres = group('Only for `type: postgres`.', {
     'The connection URL: `postgres://user:password@host/database`.',
     secret('an address that begins with postgres://', /^postgres(ql)?:\/\//),
   ),
+  dsn_file: secretFileKey('dsn'),
   schema: optionalKey(
     'The schema of this node. No two nodes share one.',
     text('a name of at most 63 bytes', /^[^\0]{1,63}$/),
@@ -68,13 +69,18 @@ export const storage = group('Where the log, the votes and the snapshots of this
   type: key(
     'The store. `memory` loses all data when the process exits. `badger`, `boltdb` and `pebble` are aliases of ' +
       '`level`, `lmdb` and `rocksdb`.',
-    choice([...storageTypes, ...aliases]),
+    choice([...storageTypes, ...aliases], {
+      leveldb: 'level',
+      postgresql: 'postgres',
+      sqlite3: 'sqlite',
+      inmemory: 'memory',
+    }),
     'sqlite',
   ),
   path: key(
     'The directory of the store, on a local disk. It is created if missing, and must not be shared between nodes. `postgres` and ' +
       '`memory` need none.',
-    text(),
+    path(),
     './data/consensus',
   ),
   disk_reserve: key(

@@ -1,15 +1,15 @@
 import { isIP } from 'node:net';
 import type { Logger } from '@raft/core';
 import { describeConfig } from '../describe.js';
-import { isWildcard } from '../rules/cluster.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import { isLoopback, isWildcard } from '../values/address.js';
 import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
 import { load } from './packages.js';
 import { credentialsOf } from './tls.js';
 import { advertised } from './transport.js';
 
-/** The administrators' interface: served before the node starts, so that it can say how that goes, until after it has ended. */
+/** The admin API. It starts before the node and stops after it, so that it can report on both. */
 export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<Companion[]> {
   const {
     enabled,
@@ -52,7 +52,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
   return [tls, access, server].filter((part) => part !== null);
 }
 
-/** Where other members, and whoever they send here, reach the routes; undefined where nobody can know. */
+/** The URL at which members and redirected clients reach the admin API; undefined if it cannot be derived. */
 export function adminUrlOf(config: ResolvedConfig): string | undefined {
   const prefix = config.admin_api.path_prefix.replace(/\/$/, '');
   const server = serverUrlOf(config)?.replace(/\/$/, '');
@@ -64,12 +64,12 @@ function serverUrlOf(config: ResolvedConfig): string | undefined {
   if (advertise_url !== undefined || !enabled || bind_port === 0) return advertise_url;
   const host = isWildcard(bind_addr) ? advertised(config).advertiseAddress : bind_addr;
   const reached = config.transport.type === 'memory' ? undefined : advertised(config).advertiseAddress;
-  // To the other machines, this one's own address means themselves.
+  // A loopback URL would send other machines to themselves.
   if (host === undefined || (isLoopback(host) && reached !== undefined && !isLoopback(reached))) return undefined;
   return `${tls.cert_file === undefined ? 'http' : 'https'}://${isIP(host) === 6 ? `[${host}]` : host}:${bind_port}`;
 }
 
-/** Null when everybody may do everything. */
+/** The access control of the admin API; null without authentication. */
 async function accessOf(config: ResolvedConfig, logger: Logger) {
   if (!config.admin_api.enable_auth) return null;
   const { accessControl, tokenAuthenticator } = await load('@raft/security');
@@ -89,8 +89,4 @@ function tokensOf({ admin_api: { api_key, tokens } }: ResolvedConfig) {
       name: name ?? `token ${index + 1}`,
     })),
   };
-}
-
-function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || host.startsWith('127.');
 }

@@ -1,10 +1,7 @@
 import { isTree, type Tree, valueAt } from '../path.js';
-import { catalog } from '../schema/catalog.js';
+import { keyPaths as paths } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import { Secret } from '../values/secret.js';
-
-/** The keys of which one value is set; the members of a list belong to it. */
-const paths = catalog.flatMap(({ keys }) => keys.map(({ path }) => path)).filter((path) => !path.includes('[]'));
 
 /** The keys whose values differ between two configurations. */
 export function changedKeys(before: ResolvedConfig, after: ResolvedConfig): string[] {
@@ -25,7 +22,7 @@ function withValue(tree: Tree, [name = '', ...rest]: readonly string[], value: u
   return { ...tree, [name]: rest.length === 0 ? value : withValue(isTree(inner) ? inner : {}, rest, value) };
 }
 
-/** Text that is the same for equal values, secrets included: to be compared, never to be shown. */
+/** Text that is equal for equal values. It contains secrets: never show it. */
 function comparable(value: unknown): string | undefined {
   return JSON.stringify(value, function (this: Tree, name: string): unknown {
     const member = this[name];

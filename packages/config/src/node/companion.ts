@@ -1,7 +1,7 @@
 import type { RaftNode } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 
-/** The keys whose values are different since the last time. */
+/** The keys that a reload found changed. */
 export interface ReloadResult {
   /** In effect now. */
   readonly applied: readonly string[];
@@ -23,16 +23,16 @@ export interface AnyConfiguredNode extends RaftNode<never, unknown, never, unkno
   metrics(accept?: string): Promise<MetricsPage | undefined>;
 }
 
-/** What lives as long as a node and is not part of it: its server for operators, the certificates that it follows. */
+/** A service that shares a node's lifetime without being part of it, such as the admin API or a certificate watcher. */
 export interface Companion {
   /** Before the node starts. */
   start?(node: AnyConfiguredNode): Promise<void>;
   /** After the node has stopped, or has failed to start. Idempotent. */
   stop?(): Promise<void>;
-  /** Reads again what it follows, and gets ready for `next`. A rejection refuses the whole of it. */
+  /** Rereads its files and prepares for `next`. A rejection cancels the whole reload. */
   refresh?(next: ResolvedConfig): Promise<void>;
-  /** Rejects what `refresh` could not read or load, and changes nothing. */
+  /** Rejects if `refresh` would, and changes nothing. */
   check?(next: ResolvedConfig): Promise<void>;
-  /** Takes over what is live in a new configuration. Cannot fail. */
+  /** Applies the live keys of a new configuration. Must not throw. */
   adopt?(config: ResolvedConfig): void;
 }

@@ -12,6 +12,7 @@ import { withDerived } from '../derived.js';
 import { invalidConfig, type LoadedConfig, missingFile } from '../load.js';
 import { brokenIn, rules } from '../rules/validate.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import type { Sections } from '../sources/sections.js';
 import { changedKeys, withValuesOf } from './changes.js';
 import type { Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
@@ -19,7 +20,7 @@ import { isLive } from './live-keys.js';
 import type { Observation } from './observation.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
 
-/** What a configuration made of a node. */
+/** The parts that `createNode` builds from a configuration. */
 export interface Composition<C, R, Q, A> {
   readonly options: RaftNodeOptions<C, R, Q, A> & { readonly logger: Logger };
   readonly companions: readonly Companion[];
@@ -31,27 +32,32 @@ export interface Composition<C, R, Q, A> {
 
 /** A node that knows its configuration. */
 export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends RaftNode<C, R, Q, A> {
-  /** The files that the configuration was read from, or would have been. */
+  /** The configuration files, including missing ones. */
   readonly configFiles: readonly string[];
+  /** The values of the option `sections`, as read when the node was created. */
+  readonly sections: Sections;
   readonly #logger: Logger;
   readonly #companions: readonly Companion[];
   readonly #observation: Observation;
   readonly #load: () => Promise<LoadedConfig>;
-  /** The files that there were not the last time. */
+  /** The files that were missing at the last load. */
   #missing: readonly string[];
-  /** What was changed on the node itself since then. */
+  readonly #secretFiles: readonly string[];
+  /** The options changed by `updateConfig` since the last load. */
   readonly #changed = new Set<keyof RaftTuning>();
   /** Without the defaults that follow from other keys. */
   #config: ResolvedConfig;
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
   #watch: FileWatch | undefined;
-  /** Settles when no reload is under way. */
+  /** Resolves when no reload is in progress. */
   #reloaded: Promise<unknown> = Promise.resolve();
 
   constructor({ options, companions, observation, loaded, load }: Composition<C, R, Q, A>) {
     super(options);
     this.configFiles = loaded.files;
+    this.sections = loaded.sections ?? {};
+    this.#secretFiles = loaded.secretFiles ?? [];
     this.#logger = options.logger;
     this.#companions = companions;
     this.#observation = observation;
@@ -60,7 +66,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.#config = loaded.config;
   }
 
-  /** What is in effect. `describeConfig` shows it. */
+  /** The effective configuration. `describeConfig` formats it for display. */
   get config(): ResolvedConfig {
     return withDerived(this.#config);
   }
@@ -82,16 +88,16 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   /**
-   * The metrics as Prometheus reads them, or as OpenMetrics when `accept`, the header of the request, asks for that;
-   * undefined without `observability.metrics`.
+   * The metrics in the Prometheus format, or as OpenMetrics if the `Accept` header asks for it. Undefined if
+   * `observability.metrics` is disabled.
    */
   metrics(accept?: string): Promise<MetricsPage | undefined> {
     return this.#observation.metrics(accept);
   }
 
   /**
-   * Reads the configuration again, and takes over every changed key that can change while the node runs; or none of them,
-   * when it rejects with `RAFT_INVALID_CONFIG`. Either is logged.
+   * Reads the configuration again, and applies every changed live key. If it rejects with `RAFT_INVALID_CONFIG`,
+   * nothing was applied. Both outcomes are logged.
    */
   reload(): Promise<ReloadResult> {
     const reload = this.#reloaded.then(() => this.#reload());
@@ -101,14 +107,14 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     return reload;
   }
 
-  /** What `reload` would do with the configuration as it is now, or why it would reject. Changes nothing. */
+  /** A dry run of `reload`: it resolves or rejects in the same way, and changes nothing. */
   async checkReload(): Promise<ReloadResult> {
     const { next, applied, restart } = await this.#readChanges();
     for (const companion of this.#companions) await companion.check?.(next);
     return { applied, restart };
   }
 
-  /** As `RaftNode.updateConfig`; `config` says it too, and the next `reload` goes back to what the files say. */
+  /** As `RaftNode.updateConfig`. The change shows in `config`, and the next `reload` reverts it. */
   override async updateConfig(partial: Partial<RaftTuning>): Promise<OptionChanges> {
     const changes = this.changeOptions(partial);
     for (const name of Object.keys(changes)) this.#changed.add(name as keyof RaftTuning);
@@ -118,17 +124,17 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   /**
-   * Reads the configuration again whenever one of its files has changed, until the node stops. `intervalMs` is the time
-   * between two looks, 1,000 by default. What is wrong with a change is logged, and what was in effect stays.
+   * Reloads whenever a configuration file or a secret's file changes, until the node stops. `intervalMs` is the polling
+   * interval, 1,000 by default. An invalid change is logged and not applied.
    */
   watchConfig({ intervalMs = 1_000 }: { readonly intervalMs?: number } = {}): void {
     this.#watch?.stop();
-    this.#watch = new FileWatch(this.configFiles, intervalMs, () => {
+    this.#watch = new FileWatch([...this.configFiles, ...this.#secretFiles], intervalMs, () => {
       this.reload().catch(() => {});
     });
   }
 
-  /** Reads the configuration, and rejects one that cannot be taken over. */
+  /** Reads the configuration, and rejects if it cannot be applied. */
   async #readChanges() {
     const { config: wanted, missing, warnings } = await this.#load();
     const gone = missing.find((file) => !this.#missing.includes(file));

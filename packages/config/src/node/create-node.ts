@@ -1,5 +1,7 @@
 import { silentLogger, toLogger } from '@raft/core';
 import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
+import { openPeerPort } from '../rules/advice.js';
+import { brokenIn } from '../rules/validate.js';
 import type { Companion } from './companion.js';
 import { ConfiguredNode } from './configured-node.js';
 import { LogThreshold, levelLogger } from './level-logger.js';
@@ -9,32 +11,40 @@ import { Observation } from './observation.js';
 import { checkPackages } from './packages.js';
 import { scheduledBackups } from './scheduled-backups.js';
 
-/** How a configuration is read, and what a node needs that no file can say. */
+/** How the configuration is read, and the parts of a node that only code can supply. */
 export interface CreateNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown>
   extends LoadOptions,
     FromCode<C, R, Q, A> {
-  /** Where the node writes what it does, without a `logger`: `process.stderr`. Default: nowhere. */
+  /** Where to write the log if there is no `logger`, such as `process.stderr`. Default: nowhere. */
   readonly logTo?: LineSink;
 }
 
 /**
- * A node as a file, the environment or an object describes it; start it with `start()`. Only the packages that the
- * configuration names are imported; a `storage`, `transport` or `discovery` in the options takes the place of the named one.
+ * Creates a node from files, the environment or an object; start it with `start()`. Only the packages that the
+ * configuration selects are imported. A `storage`, `transport` or `discovery` in the options replaces the configured
+ * one.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, which says everything that is wrong, or what to install.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG`, which lists every problem, or the packages to install.
  */
 export async function createNode<C = unknown, R = unknown, Q = unknown, A = unknown>(
   source: ConfigSource | readonly ConfigSource[],
-  { env, requireConfig, logTo, ...fromCode }: CreateNodeOptions<C, R, Q, A>,
+  { env, requireConfig, sections, checkFiles, logTo, ...fromCode }: CreateNodeOptions<C, R, Q, A>,
 ): Promise<ConfiguredNode<C, R, Q, A>> {
-  const reading = { ...(env && { env }), ...(requireConfig !== undefined && { requireConfig }) };
+  const reading = {
+    ...(env && { env }),
+    ...(requireConfig !== undefined && { requireConfig }),
+    ...(sections && { sections }),
+  };
   const load = () => readConfig(source, reading);
-  const loaded = await load();
+  // Only now: a reload does not open certificates under a changed path.
+  const loaded = await readConfig(source, { ...reading, ...(checkFiles && { checkFiles }) });
   const { config, warnings } = loaded;
   const threshold = new LogThreshold(config);
   const lines = logTo === undefined ? undefined : await lineLogger(config, logTo);
   const logger = levelLogger(toLogger(fromCode.logger ?? lines?.logger ?? silentLogger), threshold);
-  for (const { path, message } of warnings) logger.warn({ key: path }, message);
+  const originOf = () => ({ source: loaded.files.at(-1) ?? 'the configuration', line: null });
+  const exposed = fromCode.transport === undefined ? brokenIn(config, [openPeerPort], { originOf }, 'should') : [];
+  for (const { path, message } of [...warnings, ...exposed]) logger.warn({ key: path }, message);
   await checkPackages(config, fromCode);
   const observation = new Observation();
   const check: NonNullable<Companion['check']> = (next) => checkPackages(next, fromCode);

@@ -1,26 +1,26 @@
 import { existsSync } from 'node:fs';
 import { type LoggerLike, RaftError, type Storage, silentLogger } from '@raft/core';
-import { listeningPort } from '../derived.js';
-import { type ConfigSource, type LoadOptions, loadConfig } from '../load.js';
-import { isWildcard } from '../rules/cluster.js';
+import { listeningPort, withDerived } from '../derived.js';
+import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import { isWildcard } from '../values/address.js';
 import { encrypted, rejectChangedType, storageOf, storageOptions } from './storage.js';
 import { storageKind } from './storage-kind.js';
 import { advertised } from './transport.js';
 
-/** The storage of a node, closed, and the configuration that named it. */
+/** A node's storage, not yet opened, and its configuration. */
 export interface ConfiguredStorage {
   readonly storage: Storage;
   readonly config: ResolvedConfig;
   /** The file or directory of an embedded store, which may not exist yet; undefined for other stores. */
   readonly path?: string;
-  /** Where the node is reached, as far as the configuration says so. */
+  /** The node's advertised address, as far as the configuration determines it. */
   readonly reachedAt: { readonly address?: string; readonly port?: number };
 }
 
 export interface CreateStorageOptions extends LoadOptions {
   readonly logger?: LoggerLike;
-  /** Rejects where no node has kept anything yet, instead of making an empty storage. Default false. */
+  /** Reject if the storage does not exist, instead of creating an empty one. Default false. */
   readonly existing?: boolean;
 }
 
@@ -29,7 +29,7 @@ export async function createStorage(
   source: ConfigSource | readonly ConfigSource[],
   { logger = silentLogger, existing = false, ...reading }: CreateStorageOptions = {},
 ): Promise<ConfiguredStorage> {
-  const { config } = await loadConfig(source, reading);
+  const config = withDerived((await readConfig(source, reading)).config);
   if (existing) requireData(config);
   const storage = await encrypted(await storageOf(config, logger), config, logger);
   const kind = storageKind(config.storage);

@@ -23,7 +23,7 @@ const kubernetes = {
   kubeconfig: 'kubeconfig',
 } as const;
 
-/** What each registry is told when it is the one. */
+/** The options of each discovery type. */
 export function discoveryOptions(config: ResolvedConfig) {
   const { discovery } = config;
   const { endpoints, token, password, namespace = 'default', service_name } = discovery;
@@ -49,7 +49,7 @@ export function discoveryOptions(config: ResolvedConfig) {
   };
 }
 
-/** The registry that a configuration names, asked with patience; null for `static`. */
+/** The configured discovery, with retries and a circuit breaker; null for `static`. */
 export async function discoveryOf(
   config: ResolvedConfig,
   { logger, random }: { readonly logger: Logger; readonly random?: Random },

@@ -1,8 +1,8 @@
 import { unwatchFile, watchFile } from 'node:fs';
 
 /**
- * Looks at files again and again, which also finds files that are replaced, or that lie in mounted volumes. What has changed
- * is told once it has stayed the same for as long: it may still be being written.
+ * Polls files, which also works for replaced files and mounted volumes. A change is reported after one more interval
+ * without changes, because the file may still be being written.
  */
 export class FileWatch {
   #settling: NodeJS.Timeout | undefined;
@@ -12,9 +12,9 @@ export class FileWatch {
     private readonly intervalMs: number,
     private readonly onChange: () => void,
   ) {
-    // The process may end meanwhile.
+    // The watch must not keep the process alive.
     for (const file of files) watchFile(file, { interval: intervalMs, persistent: false }, this.#changed);
-    // They may have changed before the first look.
+    // The files may have changed before the first poll.
     this.#changed();
   }
 

@@ -5,7 +5,7 @@ type Level = ResolvedConfig['observability']['logging']['level'];
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'silent'] as const satisfies readonly Level[];
 
-/** The threshold that several loggers share. It changes while they are in use. */
+/** The log level that several loggers share. A reload can change it. */
 export class LogThreshold {
   private lowest: number;
 
@@ -22,11 +22,11 @@ export class LogThreshold {
   }
 }
 
-/** The details are lines of the level `debug`: who asks for them gets them. */
+/** `log_raft_details` logs at level `debug`, so it lowers the threshold to that. */
 const lowestOf = ({ observability: { logging } }: ResolvedConfig): number =>
   Math.min(levels.indexOf(logging.level), levels.indexOf(logging.log_raft_details ? 'debug' : 'silent'));
 
-/** Hands on to `logger` what is at least as important as the threshold. */
+/** Passes lines at or above the threshold to `logger`. */
 export function levelLogger(logger: Logger, threshold: LogThreshold): Logger {
   const at = (level: Exclude<Level, 'silent'>): LogMethod => {
     return (fields, message) => {

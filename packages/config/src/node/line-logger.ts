@@ -5,10 +5,10 @@ import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
 
-/** Where lines are written to: `process.stderr`, or anything else that takes text. */
+/** A destination for log lines, such as `process.stderr`. */
 export interface LineSink {
   write(line: string): unknown;
-  /** Whether lines for people may be coloured. Default: no. */
+  /** Whether human-readable lines may be coloured. Default: no. */
   hasColors?(): boolean;
 }
 
@@ -36,7 +36,7 @@ function reworded(line: string): string {
   return `${JSON.stringify(JSON.parse(line), reword)}\n`;
 }
 
-/** Writes one JSON object a line, or text for people, as the configuration says at the moment. */
+/** Writes one JSON object per line, or human-readable text, as currently configured. */
 export async function lineLogger(
   config: ResolvedConfig,
   to: LineSink,

@@ -1,6 +1,6 @@
 import { catalogKey } from '../schema/catalog.js';
 import { isHotKey, optionOf } from './tuning.js';
 
-/** Whether a running node takes over a new value of a key. */
+/** Whether a reload applies a new value of the key. */
 export const isLive = (path: string): boolean =>
   optionOf(path) === undefined ? (catalogKey(path)?.live ?? false) : isHotKey(path);

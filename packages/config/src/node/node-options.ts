@@ -10,17 +10,19 @@ import { tlsOf } from './tls.js';
 import { adjusting, transportOf } from './transport.js';
 import { tuningOf } from './tuning.js';
 
-/** What no file can say. */
+/** The options that only code can supply. */
 export type FromCode<C, R, Q, A> = Pick<
   RaftNodeOptions<C, R, Q, A>,
   'stateMachine' | 'codec' | 'resultCodec' | 'logger' | 'clock' | 'random'
 > &
   Partial<Pick<RaftNodeOptions<C, R, Q, A>, Part>> & {
-    /** With `transport.type: memory`, what the nodes of this process share. Default: one of its own. */
+    /** With `transport.type: memory`, the network that the nodes of this process share. Default: a new one. */
     readonly network?: MemoryNetwork;
   };
 
-/** Makes every part that `config` names. What has to be closed with the node is added to `companions` as soon as it is there. */
+/**
+ * Builds every configured part. Parts that need closing are added to `companions` at once, in case a later one fails.
+ */
 export async function nodeOptions<C, R, Q, A>(
   config: ResolvedConfig,
   { network, ...given }: FromCode<C, R, Q, A> & { readonly logger: Logger },
@@ -43,7 +45,7 @@ export async function nodeOptions<C, R, Q, A>(
   };
 }
 
-/** Who the node is, with whom it founds its cluster, where it is reached, and what it tells. */
+/** The node's identity, initial members, admin URL and disabled events. */
 function identityOf(config: ResolvedConfig) {
   const adminUrl = adminUrlOf(config);
   const { bootstrap_expect: bootstrapExpect } = config;

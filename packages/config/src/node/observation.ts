@@ -8,14 +8,14 @@ import { load } from './packages.js';
 type Tools = Awaited<ReturnType<typeof tools>>;
 type Observability = ResolvedConfig['observability'];
 
-/** The packages that metrics and traces are made with; only for who wants either. */
+/** Loads the optional packages for metrics and traces. */
 async function tools() {
   const [observability, opentelemetry] = await Promise.all([load('@raft/observability'), load('@opentelemetry/api')]);
   // The default export: in a bundle that is split into chunks, a CommonJS module has no others.
   return { ...observability, tracers: opentelemetry.default.trace };
 }
 
-/** The metrics and traces of a node, as its configuration wants them at the moment. */
+/** The metrics and traces of a node, as currently configured. */
 export class Observation implements Companion {
   #tools: Tools | undefined;
   #node: AnyConfiguredNode | undefined;
@@ -39,7 +39,7 @@ export class Observation implements Companion {
     if (node === undefined) return;
     const { metrics: metricsBefore, tracing: tracingBefore } = this.#wanted;
     this.#wanted = { metrics, tracing };
-    // What goes on keeps its counters.
+    // Unchanged settings keep their counters.
     if (!isDeepStrictEqual(metrics, metricsBefore)) this.#count(node, metrics);
     if (!isDeepStrictEqual(tracing, tracingBefore)) this.#trace(node, tracing);
   }
@@ -54,15 +54,16 @@ export class Observation implements Companion {
     return this.#instrumentation?.metrics(accept);
   }
 
-  /** Has `apply` send a command in the trace that it belongs to. */
+  /** Runs `apply` in the command's trace, if tracing is enabled. */
   follow<T>(options: ApplyOptions | undefined, apply: (options?: ApplyOptions) => Promise<T>): Promise<T> {
     return this.#commands === undefined ? apply(options) : this.#commands.follow(options ?? {}, apply);
   }
 
   #count(node: AnyConfiguredNode, metrics: Observability['metrics']): void {
-    const { enabled, prefix, enable_detailed_metrics: detailed } = metrics;
+    const { enabled, prefix, names, enable_detailed_metrics: detailed } = metrics;
+    const options = { prefix, detailed, goNames: names === 'go' };
     this.#instrumentation?.stop();
-    this.#instrumentation = enabled ? this.#tools?.instrument(node, { prefix, detailed }) : undefined;
+    this.#instrumentation = enabled ? this.#tools?.instrument(node, options) : undefined;
   }
 
   #trace(node: AnyConfiguredNode, { enabled, service_name, sample_rate }: Observability['tracing']): void {

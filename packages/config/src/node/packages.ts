@@ -2,14 +2,14 @@ import { RaftError } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import { storageKind } from './storage-kind.js';
 
-/** The parts that a configuration names, and a caller may bring along instead. */
+/** The parts that a caller may supply instead of the configured ones. */
 export type Part = 'storage' | 'transport' | 'discovery';
 
 interface Package {
-  /** Imports it; only when a configuration names it. */
+  /** Imports the package. */
   readonly load: () => Promise<object>;
   readonly isNamed: (config: ResolvedConfig) => boolean;
-  /** What a configuration says that names it. */
+  /** The setting that requires it, for messages. */
   readonly by: string;
 }
 
@@ -105,13 +105,13 @@ type PackageName = keyof Packages;
 
 /** The module of a package that `checkPackages` has found. */
 export function load<N extends PackageName>(name: N): ReturnType<Packages[N]['load']> {
-  // The table has each name's own module.
+  // `packages[name]` loads the module of that name.
   return packages[name].load() as ReturnType<Packages[N]['load']>;
 }
 
 /**
- * Rejects unless every package is installed that `config` names, and lists all that is missing.
- * A part that is `given` is not needed from a package.
+ * Rejects with a list of the packages that `config` requires and that are not installed. A `given` part needs no
+ * package.
  */
 export async function checkPackages(
   config: ResolvedConfig,
@@ -137,7 +137,7 @@ async function isInstalled(name: PackageName): Promise<boolean> {
     await load(name);
     return true;
   } catch (error) {
-    // Something that the package needs itself may be missing instead, which is another matter.
+    // A missing dependency of the package is a different error.
     const isMissing = error instanceof Error && 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND';
     if (isMissing && error.message.includes(`'${name}'`)) return false;
     throw error;

@@ -1,7 +1,7 @@
 /** Which option each key becomes. */
 type Names<K extends PropertyKey> = Readonly<Partial<Record<K, string>>>;
 
-/** The type of `values` under their new names. What may be missing may be missing still. */
+/** The type of `values` under their new names. Optional keys stay optional. */
 export type Renamed<V extends object, T extends Names<keyof V>> = {
   [K in keyof V as K extends keyof T ? T[K] & string : never]: Exclude<V[K], undefined>;
 };
@@ -12,6 +12,6 @@ export function renamed<V extends object, const T extends Names<keyof V>>(values
     const value: unknown = Reflect.get(values, key);
     return value === undefined ? [] : [[option, value]];
   });
-  // Each entry is one of the type's, by the table that both come from.
+  // The entries and the type come from the same table.
   return Object.fromEntries(entries) as Renamed<V, T>;
 }

@@ -16,19 +16,19 @@ const circuit = {
   circuit_breaker_timeout: 'circuitBreakerTimeoutMs',
 } as const;
 
-/** How often what has failed is tried again, and when. */
+/** The options of `retrying`. */
 export const retryOptions = ({ resilience }: ResolvedConfig) => ({
   ...renamed(resilience, retries),
   ...(!resilience.enable_retry && { maxRetries: 0 }),
 });
 
-/** When somebody who fails is left alone. */
+/** The limits of a circuit breaker. */
 export const circuitLimits = ({ resilience }: ResolvedConfig) => ({
   ...renamed(resilience, circuit),
   ...(!resilience.enable_circuit_breaker && { circuitBreakerThreshold: 0 }),
 });
 
-/** A registry whose calls are repeated when they fail, and which is left alone when it keeps failing. */
+/** Wraps a discovery with retries and a circuit breaker. */
 export async function resilient(
   discovery: Discovery,
   config: ResolvedConfig,

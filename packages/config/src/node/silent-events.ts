@@ -1,14 +1,14 @@
 import { RaftEventType } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 
-/** The first parts of the types of events that a key turns off. */
+/** The prefixes of the event types that each key turns off. */
 const families = {
   emit_leader_change: ['leader.', 'role.'],
   emit_node_events: ['node.'],
   emit_cluster_events: ['cluster.'],
 } as const;
 
-/** The events that nobody is to be told of. Whoever runs a process has to hear that its node has failed. */
+/** The disabled events. `node.failed` is never one: the process must learn that its node has failed. */
 export function silentEvents({ events }: ResolvedConfig): RaftEventType[] {
   const silent = Object.entries(families).flatMap(([key, beginnings]) =>
     events[key as keyof typeof families] ? [] : beginnings,

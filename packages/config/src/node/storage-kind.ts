@@ -6,7 +6,7 @@ type Alias = keyof typeof storageAliases;
 
 const isAlias = (type: Type): type is Alias => Object.hasOwn(storageAliases, type);
 
-/** The storage that is meant: an alias stands for its kin. */
+/** The storage type, with aliases resolved. */
 export function storageKind({ type }: ResolvedConfig['storage']): Exclude<Type, Alias> {
   return isAlias(type) ? storageAliases[type] : type;
 }

@@ -16,7 +16,7 @@ const sqlite = {
   wal_checkpoint_size: 'walCheckpointBytes',
 } as const;
 
-/** What each storage is told when it is the one. */
+/** The options of each storage type. */
 export function storageOptions({ node_id, storage }: ResolvedConfig) {
   const { path, level, rocksdb, lmdb, postgres } = storage;
   return {
@@ -26,7 +26,7 @@ export function storageOptions({ node_id, storage }: ResolvedConfig) {
     lmdb: { ...renamed(lmdb, { map_size: 'mapSizeBytes' }), path: join(path, 'raft.lmdb') },
     postgres: {
       ...renamed(postgres, { timeout: 'timeoutMs', lock_timeout: 'lockTimeoutMs' }),
-      // The rules of a configuration see to it that there is one.
+      // Validation ensures that it is set when the type is postgres.
       dsn: postgres.dsn?.reveal() ?? '',
       schema: postgres.schema ?? `raft_${node_id}`,
     },
@@ -45,10 +45,10 @@ export function rejectChangedType({ storage }: ResolvedConfig): void {
   );
 }
 
-/** The store that a configuration names. */
+/** The configured store. */
 export async function storageOf(config: ResolvedConfig, logger: LoggerLike): Promise<Storage> {
   const options = storageOptions(config);
-  // The store always can sync: with `sync_writes: false` the node still asks it to for its identity and its votes.
+  // Syncing stays enabled in the store: with `sync_writes: false` the node still syncs its identity and its votes.
   const common = { logger };
   const kind = storageKind(config.storage);
   rejectChangedType(config);
@@ -75,7 +75,7 @@ export async function storageOf(config: ResolvedConfig, logger: LoggerLike): Pro
   }
 }
 
-/** The store behind encryption, where the configuration asks for it. */
+/** Wraps the store with encryption, if that is configured. */
 export async function encrypted(storage: Storage, { security }: ResolvedConfig, logger: LoggerLike): Promise<Storage> {
   const { enable_encryption, encryption_key, previous_encryption_keys } = security;
   if (!enable_encryption || encryption_key === undefined) return storage;
@@ -84,14 +84,14 @@ export async function encrypted(storage: Storage, { security }: ResolvedConfig, 
   return encryptedStorage(storage, { key: encryption_key.reveal(), previousKeys, logger });
 }
 
-/** Gives the free space of a store back to the file system before the node uses it, where that is asked for. */
+/** With `compact_on_start`, returns the store's free space to the file system before the node starts. */
 export function compactionOf(storage: Storage, config: ResolvedConfig): Companion[] {
   if (!config.storage.compact_on_start || !isCompactable(storage)) return [];
   const start = async (): Promise<void> => {
     try {
       await storage.open();
     } catch (error) {
-      // The node finds the same when it opens the store, and has it repaired.
+      // The node gets the same error when it opens the store, and repairs it.
       if (error instanceof RaftError && error.details.lostWrites === true) return;
       throw error;
     }

@@ -9,7 +9,7 @@ interface Files {
   readonly ca_file?: string | undefined;
 }
 
-/** Credentials that follow their files for as long as a node lives. Null without files; rejects when they cannot be used. */
+/** Credentials that are reloaded when their files change. Null without files; rejects if they are unusable. */
 export async function credentialsOf(
   { cert_file: certFile, key_file: keyFile, ca_file: caFile }: Files,
   logger: Logger,
@@ -26,7 +26,7 @@ export async function credentialsOf(
   };
 }
 
-/** How the nodes of a cluster encrypt. */
+/** The TLS settings between nodes. */
 export interface NodeTls extends Companion {
   readonly options: TlsOptions;
 }

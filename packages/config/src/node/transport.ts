@@ -38,7 +38,7 @@ export function transportOptions(config: ResolvedConfig) {
     port: listeningPort(config),
     ...advertised(config),
     ...renamed(config.transport, transport),
-    // What may be on its way to a follower must find room.
+    // The queue must hold everything that may be in flight to a follower.
     maxQueueBytes: Math.max(5 * config.transport.max_message_size, 2 * config.raft.max_inflight_bytes),
     compression: renamed(config.transport, compression),
     circuitBreaker: circuitLimits(config),
@@ -46,12 +46,12 @@ export function transportOptions(config: ResolvedConfig) {
   };
 }
 
-/** Where others reach this node: as said, else as the list of members has it. */
+/** The advertised address and port: from their keys, else from this node's entry in `peers`. */
 export function advertised(config: ResolvedConfig) {
   const { bind_port, advertise_addr, advertise_port } = config;
   const self = ownEntry(config);
   const address = advertise_addr ?? self?.address;
-  // Nobody can have listed a port that is any free one.
+  // With `bind_port: 0` the port in `peers` cannot be the real one.
   const port = advertise_port ?? (bind_port === 0 ? undefined : self?.port);
   return {
     ...(address !== undefined && { advertiseAddress: address }),
@@ -61,11 +61,11 @@ export function advertised(config: ResolvedConfig) {
 
 export interface TransportParts {
   readonly tls: NodeTls | null;
-  /** What nodes with `transport.type: memory` share. */
+  /** The network that nodes with `transport.type: memory` share. */
   readonly network: MemoryNetwork | undefined;
 }
 
-/** The transport that a configuration names. */
+/** The configured transport. */
 export async function transportOf(
   config: ResolvedConfig,
   { tls, network }: TransportParts,
@@ -85,7 +85,7 @@ export async function transportOf(
   }
 }
 
-/** Has a transport that can do so take over other limits while it runs. */
+/** Applies reloaded circuit-breaker limits, if the transport supports that. */
 export function adjusting(transport: AdjustableTransport | Transport): Companion[] {
   if (!('changeCircuitBreaker' in transport)) return [];
   return [{ adopt: (next) => transport.changeCircuitBreaker(circuitLimits(next)) }];

@@ -5,7 +5,7 @@ import { renamed } from './renamed.js';
 
 type Option = keyof RaftTuning;
 
-/** The keys of each group that are options of `RaftNode`, and which. */
+/** The `RaftNode` option for each key, by group. */
 const tables = {
   raft: {
     heartbeat_interval: 'heartbeatIntervalMs',
@@ -80,7 +80,7 @@ export const optionKeys: readonly (readonly [string, string])[] = Object.entries
   Object.entries(table).map(([key, option]) => [option, `${group}.${key}`] as const),
 );
 
-/** The numbers of the engine that a configuration decides. */
+/** The tuning options of `RaftNode` for a configuration. */
 export function tuningOf({
   raft,
   election,
@@ -99,7 +99,7 @@ export function tuningOf({
     ...renamed(storage, tables.storage),
     ...renamed(advanced, tables.advanced),
     maxAppendBytes: Math.min(raft.max_append_bytes, transport.max_message_size - envelopeBytes),
-    // What is kept is a part of the memory that there is.
+    // The log cache counts towards the memory limit.
     logCacheBytes: Math.min(raft.log_cache_size, Math.floor(advanced.max_memory_usage / 4)),
     replicationBatchSize: Math.min(raft.replication_batch_size, storage.max_batch_size),
     statsPeriodMs: observability.metrics.collection_interval,
@@ -119,7 +119,7 @@ export function optionOf(path: string): Option | undefined {
   return Object.hasOwn(table, key) ? table[key] : undefined;
 }
 
-/** The configuration with the options that were changed on the node itself, where a key stands for one. */
+/** The configuration with the changes of `updateConfig`, for options that have a key. */
 export function withOptions(config: ResolvedConfig, changes: OptionChanges): ResolvedConfig {
   const groups = Object.entries(tables).map(([group, table]) => {
     const keys = Object.entries(table).flatMap(([key, option]) => {
@@ -131,7 +131,7 @@ export function withOptions(config: ResolvedConfig, changes: OptionChanges): Res
   return { ...config, ...Object.fromEntries(groups) };
 }
 
-/** Whether a key is an option that a running node takes over. */
+/** Whether a key is an option that a running node can change. */
 export function isHotKey(path: string): boolean {
   const option = optionOf(path);
   return option !== undefined && isHotOption[option];
@@ -141,7 +141,7 @@ export function isHotKey(path: string): boolean {
 export function changedTuning(before: ResolvedConfig, after: ResolvedConfig): Partial<RaftTuning> {
   const [old, next] = [tuningOf(before), tuningOf(after)];
   const options = [...new Set([...Object.keys(old), ...Object.keys(next)])] as Option[];
-  // The cache is given its share of the memory when the node is made.
+  // The cache is sized once, when the node is created.
   const isOther = (name: Option): boolean => old[name] !== next[name] && name !== 'logCacheBytes';
   return Object.fromEntries(options.filter(isOther).map((name) => [name, next[name]]));
 }

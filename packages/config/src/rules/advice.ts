@@ -1,7 +1,9 @@
 import { storageAliases } from '../groups/storage.js';
+import { isLoopback } from '../values/address.js';
+import { isMasked } from '../values/secret.js';
 import type { Rule } from './rule.js';
 
-/** What is allowed, and had better be otherwise: each completes "should …". */
+/** Settings that are valid but inadvisable. Each completes "should …". */
 export const advice: readonly Rule[] = [
   {
     key: 'raft.election_timeout_min',
@@ -25,7 +27,8 @@ export const advice: readonly Rule[] = [
   },
   ...Object.entries(storageAliases).map(([alias, type]) => ({
     key: 'storage.type',
-    must: `be ${type}, which is what ${alias} is taken for`,
+    must: `be ${type}: ${alias} is only an alias of it`,
+    severity: 'note' as const,
     holds: ({ storage }: Parameters<Rule['holds']>[0]) => storage.type !== alias,
   })),
   {
@@ -35,13 +38,14 @@ export const advice: readonly Rule[] = [
   },
   {
     key: 'security.enable_mtls',
-    must: 'be true where `security.enable_tls` is, or there be a `security.cluster_secret`: anyone can impersonate a node',
+    must: 'be true with `security.enable_tls`, unless `security.cluster_secret` is set: anyone can impersonate a node',
     holds: ({ security }) => !security.enable_tls || security.enable_mtls || security.cluster_secret !== undefined,
   },
   {
     key: 'security.cluster_secret',
     must: 'have 16 characters or more: a shorter one can be brute-forced from one recorded handshake',
-    holds: ({ security: { cluster_secret } }) => cluster_secret === undefined || cluster_secret.reveal().length >= 16,
+    holds: ({ security: { cluster_secret: secret } }) =>
+      secret === undefined || isMasked(secret) || secret.reveal().length >= 16,
   },
   {
     key: 'security.enable_tls',
@@ -60,3 +64,15 @@ export const advice: readonly Rule[] = [
       admin_api.enable_auth || (admin_api.api_key === undefined && admin_api.tokens.length === 0),
   },
 ];
+
+/** Logged when a node starts. It is not in `advice`, because the defaults break it. */
+export const openPeerPort: Rule = {
+  key: 'bind_addr',
+  must: 'be a loopback address, or set security.enable_mtls or security.cluster_secret: the peer port has no TLS and no authentication, so anyone who can reach it can read and change the data',
+  holds: ({ bind_addr, transport, security }) =>
+    isLoopback(bind_addr) ||
+    transport.type === 'memory' ||
+    security.enable_tls ||
+    security.enable_mtls ||
+    security.cluster_secret !== undefined,
+};

@@ -1,11 +1,12 @@
 import type { ResolvedConfig } from '../schema/config.js';
+import { isWildcard } from '../values/address.js';
 import type { Rule } from './rule.js';
 
 type Discovery = ResolvedConfig['discovery'];
 type OptionalKey = { [K in keyof Discovery]-?: undefined extends Discovery[K] ? K : never }[keyof Discovery];
-type OwnKey = Exclude<OptionalKey, 'namespace'>;
+type OwnKey = Exclude<OptionalKey, 'namespace' | `${string}_file`>;
 
-/** The keys of `discovery` that not every type knows. */
+/** The keys of `discovery` that apply to some types only. */
 const ownKeys: Readonly<Record<OwnKey, readonly Discovery['type'][]>> = {
   token: ['consul'],
   datacenter: ['consul'],
@@ -17,7 +18,7 @@ const ownKeys: Readonly<Record<OwnKey, readonly Discovery['type'][]>> = {
   record_type: ['dns'],
 };
 
-/** Who forms the cluster, and how nodes find each other. */
+/** Rules for the initial members and for discovery. */
 export const clusterRules: readonly Rule[] = [
   {
     key: 'peers',
@@ -52,7 +53,7 @@ export const clusterRules: readonly Rule[] = [
   ...Object.entries(ownKeys).map(([name, types]) => ({
     key: `discovery.${name}`,
     must: `be left out unless \`discovery.type\` is ${types.join(' or ')}`,
-    // The names are those of the table.
+    // `name` is a key of `ownKeys`.
     holds: ({ discovery }: ResolvedConfig) => discovery[name as OwnKey] === undefined || types.includes(discovery.type),
   })),
   {
@@ -64,9 +65,7 @@ export const clusterRules: readonly Rule[] = [
 
 const allDiffer = (values: readonly string[]): boolean => new Set(values).size === values.length;
 
-export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';
-
-/** Founding members are listed with their addresses, and DNS and Kubernetes know them by themselves. */
+/** Initial members are listed with their addresses, and DNS and Kubernetes need no registration. */
 function registersItself({ peers, discovery }: ResolvedConfig): boolean {
   return peers.length === 0 && (discovery.type === 'consul' || discovery.type === 'etcd');
 }

@@ -1,80 +1,100 @@
-import { isTree, type Path, pathText, valueAt } from '../path.js';
+import { isTree, keyOf, type Path, pathText, printableKey, valueAt } from '../path.js';
 import type { ConfigProblem } from '../problems.js';
-import { catalogKey } from '../schema/catalog.js';
+import { catalog, catalogKey } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import type { EarlyProblem, Origin } from '../sources/layer.js';
+import { nearestKey } from '../schema/nearest.js';
+import type { Finding, Origin } from '../sources/layer.js';
 import { withoutCredentials } from '../values/secret.js';
-import { nearestKey } from './nearest.js';
 import type { Rule } from './rule.js';
 
 const longestValue = 60;
-const soundsSecret = /secret|password|token|key|dsn|credential/i;
+const soundsSecret = /secret|passw|token|key|dsn|credential/i;
+
+const groupsWithSecrets = new Set(
+  catalog.filter(({ keys }) => keys.some(({ type }) => type.secret)).map(({ path }) => path),
+);
 
 interface Place extends Origin {
   readonly path: Path;
+  readonly subject?: string;
 }
 
-/** A value that its key does not take, or that is missing; `must` completes "must …". */
+/** A value that is invalid or missing; `must` completes "must …". */
 export function wrongValue(place: Place, given: unknown, must: string): ConfigProblem {
-  const path = pathText(place.path);
-  const value = shown(path, given);
+  const value = shown(place.path, given);
   if (given === undefined) return problem(place, value, must, `is missing: it must ${must}`);
-  // A number of a YAML file where text is meant.
-  const isBare = (typeof given === 'number' || typeof given === 'boolean') && catalogKey(path)?.type.form === 'text';
-  return problem(place, value, must, `${butMust(value, must)}${isBare ? ': put it between quotes' : ''}`);
+  const hint = typeof given === 'string' && /^\$[\w(]/.test(given) ? '; write an environment variable as ${NAME}' : '';
+  return problem(place, value, must, `${butMust(value, must)}${hint}`);
 }
 
-/** What stopped the search for a value before there was one. */
-export function earlyProblem(early: EarlyProblem): ConfigProblem {
-  return problem(early, null, early.must, butMust(null, early.must));
+export function describeFinding(finding: Finding): ConfigProblem {
+  const { found, must, nearest = null, severity = 'error' } = finding;
+  const rule = `${severity === 'error' ? 'must' : 'should'} ${must}`;
+  const described = problem(finding, null, must, found === undefined ? rule : `${found}, but ${rule}`);
+  return { ...described, nearest, ...(severity === 'note' && { severity }) };
 }
 
 export function unknownKey(place: Place, given: unknown): ConfigProblem {
-  const path = pathText(place.path);
-  const nearest = nearestKey(path);
-  const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
-  return { ...problem(place, shown(nearest ?? path, given), 'be a known key', `is no known key${hint}`), nearest };
+  const parent = place.path.slice(0, -1);
+  const name = String(place.path.at(-1));
+  const nearest = nearestKey(pathText([...parent, name.replace(/[:=\s].*/s, '')]));
+  // `{ api_key: abc,def }` and `tokens: [{ abc: admin }]` turn a secret, or a part of it, into a key.
+  const mayBeSecret = isInSecret(parent) || (given === null && groupsWithSecrets.has(pathText(parent)));
+  const path = mayBeSecret && nearest === null ? [...parent, '…'] : place.path;
+  const hints = [
+    nearest !== null && `did you mean ${nearest}?`,
+    /[:=]/.test(name) && 'write a colon and a space after a key',
+    name.includes('.') && nearest !== null && 'write each part of it as a key of its own, indented',
+    given === null && nearest === null && 'quote a value that contains a comma',
+  ];
+  const sentence = ['is not a known key', ...hints.filter(Boolean)].join('; ').replace('?;', '?');
+  const value = typeof given === 'string' && nearest === null ? null : shown(nearest?.split('.') ?? path, given);
+  return { ...problem({ ...place, path }, mayBeSecret ? null : value, 'be a known key', sentence), nearest };
 }
 
-/** A rule between keys that does not hold, with the values of the keys that it names. */
+/** A broken rule between keys, with the values of the keys that it names. */
 export function brokenRule(rule: Rule, config: ResolvedConfig, origin: Origin, verb?: 'should'): ConfigProblem {
   const must = rule.must.replace(/`([a-z_.]+)`/g, (_, other: string) => {
     const value = valueText(other, config);
     return value === null || catalogKey(other)?.type.name === 'flag' ? other : `${other} (${value})`;
   });
   const value = valueText(rule.key, config);
-  return problem({ path: rule.key.split('.'), ...origin }, value, must, butMust(value, must, verb));
+  const broken = problem({ path: rule.key.split('.'), ...origin }, value, must, butMust(value, must, verb));
+  return rule.severity === undefined ? broken : { ...broken, severity: rule.severity };
 }
 
 const butMust = (value: string | null, must: string, verb = 'must'): string =>
   value === null ? `${verb} ${must}` : `is ${value}, but ${verb} ${must}`;
 
-function problem({ path, source, line }: Place, value: string | null, rule: string, sentence: string): ConfigProblem {
-  const where = line === null ? source : `${source}:${line}`;
-  const subject = path.length === 0 ? 'the file' : pathText(path);
-  return {
-    path: pathText(path),
-    source,
-    line,
-    value,
-    rule,
-    nearest: null,
-    message: `${where}: ${subject} ${sentence}`,
-  };
+function problem(place: Place, value: string | null, rule: string, sentence: string): ConfigProblem {
+  const { source, line } = place;
+  const path = pathText(place.path.map((part) => (typeof part === 'string' ? printableKey(part) : part)));
+  const { subject = path === '' ? 'the file' : path } = place;
+  const message = `${line === null ? source : `${source}:${line}`}: ${subject} ${sentence}`;
+  return { path, source, line, value, rule, nearest: null, message: withVisibleCharacters(message) };
 }
 
-/** A value as it was written, unless it is a secret or may be one. */
-function shown(path: string, value: unknown): string | null {
-  const isSecret = catalogKey(path)?.type.secret ?? soundsSecret.test(path);
-  if (value === undefined || isSecret) return null;
-  if (value === null) return 'empty';
+/** Control characters must not reach a terminal, and an invisible character may be the very mistake. */
+const withVisibleCharacters = (text: string): string =>
+  text.replace(/[\p{Cc}\p{Cf}\u00a0]/gu, (one) => `\\u${one.codePointAt(0)!.toString(16).padStart(4, '0')}`);
+
+const isInSecret = (path: Path): boolean => catalogKey(pathText(keyOf(path)))?.type.secret === true;
+
+/** A value as it was written; null if it is a secret, or may contain one. */
+function shown(path: Path, value: unknown): string | null {
+  const key = catalogKey(pathText(keyOf(path)));
+  if (value === undefined || (key?.type.secret ?? soundsSecret.test(pathText(path)))) return null;
+  if (value === null || value === '') return 'empty';
   if (Array.isArray(value)) return 'a list';
   if (isTree(value)) return 'a group of keys';
+  if (typeof value !== 'string') return String(value);
+  // A line that lacks the space after its colon becomes the value of the line above.
+  if (key === undefined || soundsSecret.test(value) || value.includes('\n')) return null;
   const text = withoutCredentials(JSON.stringify(value));
   return text.length > longestValue ? `${text.slice(0, longestValue)}…` : text;
 }
 
-/** A value in effect, as a file would say it; null for secrets, lists and what is not set. */
+/** An effective value in file notation; null for secrets, lists and unset keys. */
 function valueText(path: string, config: ResolvedConfig): string | null {
   const type = catalogKey(path)?.type;
   const value = valueAt(config, path.split('.'));

@@ -1,14 +1,14 @@
 import type { z } from 'zod';
 import { isTree, type Path, type Tree } from '../path.js';
 
-/** A value that its key does not take, a value that is missing, or a key that there is not. */
+/** An invalid value, a missing value or an unknown key. */
 export interface Fault {
   readonly path: Path;
-  /** Completes "must be …"; null where the key is unknown. */
+  /** Completes "must be …"; null for an unknown key. */
   readonly must: string | null;
 }
 
-/** What the schema found, once each: several of its checks may say the same of one value. */
+/** The schema's issues without duplicates: several checks may reject one value. */
 export function faultsIn(issues: readonly z.core.$ZodIssue[]): Fault[] {
   const faults = new Map<string, Fault>();
   for (const issue of issues) {
@@ -23,11 +23,12 @@ export function faultsIn(issues: readonly z.core.$ZodIssue[]): Fault[] {
   return [...faults.values()];
 }
 
-/** `tree` without what stands at `path`. */
-export function without(tree: Tree, [name, ...rest]: readonly string[]): Tree {
-  const members = Object.entries(tree).flatMap(([member, value]): [string, unknown][] => {
-    if (member !== name) return [[member, value]];
-    return rest.length > 0 && isTree(value) ? [[member, without(value, rest)]] : [];
+/** `tree` without the keys in `paths`, each of which is the JSON of a list of names. */
+export function without(tree: Tree, paths: ReadonlySet<string>, parent: readonly string[] = []): Tree {
+  const members = Object.entries(tree).flatMap(([name, value]): [string, unknown][] => {
+    const path = [...parent, name];
+    if (paths.has(JSON.stringify(path))) return [];
+    return [[name, isTree(value) ? without(value, paths, path) : value]];
   });
   return Object.fromEntries(members);
 }

@@ -1,9 +1,11 @@
 import type { ResolvedConfig } from '../schema/config.js';
+import { isLoopback } from '../values/address.js';
+import { isMasked } from '../values/secret.js';
 import type { Rule } from './rule.js';
 
 const usesTls = ({ security }: ResolvedConfig): boolean => security.enable_tls || security.enable_mtls;
 
-/** Keys, certificates, and who may call. */
+/** Rules for encryption keys, certificates and authentication. */
 export const protectionRules: readonly Rule[] = [
   {
     key: 'security.cert_file',
@@ -40,13 +42,15 @@ export const protectionRules: readonly Rule[] = [
     key: 'admin_api.tokens',
     must: 'differ from each other, and from `admin_api.api_key`',
     holds: ({ admin_api: { api_key, tokens } }) => {
-      const texts = [...tokens.map(({ token }) => token), ...(api_key === undefined ? [] : [api_key])];
+      const texts = [...tokens.map(({ token }) => token), ...(api_key === undefined ? [] : [api_key])].filter(
+        (secret) => !isMasked(secret),
+      );
       return new Set(texts.map((secret) => secret.reveal())).size === texts.length;
     },
   },
   {
     key: 'admin_api.allow_unauthenticated',
-    must: 'be true to listen on `admin_api.bind_addr`, beyond this machine, without `admin_api.enable_auth`',
+    must: 'be true to listen on `admin_api.bind_addr`, which is not loopback, without `admin_api.enable_auth`',
     holds: ({ admin_api: { enabled, enable_auth, bind_addr, allow_unauthenticated } }) =>
       !enabled || enable_auth || isLoopback(bind_addr) || allow_unauthenticated,
   },
@@ -61,5 +65,3 @@ export const protectionRules: readonly Rule[] = [
     holds: ({ admin_api: { tls } }) => tls.ca_file === undefined || tls.cert_file !== undefined,
   },
 ];
-
-const isLoopback = (host: string): boolean => host === 'localhost' || host === '::1' || host.startsWith('127.');

@@ -1,7 +1,7 @@
 import { withDerived } from '../derived.js';
 import type { Rule } from './rule.js';
 
-/** What a message holds beside its entries. */
+/** The room that a message needs in addition to its entries. */
 export const envelopeBytes = 64 * 1_024;
 
 /** Times and sizes that depend on each other. */

@@ -1,15 +1,17 @@
 import type { ResolvedConfig } from '../schema/config.js';
 
-/** Something that several keys must fulfil together, or had better. */
+/** A condition between keys: required, or advised. */
 export interface Rule {
-  /** The key that it is reported at, and documented with. */
+  /** The key under which it is reported and documented. */
   readonly key: string;
-  /** Completes "must …", or "should …" for advice. Names other keys in backquotes, and their values are put in. */
+  /** Completes "must …", or "should …" for advice. Messages add the value of each key named in backquotes. */
   readonly must: string;
   readonly holds: (config: ResolvedConfig) => boolean;
+  /** For advice that needs no action. */
+  readonly severity?: 'note';
 }
 
 const mentioned = /`([a-z_.]+)`/g;
 
-/** The other keys that the rule looks at. */
+/** The other keys that the rule depends on. */
 export const keysIn = ({ must }: Rule): string[] => [...must.matchAll(mentioned)].map(([, path = '']) => path);

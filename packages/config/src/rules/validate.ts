@@ -1,47 +1,47 @@
 import { keyOf, pathText, valueAt } from '../path.js';
-import type { ConfigProblem } from '../problems.js';
+import { type ConfigProblem, maxProblems } from '../problems.js';
 import { configSchema, type ResolvedConfig } from '../schema/config.js';
-import type { EarlyProblem, Layer } from '../sources/layer.js';
+import type { Finding, Layer } from '../sources/layer.js';
 import { advice } from './advice.js';
 import { clusterRules } from './cluster.js';
-import { brokenRule, earlyProblem, unknownKey, wrongValue } from './describe.js';
+import { brokenRule, unknownKey, wrongValue } from './describe.js';
 import { type Fault, faultsIn, without } from './faults.js';
 import { protectionRules } from './protection.js';
 import { raftRules } from './raft.js';
 import { keysIn, type Rule } from './rule.js';
 
-/** What must hold between keys. */
+/** The rules between keys. */
 export const rules: readonly Rule[] = [...clusterRules, ...raftRules, ...protectionRules];
 
-export interface Verdict {
-  /** With every default. Where there are problems, the keys that have them count as not set. */
+export interface Validation {
+  /** With every default. Keys with problems count as unset. */
   readonly config: ResolvedConfig;
   readonly problems: readonly ConfigProblem[];
   readonly warnings: readonly ConfigProblem[];
 }
 
-/** Finds everything that is wrong, at once. What is wrong with `early` was found before, and its values are left out. */
-export function validate(given: Layer, early: readonly EarlyProblem[]): Verdict {
+/** Finds all problems at once, except those that only follow from the `earlier` ones. */
+export function validate(given: Layer, earlier: readonly Finding[]): Validation {
   const result = configSchema.safeParse(given.values);
-  const earlyKeys = early.map(({ path }) => pathText(keyOf(path)));
-  const faults = faultsIn(result.error?.issues ?? []).filter(
-    ({ path }) => valueAt(given.values, path) !== undefined || !isAmong(earlyKeys, pathText(path)),
+  const earlierKeys = new Set(earlier.map(({ path }) => pathText(keyOf(path))));
+  const all = faultsIn(result.error?.issues ?? []);
+  const faults = all.filter(
+    ({ path }) => valueAt(given.values, path) !== undefined || !isAmong(earlierKeys, pathText(keyOf(path))),
   );
-  const config = result.data ?? configSchema.parse(repaired(given, faults));
-  const unreliable = [...earlyKeys, ...faults.map(({ path }) => pathText(keyOf(path)))];
+  const config = result.data ?? configSchema.parse(repaired(given, all));
+  const unreliable = new Set([...earlierKeys, ...all.map(({ path }) => pathText(keyOf(path)))]);
   const isReliable = (rule: Rule): boolean => ![rule.key, ...keysIn(rule)].some((key) => isAmong(unreliable, key));
   return {
     config,
     problems: [
-      ...early.map(earlyProblem),
-      ...faults.map((fault) => described(fault, given)),
+      ...faults.slice(0, maxProblems + 1).map((fault) => described(fault, given)),
       ...brokenIn(config, rules.filter(isReliable), given),
     ],
     warnings: brokenIn(config, advice.filter(isReliable), given, 'should'),
   };
 }
 
-/** What does not hold in a configuration whose values came from `given`. */
+/** The rules that `config` breaks, with their origins in `given`. */
 export function brokenIn(
   config: ResolvedConfig,
   among: readonly Rule[],
@@ -52,13 +52,13 @@ export function brokenIn(
   return broken.map((rule) => brokenRule(rule, config, given.originOf(rule.key.split('.')), verb));
 }
 
-/** Whether `key` is one of `paths` or within one; the empty path is around everything. */
-const isAmong = (paths: readonly string[], key: string): boolean =>
-  paths.some((path) => path === '' || `${key}.`.startsWith(`${path}.`));
+/** Whether `key` is one of `paths` or within one. The empty path contains every key. */
+const isAmong = (paths: ReadonlySet<string>, key: string): boolean =>
+  paths.has('') || key.split('.').some((_, index, names) => paths.has(names.slice(0, index + 1).join('.')));
 
-/** What the schema takes, so that the rules between the other keys can be looked at, too. */
+/** The values without the faulty keys, so that the rules between the other keys can still be checked. */
 function repaired({ values }: Layer, faults: readonly Fault[]): unknown {
-  return { node_id: 'unknown', ...faults.reduce((tree, { path }) => without(tree, keyOf(path)), values) };
+  return { node_id: 'unknown', ...without(values, new Set(faults.map(({ path }) => JSON.stringify(keyOf(path))))) };
 }
 
 function described({ path, must }: Fault, given: Layer): ConfigProblem {

@@ -2,14 +2,14 @@ import { z } from 'zod';
 import { configSchema } from './config.js';
 import { aboutGroup, type KeyInfo, keyInfoOf } from './key.js';
 
-/** A key and everything that is said about it. */
+/** A key with its documentation. */
 export interface CatalogKey extends KeyInfo {
-  /** `raft.heartbeat_interval`; of the members of a list `peers[].id`. */
+  /** Such as `raft.heartbeat_interval`, or `peers[].id` for a key of list items. */
   readonly path: string;
   readonly required: boolean;
 }
 
-/** A group of keys; the one without a name holds the keys that stand in none. */
+/** A group of keys. The group with the empty path holds the top-level keys. */
 export interface CatalogGroup {
   readonly path: string;
   readonly about: string;
@@ -20,14 +20,24 @@ export interface CatalogGroup {
 export const catalog: readonly CatalogGroup[] = groupsOf(configSchema, '', 'The node and its cluster.');
 
 const keysByPath = new Map(catalog.flatMap(({ keys }) => keys.map((key) => [key.path, key])));
-const groupPaths = new Set(catalog.map(({ path }) => path));
 
-/** The key at a path, with or without the numbers of list items in it. */
+/** The paths of all groups, including those that hold only other groups. */
+export const groupPaths: ReadonlySet<string> = new Set(
+  catalog.flatMap(({ path }) => [path.replace(/\.\w+$/, ''), path]).filter((path) => path !== ''),
+);
+
+/** The key at a path, with or without list indices. */
 export function catalogKey(path: string): CatalogKey | undefined {
   return keysByPath.get(path.replace(/\[\d+\]/g, '[]'));
 }
 
 export const isGroup = (path: string): boolean => groupPaths.has(path);
+
+/** The paths of all keys, except those of list items. */
+export const keyPaths: readonly string[] = [...keysByPath.keys()].filter((path) => !path.includes('[]'));
+
+/** Whether `name` is a key or group directly below `consensus:`. */
+export const isTopLevelName = (name: string): boolean => Object.hasOwn(configSchema.shape, name);
 
 function groupsOf(object: z.ZodObject, path: string, about: string): CatalogGroup[] {
   const keys: CatalogKey[] = [];

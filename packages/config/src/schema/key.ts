@@ -1,27 +1,27 @@
 import { z } from 'zod';
-import type { ValueType } from './value-type.js';
+import { path, type ValueType } from './value-type.js';
 
 /** What the reference, the JSON Schema and the errors say about a key. */
 export interface KeyInfo {
   /** What the key does, in a sentence or two. */
   readonly about: string;
   readonly type: Omit<ValueType, 'schema'>;
-  /** As written in a file; null where there is none. */
+  /** In file notation; null if there is none. */
   readonly default: string | null;
-  /** What holds when the key is not set, where that is no value of its own; null elsewhere. */
+  /** What applies when a key without a default is not set; null if nothing does. */
   readonly otherwise: string | null;
-  /** Takes effect while the node runs. Of the options of `RaftNode` the engine knows that itself. */
+  /** Whether a reload applies it. For the options of `RaftNode`, core's `isHotOption` decides instead. */
   readonly live: boolean;
 }
 
 interface Facts {
-  /** Takes effect while the node runs. Default false: after a restart. */
+  /** Whether a reload applies it. Default false. */
   readonly live?: boolean;
-  /** What holds when the key is not set, where that is not one value: `bind_addr`. */
+  /** What applies when the key is not set, if that depends on other keys. */
   readonly otherwise?: string;
 }
 
-/** A member of a group: it can be left out, so the group can be, too. */
+/** Every member of a group is optional, so the group is too. */
 type Member = z.ZodOptional | z.ZodDefault | z.ZodPrefault;
 
 const keys = new WeakMap<z.core.$ZodType, KeyInfo>();
@@ -41,7 +41,7 @@ export function optionalKey<S extends z.ZodType>(
   return noted(type.schema.optional(), { about, type, default: null, otherwise: otherwise ?? null, live });
 }
 
-/** A key with a default, given as the value that the program gets: milliseconds, bytes. */
+/** A key with a default, given in resolved form: milliseconds or bytes. */
 export function key<S extends z.ZodType>(
   about: string,
   type: ValueType<S>,
@@ -50,6 +50,10 @@ export function key<S extends z.ZodType>(
 ): z.ZodDefault<S> {
   return noted(type.schema.default(value), { about, type, default: type.format(value), otherwise: null, live });
 }
+
+/** The key `NAME_file` for the secret `NAME`. The loader reads the file, and sets the secret. */
+export const secretFileKey = (name: string, facts: Facts = {}) =>
+  optionalKey(`Instead of \`${name}\`: a file that holds it.`, path(), facts);
 
 /** Keys that belong together. Any other key in it is an error. */
 export function group<K extends Readonly<Record<string, Member>>>(about: string, members: K) {
@@ -64,7 +68,7 @@ export function group<K extends Readonly<Record<string, Member>>>(about: string,
 export type GroupConfig<S extends z.ZodType> = NonNullable<z.input<S>>;
 
 export const keyInfoOf = (schema: z.core.$ZodType): KeyInfo | undefined => keys.get(schema);
-/** What a group is about. */
+/** The description of a group. */
 export const aboutGroup = (schema: z.core.$ZodType): string | undefined => groups.get(schema);
 
 function noted<S extends z.ZodType>(schema: S, info: KeyInfo): S {

@@ -1,22 +1,29 @@
 import { z } from 'zod';
 import { durationPattern, formatDuration, parseDuration } from '../values/duration.js';
-import { Secret } from '../values/secret.js';
+import { mask, Secret } from '../values/secret.js';
 import { formatSize, parseSize, sizePattern } from '../values/size.js';
+import { readFlag, readNumber } from '../values/text.js';
 
-/** How the text of a variable becomes a value: it stays text, or is a number or a flag, or a list. */
+/** Whether a value is text, a number or flag, or a list. */
 export type TextForm = 'text' | 'scalar' | 'list';
 
-/** What values a key takes. */
+/** The type of a key's values. */
 export interface ValueType<S extends z.ZodType = z.ZodType> {
   readonly schema: S;
-  /** In a word or two, for the reference. */
+  /** A word or two, for the reference. */
   readonly name: string;
   /** What a value must be: completes "must be …". */
   readonly must: string;
-  /** The part of it that is not in the name; empty when there is none. */
+  /** The part of `must` that `name` does not imply; may be empty. */
   readonly limits: string;
   readonly form: TextForm;
   readonly secret: boolean;
+  /** Converts any usual spelling to what `schema` takes, or returns the text. Absent for free text, which is not trimmed. */
+  readonly read?: (text: string) => unknown;
+  /** The values of an enumeration. */
+  readonly choices?: readonly string[];
+  /** The type of a list's items, unless they are objects. */
+  readonly item?: Omit<ValueType, 'schema'>;
   /** How a value is written in a file. */
   format(value: z.output<S>): string;
 }
@@ -26,7 +33,7 @@ interface Range {
   readonly max?: number;
 }
 
-/** The longest that a timer of Node can wait, 24 days; it would fire a longer one at once. */
+/** The longest timer in Node, about 24 days. A longer one would fire at once. */
 const maxTimerMs = 2 ** 31 - 1;
 
 const maxPort = 65_535;
@@ -38,14 +45,14 @@ const notEmpty = 'text that is not empty';
 export function duration({ min = 0, max = maxTimerMs }: Range = {}) {
   const limits = rangeText(min, max, maxTimerMs, formatDuration);
   const must = limited('a duration such as 150ms, 1s or 1h30m', limits);
+  const tooLong = max === maxTimerMs ? `a duration of at most 24d (${maxTimerMs}ms, the longest timer)` : must;
   const error = (): string => must;
-  const schema = orText(
-    z.number({ error }).min(min, { error }).max(max, { error }),
-    durationPattern,
-    parseDuration,
-    must,
-  );
-  return typeOf(schema, { name: 'duration', must, limits, format: formatDuration });
+  const number = z
+    .number({ error })
+    .min(min, { error })
+    .max(max, { error: () => tooLong });
+  const schema = orText(number, durationPattern, parseDuration, must);
+  return typeOf(schema, { name: 'duration', must, limits, format: formatDuration, read: readNumber });
 }
 
 /** Bytes; in a file also text such as `4MiB`. */
@@ -53,23 +60,24 @@ export function size({ min = 0, max = Number.MAX_SAFE_INTEGER }: Range = {}) {
   const limits = rangeText(min, max, Number.MAX_SAFE_INTEGER, formatSize);
   const must = limited('a number of bytes or a size such as 4MiB', limits);
   const schema = orText(wholeNumber(min, max, must), sizePattern, parseSize, must);
-  return typeOf(schema, { name: 'size', must, limits, format: formatSize });
+  return typeOf(schema, { name: 'size', must, limits, format: formatSize, read: readNumber });
 }
 
-/** A part of one; in a file also text such as `1%`. */
+/** A fraction; in a file also text such as `1%`. */
 export function ratio() {
   const limits = 'from 0 to 1, or as a percentage';
   const must = 'a number from 0 to 1, or a percentage such as 1%';
   const error = (): string => must;
   const number = z.number({ error }).min(0, { error }).max(1, { error });
-  const schema = orText(number, /^\d+(\.\d+)?%$/, (text) => Number.parseFloat(text) / 100, must);
-  return typeOf(schema, { name: 'ratio', must, limits, format: (value) => `${Number((value * 100).toFixed(6))}%` });
+  const schema = orText(number, /^\d+(\.\d+)?\s?%$/, (text) => Number.parseFloat(text) / 100, must);
+  const format = (value: number): string => `${Number((value * 100).toFixed(6))}%`;
+  return typeOf(schema, { name: 'ratio', must, limits, format, read: readNumber });
 }
 
 export function count({ min = 0, max = Number.MAX_SAFE_INTEGER }: Range = {}) {
   const limits = rangeText(min, max, Number.MAX_SAFE_INTEGER, String);
   const must = limited('a whole number', limits);
-  return typeOf(wholeNumber(min, max, must), { name: 'number', must, limits });
+  return typeOf(wholeNumber(min, max, must), { name: 'number', must, limits, read: readNumber });
 }
 
 /** Any number in a range. */
@@ -77,26 +85,47 @@ export function decimal({ min, max }: Required<Range>) {
   const limits = `from ${min} to ${max}`;
   const must = `a number ${limits}`;
   const error = (): string => must;
-  return typeOf(z.number({ error }).min(min, { error }).max(max, { error }), { name: 'number', must, limits });
+  const schema = z.number({ error }).min(min, { error }).max(max, { error });
+  return typeOf(schema, { name: 'number', must, limits, read: readNumber });
 }
 
 export function flag() {
   const must = 'true or false';
-  return typeOf(z.boolean({ error: () => must }), { name: 'flag', must, limits: '' });
+  return typeOf(z.boolean({ error: () => must }), { name: 'flag', must, limits: '', read: readFlag });
 }
 
-export function choice<const T extends readonly [string, ...string[]]>(values: T) {
+/** One of `values`, in any letter case and punctuation. `synonyms` are other usual names, in lower-case letters and digits. */
+export function choice<const T extends readonly [string, ...string[]]>(
+  values: T,
+  synonyms: Readonly<Record<string, T[number]>> = {},
+) {
   const must = `one of ${values.join(', ')}`;
-  return typeOf(z.enum(values, { error: () => must }), { name: 'name', must, limits: must, form: 'text' });
+  const plain = (text: string): string => text.toLowerCase().replace(/[-_.: ]/g, '');
+  const spellings = new Map([...Object.entries(synonyms), ...values.map((value) => [plain(value), value] as const)]);
+  const read = (text: string): string => spellings.get(plain(text)) ?? text;
+  return typeOf(z.enum(values, { error: () => must }), {
+    name: 'name',
+    must,
+    limits: must,
+    form: 'text',
+    read,
+    choices: values,
+  });
 }
 
-/** Text that matches a pattern; `must` says in words what the pattern wants. */
+/** Text that matches a pattern; `must` describes the pattern. */
 export function text(must = notEmpty, pattern = anyText) {
   return typeOf(patterned(must, pattern), { name: 'text', must, limits: must === notEmpty ? '' : must, form: 'text' });
 }
 
-/** Where something listens or is reached. */
-export const address = () => text('a host name or an IP address', /^[^\s/]+$/);
+/** Text that cannot contain white space or quotation marks, so that those around it can be dropped. */
+export const word = (must: string, pattern: RegExp) => ({ ...text(must, pattern), read: String });
+
+/** A host without a port. One colon is a port; IPv6 has several. */
+export const address = () => word('a host name or an IP address', /^(?![^:]*:[^:]*$)[^\s/]+$/);
+
+/** A file or directory. A leading `~` is the home directory. */
+export const path = () => ({ ...text('a path', /^(?=.*\S).+\r?\n?$/), name: 'path', limits: '' });
 
 /** A port that can be dialled. */
 export const port = () => count({ min: 1, max: maxPort });
@@ -104,9 +133,10 @@ export const port = () => count({ min: 1, max: maxPort });
 /** A port to listen on; 0 is any free one. */
 export const listeningPort = () => count({ max: maxPort });
 
-/** Text that is never shown. */
+/** Text that is never shown. The mask of `describeConfig` passes here, and is reported by `maskedSecrets`. */
 export function secret(must = notEmpty, pattern = anyText) {
-  const schema = patterned(must, pattern).transform((value) => new Secret(value));
+  const orMask = pattern.test(mask) ? pattern : new RegExp(`^\\*{3}$|${pattern.source}`);
+  const schema = patterned(must, orMask).transform((value) => new Secret(value));
   return typeOf(schema, { name: 'secret', must, limits: must === notEmpty ? '' : must, form: 'text', secret: true });
 }
 
@@ -116,7 +146,7 @@ export function list<S extends z.ZodType>(item: ValueType<S>) {
   const schema = z.array(item.schema, { error: () => must });
   const format = (values: z.output<S>[]): string => `[${values.map(item.format).join(', ')}]`;
   const { name, limits, secret } = item;
-  return typeOf(schema, { name: `list of ${name}`, must, limits, form: 'list', secret, format });
+  return typeOf(schema, { name: `list of ${name}`, must, limits, form: 'list', secret, format, item });
 }
 
 type Essential = 'name' | 'must' | 'limits';
@@ -130,7 +160,7 @@ function typeOf<S extends z.ZodType>(
 
 const limited = (what: string, limits: string): string => (limits === '' ? what : `${what}, ${limits}`);
 
-/** A number, or text that stands for one; both within the limits of `number`. */
+/** A number, or text with a unit; both within the limits of `number`. */
 function orText(number: z.ZodNumber, pattern: RegExp, parse: (text: string) => number, must: string) {
   const error = (): string => must;
   return z
@@ -149,8 +179,8 @@ function patterned(must: string, pattern: RegExp): z.ZodString {
   return z.string({ error }).regex(pattern, { error });
 }
 
-/** Says only the limits that somebody chose. */
+/** Describes the limits, leaving out the implicit ones. */
 function rangeText(min: number, max: number, unlimited: number, format: (value: number) => string): string {
-  if (max < unlimited) return `from ${format(min)} to ${format(max)}`;
+  if (max !== unlimited) return `from ${format(min)} to ${format(max)}`;
   return min === 0 ? '' : `at least ${format(min)}`;
 }

@@ -1,12 +1,14 @@
-/** The variables of the environment, as in `process.env`. */
+import { limits } from '../syntax/limits.js';
+
+/** Environment variables, as in `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Text in which variables were replaced, or what must be mended first: completes "must have …". */
+/** The expanded text, or what is missing: completes "must have …". */
 export type Expansion = { readonly text: string } | { readonly missing: string };
 
 interface Variable {
   readonly name: string;
-  /** An empty value counts as none: `:-` instead of `-`. */
+  /** Whether an empty value counts as unset: `:-` instead of `-`. */
   readonly skipsEmpty: boolean;
   readonly fallback: readonly Part[] | null;
 }
@@ -15,48 +17,53 @@ type Part = string | Variable;
 
 class Missing extends Error {}
 
+/** Returns the value of a variable. */
+type Lookup = (name: string) => string | undefined;
+
 /** The start of a variable up to its name's end, `$${` for the characters `${`, a closing brace, or other text. */
 const tokens = /\$\$\{|\$\{(?:[A-Za-z_]\w*(?::?-|\}))?|\}|[^$}]+|\$/g;
 
 export const hasVariables = (text: string): boolean => text.includes('${');
 
 /**
- * Replaces `${NAME}`, `${NAME:-default}` and `${NAME-default}`. A default may hold variables in turn; a value is taken as it
- * is. A variable that is not set and has no default is missing.
+ * Replaces `${NAME}`, `${NAME:-default}` and `${NAME-default}`. A default may contain variables; a variable's value is
+ * not expanded again.
  */
-export function expand(text: string, environment: Environment): Expansion {
+export function expand(text: string, lookUp: Lookup): Expansion {
   try {
-    return { text: filledIn(partsOf(text.match(tokens) ?? [], false), environment) };
+    return { text: filledIn(partsOf((text.match(tokens) ?? []).reverse(), 0), lookUp) };
   } catch (error) {
     if (error instanceof Missing) return { missing: error.message };
     throw error;
   }
 }
 
-/** Takes tokens from `rest` up to the end, or up to the brace that closes a default. */
-function partsOf(rest: string[], isDefault: boolean): Part[] {
+/** Pops tokens from `rest`, which is reversed, up to the end or to the brace that closes a default. */
+function partsOf(rest: string[], depth: number): Part[] {
+  if (depth > limits.depth) throw new Missing(`at most ${limits.depth} levels of variables in defaults`);
+  const isDefault = depth > 0;
   const parts: Part[] = [];
-  for (let token = rest.shift(); token !== undefined; token = rest.shift()) {
+  for (let token = rest.pop(); token !== undefined; token = rest.pop()) {
     if (token === '}' && isDefault) return parts;
     if (token === '${') throw new Missing('the name of a variable after ${ (for the characters themselves write $${)');
     if (token === '$${') parts.push('${');
-    else parts.push(token.startsWith('${') ? variableOf(token, rest) : token);
+    else parts.push(token.startsWith('${') ? variableOf(token, rest, depth) : token);
   }
   if (isDefault) throw new Missing('a } that closes the ${');
   return parts;
 }
 
-function variableOf(token: string, rest: string[]): Variable {
+function variableOf(token: string, rest: string[], depth: number): Variable {
   const [, name = '', operator] = /^\$\{(\w+)(.*)$/.exec(token) ?? [];
-  return { name, skipsEmpty: operator === ':-', fallback: operator === '}' ? null : partsOf(rest, true) };
+  return { name, skipsEmpty: operator === ':-', fallback: operator === '}' ? null : partsOf(rest, depth + 1) };
 }
 
-function filledIn(parts: readonly Part[], environment: Environment): string {
+function filledIn(parts: readonly Part[], lookUp: Lookup): string {
   const texts = parts.map((part) => {
     if (typeof part === 'string') return part;
-    const value = environment[part.name];
+    const value = lookUp(part.name);
     if (value !== undefined && !(part.skipsEmpty && value === '')) return value;
-    if (part.fallback !== null) return filledIn(part.fallback, environment);
+    if (part.fallback !== null) return filledIn(part.fallback, lookUp);
     throw new Missing(`the environment variable ${part.name}, or a default: \${${part.name}:-default}`);
   });
   return texts.join('');

@@ -1,8 +1,8 @@
-import { isTree, type Path, pathText, type Tree, valueAt } from '../path.js';
-import { isGroup } from '../schema/catalog.js';
+import { isTree, type Path, type Tree, valueAt } from '../path.js';
 import type { Layer, Origin } from './layer.js';
+import { secretTwin } from './secret-files.js';
 
-/** Layers put on top of each other, the last one uppermost. */
+/** Merges layers; later ones override earlier ones. */
 export function merged(layers: readonly Layer[]): Layer {
   return {
     values: layers.reduce<Tree>((below, { values }) => overlaid(below, values, []), {}),
@@ -10,19 +10,21 @@ export function merged(layers: readonly Layer[]): Layer {
   };
 }
 
-/** Groups are merged key by key; a list replaces a list. A group with nothing in it says nothing. */
+/** Groups are merged key by key; a list replaces a list; a secret and its `…_file` replace each other. */
 function overlaid(below: Tree, above: Tree, path: Path): Tree {
   const result = new Map(Object.entries(below));
   for (const [name, value] of Object.entries(above)) {
     const memberPath = [...path, name];
-    if (value === undefined || (value === null && isGroup(pathText(memberPath)))) continue;
+    if (value === undefined) continue;
+    const twin = secretTwin(path, name);
+    if (twin !== undefined && above[twin] === undefined) result.delete(twin);
     const covered = result.get(name);
     result.set(name, isTree(covered) && isTree(value) ? overlaid(covered, value, memberPath) : value);
   }
   return Object.fromEntries(result);
 }
 
-/** Where the uppermost layer that has something at `path` has it; for what nobody has, where the group around it is. */
+/** The origin in the last layer that sets `path`; if none does, that of the closest parent. */
 function originIn(layers: readonly Layer[], path: Path): Origin {
   for (let length = path.length; length > 0; length--) {
     const part = path.slice(0, length);

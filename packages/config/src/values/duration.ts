@@ -1,17 +1,22 @@
-/** Milliseconds of each unit, the largest first, as durations are written. */
-const units: readonly (readonly [string, number])[] = [
-  ['d', 86_400_000],
-  ['h', 3_600_000],
-  ['m', 60_000],
-  ['s', 1_000],
-  ['ms', 1],
+import { anyCase } from './text.js';
+
+/** Each unit with its milliseconds and its other names, the largest first. */
+const units: readonly (readonly [unit: string, ms: number, names: string])[] = [
+  ['d', 86_400_000, 'd|days?'],
+  ['h', 3_600_000, 'h|hrs?|hours?'],
+  ['m', 60_000, 'm|mins?|minutes?'],
+  ['s', 1_000, 's|secs?|seconds?'],
+  ['ms', 1, 'ms|msecs?|millis|milliseconds?'],
+  ['us', 0.001, 'us|[µμ]s'],
+  ['ns', 0.000_001, 'ns'],
 ];
 
-/** One or more numbers, each with its unit, the larger unit first: `150ms`, `1.5s`, `1h30m`. */
-export const durationPattern =
-  /^(?=\d)(?:(\d+(?:\.\d+)?)d)?(?:(\d+(?:\.\d+)?)h)?(?:(\d+(?:\.\d+)?)m(?!s))?(?:(\d+(?:\.\d+)?)s)?(?:(\d+(?:\.\d+)?)ms)?$/;
+const parts = units.map(([, , names]) => String.raw`(?:(\d+(?:\.\d+)?|\.\d+)\s?(?:${anyCase(names)})\s?)?`);
 
-/** The milliseconds of text that `durationPattern` matches; NaN of any other. */
+/** Numbers with units, the larger unit first: `150ms`, `1.5 s`, `1h 30m`, `5 minutes`. Not `1M`, which may be a month. */
+export const durationPattern = new RegExp(String.raw`^(?=[\d.])(?![\d.\s]+M$)${parts.join('')}$`);
+
+/** The milliseconds of text that `durationPattern` matches; otherwise NaN. */
 export function parseDuration(text: string): number {
   const amounts = durationPattern.exec(text);
   if (amounts === null) return Number.NaN;
@@ -19,7 +24,7 @@ export function parseDuration(text: string): number {
   return Math.round(total * 1_000) / 1_000;
 }
 
-/** As people write it: `1h30m`, `150ms`. */
+/** In file notation: `1h30m`, `150ms`. */
 export function formatDuration(milliseconds: number): string {
   if (milliseconds === 0) return '0';
   if (milliseconds % 1_000 !== 0) return `${milliseconds}ms`;

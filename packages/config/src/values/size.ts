@@ -1,3 +1,5 @@
+import { anyCase } from './text.js';
+
 const units: readonly (readonly [string, number])[] = [
   ['TiB', 2 ** 40],
   ['GiB', 2 ** 30],
@@ -6,14 +8,19 @@ const units: readonly (readonly [string, number])[] = [
   ['B', 1],
 ];
 
-/** A number and a binary unit. `MB` is refused: half of the world means 1,000,000 by it. */
-export const sizePattern = /^(\d+(?:\.\d+)?) ?(B|KiB|MiB|GiB|TiB)$/;
+/**
+ * A number and a unit. `4MiB`, `4Mi` and `4MB` are binary, in any letter case: the Go package's documents write 4MB for
+ * 4,194,304. `4M` is decimal, as in Kubernetes. `4m` is rejected: it is MiB to Docker and 0.004 to Kubernetes.
+ */
+export const sizePattern = new RegExp(
+  String.raw`^(\d+(?:\.\d+)?)\s?(?:([kKmMgGtT])(?:${anyCase('ib?|b')})|([kKMGT])|${anyCase('b|bytes?')})$`,
+);
 
-/** The bytes of text that `sizePattern` matches; NaN of any other. */
+/** The bytes of text that `sizePattern` matches; otherwise NaN. */
 export function parseSize(text: string): number {
-  const [, amount, unit] = sizePattern.exec(text) ?? [];
-  const bytes = units.find(([name]) => name === unit)?.[1];
-  return bytes === undefined ? Number.NaN : Math.round(Number(amount) * bytes);
+  const [, amount, binary, decimal] = sizePattern.exec(text) ?? [];
+  const power = 'BKMGT'.indexOf((binary ?? decimal ?? 'B').toUpperCase());
+  return Math.round(Number(amount) * (decimal === undefined ? 1_024 : 1_000) ** power);
 }
 
 /** In the largest unit that makes it a whole number: `64MiB`, `1000B`. */

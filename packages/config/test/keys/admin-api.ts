@@ -4,7 +4,7 @@ import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js
 import { authorityCertificate, certificateFiles, operatorCertificate } from '../support/certificates.js';
 import { outcomeOf } from '../support/outcome.js';
 import { problemsOf } from '../support/problems.js';
-import type { Observation, Observations } from './observation.js';
+import { type Observation, type Observations, readsSecret } from './observation.js';
 
 const withoutToken = 401;
 
@@ -54,6 +54,7 @@ export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
       expect(await statusOf(`${url}/status`, 'another')).toBe(withoutToken);
     },
   ],
+  api_key_file: readsSecret,
   api_key: [
     'with it everything is allowed',
     async () => {

@@ -1,7 +1,7 @@
 import type { StorageConfig } from '@raft/config';
 import { expect } from 'vitest';
 import { filesOf } from '../support/storage-files.js';
-import { handedOn, type Observation, type Observations, shownBy } from './observation.js';
+import { handedOn, type Observation, type Observations, readsSecret, shownBy } from './observation.js';
 
 const MiB = 1_024 * 1_024;
 
@@ -40,6 +40,7 @@ export const lmdb: Observations<NonNullable<StorageConfig['lmdb']>> = {
 const server = (title: string): Observation => shownBy(['config/test/postgres.test.ts', title]);
 
 export const postgres: Observations<NonNullable<StorageConfig['postgres']>> = {
+  dsn_file: readsSecret,
   dsn: server('a node keeps its records in a schema of the database that is named'),
   schema: server('a node keeps its records in a schema of the database that is named'),
   timeout: handedOn(

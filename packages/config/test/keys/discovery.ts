@@ -5,7 +5,7 @@ import { after, Cluster, until } from '../support/cluster.js';
 import { fileWith } from '../support/files.js';
 import { outcomeOf } from '../support/outcome.js';
 import { listener, registryWith } from '../support/registries.js';
-import { handedOn, type Observation, type Observations, shownBy } from './observation.js';
+import { handedOn, type Observation, type Observations, readsSecret, shownBy } from './observation.js';
 
 const nobody = JSON.stringify([]);
 const self = { id: 'a', address: '10.0.0.1', port: 7_000 };
@@ -60,6 +60,7 @@ export const discovery: Observations<DiscoveryConfig> = {
   endpoints: found,
   namespace: real('nodes of another namespace are not found'),
   username: real('a user has to be known to the server'),
+  password_file: readsSecret,
   password: real('a user has to be known to the server'),
   record_type: handedOn(
     { discovery: { type: 'dns', record_type: 'AAAA' } },
@@ -67,6 +68,7 @@ export const discovery: Observations<DiscoveryConfig> = {
     ['discovery-dns/test/dns.test.ts', 'addresses are nodes too, with themselves as names'],
   ),
   service_name: asks('the nodes are registered under it', { service_name: 'orders' }, '/v1/health/service/orders'),
+  token_file: readsSecret,
   token: asks('Consul is shown it', { token: 'hunter2' }, '"x-consul-token":"hunter2"'),
   datacenter: asks('Consul is asked about it', { datacenter: 'east' }, 'dc=east'),
   ttl: asks('registrations last so long', { ttl: '7s' }, '7000ms'),

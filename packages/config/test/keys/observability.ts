@@ -39,6 +39,14 @@ export const metrics: Observations<MetricsConfig> = {
       expect(node.stats().operationsPerSecond).toBe(0);
     },
   ],
+  names: [
+    "go selects the Go package's prefix and its extra names",
+    async () => {
+      expect(await pageOf({ names: 'go' })).toContain('forge_consensus_operations_per_sec{');
+      expect(await pageOf({ names: 'go', prefix: 'raft_' })).toContain('raft_operations_failed{');
+      expect(await pageOf({})).not.toContain('operations_per_sec');
+    },
+  ],
   prefix: [
     'every name begins with it',
     async () => {

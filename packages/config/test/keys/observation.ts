@@ -50,3 +50,6 @@ export function handedOn(
     },
   ];
 }
+
+/** For every `…_file` key of a secret. */
+export const readsSecret = shownBy(['config/test/secret-files.test.ts', 'is read from its file, trimmed']);

@@ -4,7 +4,7 @@ import { silentLogger, type TlsOptions } from '@raft/core';
 import { expect } from 'vitest';
 import { tlsOf } from '../../src/node/tls.js';
 import { certificateFiles } from '../support/certificates.js';
-import { handedOn, type Observation, type Observations, shownBy } from './observation.js';
+import { handedOn, type Observation, type Observations, readsSecret, shownBy } from './observation.js';
 
 const mutual = shownBy(['config/test/tls.test.ts', 'nodes with enable_mtls talk to each other, and to nobody']);
 const encrypted = shownBy(['config/test/encryption.test.ts', 'hides what is stored from whoever has no key']);
@@ -38,12 +38,15 @@ export const security: Observations<SecurityConfig> = {
   min_tls_version: tlsOption({ min_tls_version: 'TLSv1.3' }, { minVersion: 'TLSv1.3' }),
   cipher_suites: tlsOption({ cipher_suites: ['AES', 'CHACHA20'] }, { ciphers: 'AES:CHACHA20' }),
   skip_verify: tlsOption({ skip_verify: true }, { skipVerify: true }),
+  cluster_secret_file: readsSecret,
   cluster_secret: handedOn(
     { security: { cluster_secret: 'known to every node' } },
     ['transport.clusterSecret', 'known to every node'],
     ['transport-tcp/test/effects.test.ts', 'nodes with the same clusterSecret talk to each other, and to nobody else'],
   ),
   enable_encryption: encrypted,
+  encryption_key_file: readsSecret,
   encryption_key: encrypted,
+  previous_encryption_keys_file: readsSecret,
   previous_encryption_keys: encrypted,
 };

@@ -11,7 +11,7 @@ export function temporaryDirectory(): string {
 }
 
 /** A file with `text` that is gone after the test. */
-export function fileWith(text: string, name = 'node.yaml'): string {
+export function fileWith(text: string | Uint8Array, name = 'node.yaml'): string {
   const file = join(temporaryDirectory(), name);
   writeFileSync(file, text);
   return file;

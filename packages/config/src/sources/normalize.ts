@@ -1,0 +1,144 @@
+import { isTree, type Path, pathText, type Tree } from '../path.js';
+import { catalogKey, isGroup } from '../schema/catalog.js';
+import type { KeyInfo } from '../schema/key.js';
+import { limitError, limits, TextError } from '../syntax/limits.js';
+import { parseDocuments } from '../syntax/parse.js';
+import { withoutLineEnds, withoutQuotes } from '../values/text.js';
+import { peerOf, withSplitPorts } from './addresses.js';
+import { type Doubt, doubtsAboutText, lineEndDoubt, unitDoubt, variableDoubt } from './doubts.js';
+import { type Environment, expand, hasVariables } from './expand.js';
+import type { Finding, Layer, Report } from './layer.js';
+import { resolvedPath } from './paths.js';
+
+type Type = KeyInfo['type'];
+
+/** Where text comes from. The text of a variable is never expanded again. */
+export type TextKind = 'file' | 'code' | 'variable';
+
+export interface Context {
+  readonly environment: Environment;
+  readonly report: Report;
+  /** Receives the name of every variable that a `${…}` refers to. */
+  readonly usedVariables: Set<string>;
+}
+
+/** All nodes must agree on these, so a line end that a file spells out is kept. */
+const sharedKeys: ReadonlySet<string> = new Set(['cluster_id', 'security.cluster_secret']);
+
+/**
+ * Turns the values of one layer from the way people write them into the types of the schema. A value that cannot be
+ * converted is left for the schema to reject.
+ */
+export class Normalizer {
+  constructor(
+    private readonly layer: Layer,
+    private readonly context: Context,
+  ) {}
+
+  normalized(kind: TextKind): Layer {
+    return { values: this.#section(this.layer.values, [], kind), originOf: (path) => this.layer.originOf(path) };
+  }
+
+  /** The value of one key; undefined if it is not set, or after an error was reported. */
+  value(value: unknown, type: Type, path: Path, kind: TextKind): unknown {
+    if (typeof value === 'string') return this.#expanded(value, type, path, kind);
+    if (type.form === 'list') return this.#list(value, type, path, kind);
+    // A larger number from code has already lost digits.
+    const isPrintable =
+      typeof value === 'boolean' || (typeof value === 'number' && (kind !== 'code' || Number.isSafeInteger(value)));
+    return isPrintable ? this.#text(String(value), type, path, kind, value) : value;
+  }
+
+  #section(section: Tree, path: Path, kind: TextKind): Tree {
+    const members = Object.entries(section).map(([name, value]) => {
+      const inner = [...path, name];
+      if (name.includes('.')) return [name, value];
+      const type = catalogKey(pathText(inner))?.type;
+      if (type !== undefined) return [name, this.value(value, type, inner, kind)];
+      if (!isGroup(pathText(inner))) return [name, value];
+      return [name, isTree(value) ? this.#section(value, inner, kind) : (value ?? undefined)];
+    });
+    return withSplitPorts(Object.fromEntries(members), path, (name, finding) => this.#report([...path, name], finding));
+  }
+
+  #expanded(text: string, type: Type, path: Path, kind: TextKind): unknown {
+    const { environment, usedVariables } = this.context;
+    if (kind === 'file') this.#doubt(path, variableDoubt(text, type, environment));
+    if (kind !== 'variable' && !hasVariables(text)) return this.#text(text, type, path, kind);
+    const isSpelledOut = kind !== 'variable' && /[\r\n]$/.test(text);
+    const fromVariable = (value: string | undefined): string | undefined => {
+      const bare = value === undefined ? undefined : withoutLineEnds(value);
+      if (bare !== value && pathText(path) === 'security.cluster_secret' && !isSpelledOut)
+        this.#doubt(path, lineEndDoubt);
+      return bare;
+    };
+    if (kind === 'variable') return this.#text(fromVariable(text) ?? '', type, path, kind);
+    const expansion = expand(text, (name) => {
+      usedVariables.add(name);
+      return fromVariable(Object.hasOwn(environment, name) ? environment[name] : undefined);
+    });
+    if ('text' in expansion) return this.#text(expansion.text, type, path, 'variable');
+    return this.#report(path, { must: `have ${expansion.missing}` });
+  }
+
+  /** `given` is the number or boolean that `text` spells, if it was one. */
+  #text(text: string, type: Type, path: Path, kind: TextKind, given?: unknown): unknown {
+    if (type.form === 'list') return this.#listInText(withoutQuotes(text), type, path, kind);
+    if (type.read !== undefined) {
+      const value = type.read(withoutQuotes(text));
+      if (kind !== 'code') this.#doubt(path, unitDoubt(value, catalogKey(pathText(path))));
+      return value === text && type.form !== 'text' ? (given ?? value) : value;
+    }
+    const value = sharedKeys.has(pathText(path)) ? text : withoutLineEnds(text);
+    this.#doubt(path, doubtsAboutText(value, type, kind === 'variable'));
+    return type.name === 'path'
+      ? resolvedPath(value, this.context.environment, (doubt) => this.#doubt(path, doubt))
+      : value;
+  }
+
+  #list(list: unknown, type: Type, path: Path, kind: TextKind): unknown {
+    const isPeers = pathText(path) === 'peers';
+    if (isPeers && isTree(list) && !('address' in list)) {
+      const peers = Object.entries(list).map(([id, peer]) => (isTree(peer) ? { id, ...peer } : { id, address: peer }));
+      return this.#list(peers, type, path, kind);
+    }
+    if (!Array.isArray(list)) return list ?? undefined;
+    return list.map((item: unknown, index) => {
+      const inner = [...path, index];
+      if (type.item !== undefined) return this.value(item, type.item, inner, kind);
+      if (isTree(item)) return this.#section(item, inner, kind);
+      if (!isPeers || typeof item !== 'string') return item;
+      const text = this.#expanded(item, { ...type, form: 'text', read: String }, inner, kind);
+      return typeof text === 'string' ? this.#section(peerOf(text), inner, 'variable') : text;
+    });
+  }
+
+  /** Items separated by commas or lines, or a list in JSON or in YAML's brackets. */
+  #listInText(text: string, type: Type, path: Path, kind: TextKind): unknown {
+    // `[::1]:53` is an address.
+    if (!text.startsWith('[') || /^\[[\da-f:.]+\]:\d/i.test(text)) {
+      const items = text.split(/[,\n]/).map((item) => item.trim());
+      if (items.length > limits.keys) return this.#report(path, limitError('keys', null));
+      return this.#list(
+        items.filter((item) => item !== ''),
+        type,
+        path,
+        kind,
+      );
+    }
+    try {
+      return this.#list(parseDocuments(text)[0]?.content, type, path, kind);
+    } catch (error) {
+      if (!(error instanceof TextError)) throw error;
+      return this.#report(path, error);
+    }
+  }
+
+  #doubt(path: Path, doubt: Doubt | undefined): void {
+    if (doubt !== undefined) this.context.report({ severity: 'warning', ...doubt, path, ...this.layer.originOf(path) });
+  }
+
+  #report(path: Path, { found, must }: Pick<Finding, 'found' | 'must'>): undefined {
+    this.context.report({ path, must, ...(found !== undefined && { found }), ...this.layer.originOf(path) });
+  }
+}
