@@ -82,7 +82,7 @@ export const metrics = {
   sync_writes: gauge('1 while writes wait for the disk; 0 means that a power cut can lose acknowledged ones.'),
   health_status: {
     type: 'gauge',
-    help: 'The result of a health check: 0 healthy, 1 degraded, 2 unhealthy.',
+    help: 'What a health check has found: 0 healthy, 1 degraded, 2 unhealthy.',
     labels: ['check'],
   },
   build_info: { type: 'gauge', help: 'Always 1; the version is a label.', labels: ['version'] },

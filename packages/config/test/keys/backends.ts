@@ -46,11 +46,11 @@ export const postgres: Observations<NonNullable<StorageConfig['postgres']>> = {
   timeout: handedOn(
     { storage: { postgres: { timeout: 700 } } },
     ['storage.postgres.timeoutMs', 700],
-    ['storage-postgres/test/faults.test.ts', 'gives a server that does not answer up after timeoutMs'],
+    ['storage-postgres/test/faults.test.ts', 'gives up on an unresponsive server after timeoutMs, then rejects writes'],
   ),
   lock_timeout: handedOn(
     { storage: { postgres: { lock_timeout: 700 } } },
     ['storage.postgres.lockTimeoutMs', 700],
-    ['testing/src/storage/cases/processes.ts', 'a store that is open in another process is refused here until'],
+    ['testing/src/storage/cases/processes.ts', 'a store that is open in another process cannot be opened until'],
   ),
 };

@@ -65,7 +65,7 @@ export const discovery: Observations<DiscoveryConfig> = {
   record_type: handedOn(
     { discovery: { type: 'dns', record_type: 'AAAA' } },
     ['discovery.dns.recordType', 'AAAA'],
-    ['discovery-dns/test/dns.test.ts', 'addresses are nodes too, with themselves as names'],
+    ['discovery-dns/test/dns.test.ts', 'address records give nodes whose id is the address'],
   ),
   service_name: asks('the nodes are registered under it', { service_name: 'orders' }, '/v1/health/service/orders'),
   token_file: readsSecret,

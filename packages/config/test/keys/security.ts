@@ -42,7 +42,7 @@ export const security: Observations<SecurityConfig> = {
   cluster_secret: handedOn(
     { security: { cluster_secret: 'known to every node' } },
     ['transport.clusterSecret', 'known to every node'],
-    ['transport-tcp/test/effects.test.ts', 'nodes with the same clusterSecret talk to each other, and to nobody else'],
+    ['transport-tcp/test/effects.test.ts', 'nodes connect only to nodes with the same clusterSecret'],
   ),
   enable_encryption: encrypted,
   encryption_key_file: readsSecret,

@@ -16,27 +16,27 @@ export const transport: Observations<TransportConfig> = {
   timeout: handedOn(
     { transport: { timeout: 70 } },
     ['transport.timeoutMs', 70],
-    effects('a peer that is written to and says nothing is given up after timeoutMs'),
+    effects('a connection to an unresponsive peer is dropped after timeoutMs'),
   ),
   connection_timeout: handedOn(
     { transport: { connection_timeout: 70 } },
     ['transport.connectionTimeoutMs', 70],
-    timing('a dialler that says nothing is hung up on after connectionTimeoutMs'),
+    timing('a silent dialler is disconnected after connectionTimeoutMs'),
   ),
   idle_timeout: handedOn(
     { transport: { idle_timeout: 70 } },
     ['transport.idleTimeoutMs', 70],
-    timing('an outgoing one is closed without a loss, and opened again'),
+    timing('an outgoing one is closed without a loss, and reopened for the next message'),
   ),
   keep_alive: handedOn(
     { transport: { keep_alive: false } },
     ['transport.keepAlive', false],
-    timing('are not asked for without keepAlive'),
+    timing('are not requested without keepAlive'),
   ),
   keep_alive_interval: handedOn(
     { transport: { keep_alive_interval: 70 } },
     ['transport.keepAliveIntervalMs', 70],
-    timing('are asked for again and again'),
+    timing('are requested periodically'),
   ),
   keep_alive_timeout: handedOn(
     { transport: { keep_alive_timeout: 70 } },
@@ -46,7 +46,7 @@ export const transport: Observations<TransportConfig> = {
   max_connections: handedOn(
     { transport: { max_connections: 7 } },
     ['transport.maxConnections', 7],
-    limits('peers over the limit are refused and told so'),
+    limits('peers over the limit are rejected with the reason, and the others are kept'),
   ),
   enable_compression: handedOn(
     { transport: { enable_compression: true } },

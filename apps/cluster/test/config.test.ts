@@ -1,0 +1,50 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it, vi } from 'vitest';
+import { freeBase } from '../dist/launcher/ports.js';
+import { inFolder } from './programs.ts';
+
+const program = fileURLToPath(new URL('../dist/node.js', import.meta.url));
+
+function startNode(folder: string, text: string) {
+  const file = join(folder, 'node.yaml');
+  writeFileSync(file, text);
+  const child = spawn(process.execPath, [program, file], { cwd: folder, env: {}, timeout: 50_000 });
+  let log = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (log += chunk));
+  return { child, log: () => log, closed: once(child, 'close') };
+}
+
+it('a syntax error is logged with its line, and without the secret next to it', async () => {
+  await inFolder(async (folder) => {
+    const node = startNode(folder, 'consensus:\n  admin_api:\n    api_key: TOPSECRET\n   bind_port: 1\n');
+    expect((await node.closed)[0]).toBe(1);
+    expect(node.log()).toContain('node.yaml:4: the file has a syntax error');
+    expect(node.log()).not.toContain('TOPSECRET');
+  });
+}, 60_000);
+
+it('the http section may use variables, and SIGHUP reloads the configuration', async () => {
+  await inFolder(async (folder) => {
+    const port = (await freeBase(1)) + 1;
+    const consensus = 'node_id: a, peers: [a=memory:1], transport: { type: memory }, storage: { type: memory }';
+    const node = startNode(
+      folder,
+      `http:\n  port: \${PORT:-${port}}\nconsensus: { ${consensus}, admin_api: { enabled: no } }`,
+    );
+    const reloads = (): number => node.log().split('the configuration was reloaded').length - 1;
+    try {
+      await vi.waitFor(() => expect(node.log()).toContain(`http://127.0.0.1:${port}`), 40_000);
+      // The file watch reloads once after the start.
+      await vi.waitFor(() => expect(reloads()).toBe(1), 10_000);
+      node.child.kill('SIGHUP');
+      await vi.waitFor(() => expect(reloads()).toBe(2), 10_000);
+    } finally {
+      node.child.kill();
+    }
+    expect((await node.closed)[0]).toBe(0);
+  });
+}, 60_000);
