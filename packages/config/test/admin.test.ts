@@ -16,7 +16,7 @@ const textWith = (token: string, beat: number): string => `
     admin_api: { bind_port: 0, enable_auth: true, api_key: ${token} }
 `;
 
-it('administrators see the configuration without its secrets, and have it read again, tokens included', async () => {
+it('the admin API shows the configuration without secrets, and reloads it, tokens included', async () => {
   const file = fileWith(textWith('first', 100));
   const lines: Line[] = [];
   const node = await createNode(file, { env: {}, stateMachine: new Sum(), logger: recordingLogger(lines) });
@@ -36,7 +36,7 @@ it('administrators see the configuration without its secrets, and have it read a
   expect(JSON.stringify(lines)).not.toMatch(/known to every node|first|second/);
 });
 
-it('the URL by which the members know each other leads to the routes', async () => {
+it('the advertised admin URL reaches the routes', async () => {
   const { port } = await listener().then(async (free) => free[Symbol.asyncDispose]().then(() => free));
   const { node, url } = await serving({ bind_port: port });
   const [self] = node.clusterInfo().nodes;

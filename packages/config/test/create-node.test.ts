@@ -18,7 +18,7 @@ async function started(source: string | Config, options: SumOptions = {}): Promi
   return node;
 }
 
-it('a node runs as its file says, and finds what it has stored when it is started again', async () => {
+it('a node runs as configured, and keeps its data across a restart', async () => {
   const directory = join(temporaryDirectory(), 'data');
   const file = fileWith(`
     consensus:
@@ -61,13 +61,13 @@ it.each<Omit<Config, 'node_id'>>([
   { raft: { max_append_bytes: 4 * 1_024 * 1_024 - 1_024 } },
   { security: { cluster_secret: 'short' } },
   { advanced: { max_memory_usage: '64MiB' } },
-])('what the rules let through is taken by every part of a node: %j', async (settings) => {
+])('a valid configuration is accepted by every part of a node: %j', async (settings) => {
   const config: Config = { node_id: 'a', transport: { type: 'tcp' }, storage: { type: 'memory' }, ...settings };
   const node = await createNode(config, { env: besideOthers, stateMachine: new Sum() });
   expect(node.state).toBe('created');
 });
 
-it('what the configuration should say otherwise is logged', async () => {
+it('configuration warnings are logged', async () => {
   const lines: Line[] = [];
   const config: Config = { node_id: 'a', transport: { type: 'memory' }, storage: { type: 'memory' } };
   await createNode(config, { env: besideOthers, stateMachine: new Sum(), logger: recordingLogger(lines) });

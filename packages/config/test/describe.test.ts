@@ -9,7 +9,7 @@ const secrets: Config = {
   admin_api: { enable_auth: true, api_key: 'hunter2', tokens: [{ token: 'hunter2 too', role: 'read' }] },
 };
 
-it('a configuration is shown as a file would say it, with its defaults and without its secrets', async () => {
+it('a configuration is shown in file notation, with defaults and without secrets', async () => {
   const shown = describeConfig((await loadConfig(secrets, { env: {} })).config);
   expect(shown).toMatchObject({
     node_id: 'a',
@@ -21,10 +21,10 @@ it('a configuration is shown as a file would say it, with its defaults and witho
   expect(JSON.stringify(shown)).not.toMatch(/hunter2|abab/);
 });
 
-it('what is shown of a configuration without secrets is that configuration', async () => {
+it('a shown configuration without secrets loads unchanged', async () => {
   const peers = [{ id: 'a', address: 'host', port: 7000 }];
   const { config } = await loadConfig({ node_id: 'a', peers, raft: { heartbeat_interval: '70ms' } }, { env: {} });
-  // Shown configurations are for people, so their type does not say that they can be read again.
+  // The return type is a plain tree, not `Config`.
   const again = await loadConfig(describeConfig(config) as Config, { env: {} });
   expect(again.config).toEqual(config);
 });

@@ -7,7 +7,7 @@ import { besideOthers } from './support/environment.js';
 import { registryWith } from './support/registries.js';
 import { Sum } from './support/sum.js';
 
-/** A server of its own for the tests of a describe block; undefined where it cannot be had. */
+/** Starts a server for one describe block; undefined if it is unavailable. */
 function service(type: 'consul' | 'etcd'): () => Service | undefined {
   let server: Service | undefined;
   beforeAll(async () => {
@@ -20,7 +20,7 @@ function service(type: 'consul' | 'etcd'): () => Service | undefined {
 describe.each(['consul', 'etcd'] as const)('discovery.type: %s', (type) => {
   const server = service(type);
 
-  it('nodes find each other, and found one cluster', async ({ skip }) => {
+  it('nodes discover each other and bootstrap one cluster', async ({ skip }) => {
     const { url } = server() ?? skip();
     const service_name = randomUUID();
     const started = async (node_id: string): Promise<SumNode> => {

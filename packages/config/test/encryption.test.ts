@@ -7,7 +7,7 @@ import { temporaryDirectory } from './support/files.js';
 import { outcomeOf } from './support/outcome.js';
 import { type Addend, Sum } from './support/sum.js';
 
-/** Runs a node over the same files again and again, for one command each. */
+/** Restarts a node on the same files, for one command each time. */
 function runsIn(path: string) {
   return async (security: Config['security'], addend: Addend): Promise<number> => {
     const config: Config = {

@@ -21,7 +21,7 @@ describe('the JSON Schema', () => {
     expect(problemsIn(text)).toEqual([]);
   });
 
-  it('refuses unknown keys and wrong values', () => {
+  it('rejects unknown keys and wrong values', () => {
     expect(problemsIn('consensus: { raft: { pre_vot: true } }')).toEqual(['/consensus/raft additionalProperties']);
     expect(problemsIn('consensus: { raft: { heartbeat_interval: fast } }')).toContain(
       '/consensus/raft/heartbeat_interval anyOf',

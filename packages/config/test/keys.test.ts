@@ -18,7 +18,7 @@ import { security } from './keys/security.js';
 import { sqlite, storage } from './keys/storage.js';
 import { transport } from './keys/transport.js';
 
-/** What shows that each key has an effect, by the group that it stands in. */
+/** The test of each key's effect, by group. */
 const observations: Readonly<Record<string, Readonly<Record<string, Observation>>>> = {
   '': node,
   raft,

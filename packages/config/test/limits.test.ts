@@ -3,7 +3,7 @@ import { loadConfig } from '@raft/config';
 import { describe, expect, it } from 'vitest';
 import { limits } from '../src/syntax/limits.js';
 import { fileWith } from './support/files.js';
-import { problemsOf, refusalOf } from './support/problems.js';
+import { problemsOf, rejectionOf } from './support/problems.js';
 
 /** Two keys, two levels. */
 const head = 'consensus:\n  node_id: a\n';
@@ -46,7 +46,7 @@ it.each([
   ['1MiB', `a: &a ${'x'.repeat(600_000)}\nb: *a\n`],
   ['64 levels', `a0: &a0 []\n${lines(70, (i) => `a${i + 1}: &a${i + 1} [*a${i}]`)}`],
 ])('aliases cannot expand beyond the limit of %s', async (limit, text) => {
-  const { message } = await refusalOf(fileWith(text + head));
+  const { message } = await rejectionOf(fileWith(text + head));
   expect(message).toMatch(new RegExp(`node.yaml:\\d+: .* once its aliases are expanded, .* limit of .*${limit}`));
 });
 
@@ -55,11 +55,11 @@ it.each([
   ['list markers', `a:\n${'- '.repeat(100_000)}`],
   ['variables', `  cluster_id: ${'${A:-'.repeat(100_000)}`],
 ])('deeply nested %s are rejected before the stack overflows', async (_, text) => {
-  expect((await refusalOf(fileWith(head + text))).message).toContain('64 levels');
+  expect((await rejectionOf(fileWith(head + text))).message).toContain('64 levels');
 });
 
 it('only the first hundred problems are listed', async () => {
-  const { message } = await refusalOf(fileWith(head + lines(2_000, (i) => `  k${i}: 1`)));
+  const { message } = await rejectionOf(fileWith(head + lines(2_000, (i) => `  k${i}: 1`)));
   expect(message.split('\n')).toHaveLength(101);
   expect(message).toContain('more than 100 problems');
 });

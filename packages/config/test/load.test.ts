@@ -6,7 +6,7 @@ import { fileWith, fixture } from './support/files.js';
 const load = async (source: Parameters<typeof loadConfig>[0], env = {}) => (await loadConfig(source, { env })).config;
 
 describe('a configuration', () => {
-  it('may have the shape that users of the Go extension know', async () => {
+  it("may be the Go package's main example", async () => {
     const { config, warnings } = await loadConfig(fixture('extension.yaml'), { env: {} });
     expect(config).toMatchObject({
       node_id: 'node-1',
@@ -23,7 +23,7 @@ describe('a configuration', () => {
     ]);
   });
 
-  it('may have the settings for production that they know', async () => {
+  it("may be the Go package's production settings", async () => {
     const CONSENSUS_ENCRYPTION_KEY = 'ab'.repeat(32);
     const certificates = { cert_file: 'a.crt', key_file: 'a.key', ca_file: 'ca.crt' };
     const config = await load([{ node_id: 'a', security: certificates }, fixture('tuning.yaml')], {
@@ -104,7 +104,7 @@ describe('defaults that follow from other keys', () => {
     expect(await load(config)).toMatchObject(config);
   });
 
-  it("do not name the namespace of a pod, which Kubernetes' own files do", async () => {
+  it('leave the namespace unset in Kubernetes, where the pod supplies it', async () => {
     const { discovery } = await load({ node_id: 'a', discovery: { type: 'kubernetes' } });
     expect(discovery.namespace).toBeUndefined();
   });
@@ -119,7 +119,7 @@ describe('several sources', () => {
     expect(raft).toMatchObject({ heartbeat_interval: 2_000, election_timeout_min: 5_000, election_timeout_max: 9_000 });
   });
 
-  it('configuration from a file silently overridden by defaults: what an earlier one says is kept', async () => {
+  it('keep the values of an earlier file: defaults never override them', async () => {
     const file = fileWith('consensus: { node_id: a, raft: { pre_vote: false, heartbeat_interval: 100 } }');
     const config = await load([file, { raft: { check_quorum: false } } as Config], { RAFT_RAFT__TRAILING_LOGS: '7' });
     expect(config.raft).toMatchObject({
@@ -167,7 +167,7 @@ describe('the environment', () => {
     });
   });
 
-  it('is not asked for variables that only look alike, as Kubernetes sets them for a service named raft', async () => {
+  it('ignores the variables that Kubernetes sets for a service named raft', async () => {
     const others = { RAFT_SERVICE_HOST: '10.0.0.9', RAFT_PORT: 'tcp://10.0.0.9:7000', RAFT_PORT_7000_TCP_PORT: '7000' };
     expect(await load({ node_id: 'a' }, others)).toEqual(await load({ node_id: 'a' }));
   });

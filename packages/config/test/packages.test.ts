@@ -9,7 +9,7 @@ import { temporaryDirectory } from './support/files.js';
 
 const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
 
-/** A project in which this package is installed as it is built, and of the others only the engine. */
+/** A project that has only the built config and core packages installed. */
 async function project(): Promise<string> {
   const directory = temporaryDirectory();
   const modules = join(directory, 'node_modules');
@@ -23,8 +23,8 @@ async function project(): Promise<string> {
   return directory;
 }
 
-/** What a node of this configuration says there. */
-async function refusalOf(config: Config): Promise<string> {
+/** The output of creating a node in that project. */
+async function rejectionOf(config: Config): Promise<string> {
   const directory = await project();
   const program = `
     import { createNode } from '@raft/config';
@@ -38,9 +38,9 @@ async function refusalOf(config: Config): Promise<string> {
   return (await promisify(execFile)(process.execPath, ['program.mjs'], { cwd: directory })).stdout;
 }
 
-it('a package that is named and not installed is told with where to read how to install it', async () => {
+it('a missing package is reported with a link to the installation guide', async () => {
   const observability = { metrics: { enabled: false } };
-  const refusal = await refusalOf({
+  const refusal = await rejectionOf({
     node_id: 'a',
     storage: { type: 'boltdb' },
     admin_api: { enabled: false },
@@ -51,7 +51,7 @@ it('a package that is named and not installed is told with where to read how to 
 });
 
 it('the README names the packages that the defaults need', async () => {
-  const [, missing = ''] = /to install (.+)/.exec(await refusalOf({ node_id: 'a' }))!;
+  const [, missing = ''] = /to install (.+)/.exec(await rejectionOf({ node_id: 'a' }))!;
   const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
   const named = readme.slice(0, readme.indexOf('## Quick start')).match(/@[\w-]+\/[\w-]+/g);
   expect(named).toEqual(expect.arrayContaining(missing.split(' ')));

@@ -1,12 +1,12 @@
 import { type Config, loadConfig } from '@raft/config';
 import { describe, expect, it } from 'vitest';
 import { fileWith } from './support/files.js';
-import { problemsOf, refusalOf } from './support/problems.js';
+import { problemsOf, rejectionOf } from './support/problems.js';
 
 /** The problems of a file, without its name. */
 async function messagesOf(text: string, env = {}): Promise<string[]> {
   const file = fileWith(text);
-  const { message } = await refusalOf(file, { env });
+  const { message } = await rejectionOf(file, { env });
   return message.replaceAll(`${file}:`, '').split('\n  ').slice(1);
 }
 
@@ -135,7 +135,7 @@ describe('a secret', () => {
     'discovery: { type: "http://me:hunter2@host" }',
     'storage: { path: { dsn: hunter2 } }',
   ])('in %s is in no error', async (line) => {
-    const error = await refusalOf(fileWith(`consensus:\n  node_id: a\n  ${line}\n`));
+    const error = await rejectionOf(fileWith(`consensus:\n  node_id: a\n  ${line}\n`));
     expect(`${error.stack}${JSON.stringify(error)}${String(error.cause)}`).not.toContain('hunter2');
   });
 });

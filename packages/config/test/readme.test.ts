@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { temporaryDirectory } from './support/files.js';
-import { refusalOf } from './support/problems.js';
+import { rejectionOf } from './support/problems.js';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const readme = read('../README.md');
@@ -26,7 +26,7 @@ it('the quick start of the README is test/quick-start.ts, and works with its fil
   expect(log.mock.calls).toEqual([['hello']]);
 }, 60_000);
 
-it('the problems in the README are told in these words', async () => {
+it('the error messages in the README are exact', async () => {
   const [, message = ''] = /```\nRAFT_INVALID_CONFIG: ([\s\S]*?)\n```/.exec(readme) ?? [];
   const file = join(temporaryDirectory(), 'node-1.yaml');
   const keys = ['raft:', '  hartbeat_interval: 1s', '  pre_vote: true', '  election_timeout_min: 200ms'];
@@ -34,7 +34,7 @@ it('the problems in the README are told in these words', async () => {
     file,
     ['consensus:', '  node_id: a', ...Array(6).fill('  #'), ...keys.map((line) => `  ${line}`)].join('\n'),
   );
-  const error = await refusalOf(file, { env: { RAFT_TRANSPORT__TYPE: 'http' } });
+  const error = await rejectionOf(file, { env: { RAFT_TRANSPORT__TYPE: 'http' } });
   expect(error.message.replaceAll(file, 'node-1.yaml')).toBe(message);
 });
 

@@ -1,9 +1,9 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createNode, type LoadOptions, loadConfig } from '@raft/config';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { fileWith, fixture, temporaryDirectory } from './support/files.js';
-import { refusalOf } from './support/problems.js';
+import { rejectionOf } from './support/problems.js';
 import { Sum } from './support/sum.js';
 
 const head = 'consensus:\n  node_id: n1\n';
@@ -18,7 +18,7 @@ async function load(text: string | Uint8Array, options: LoadOptions = {}) {
 /** The problems of a file. Each must begin with the file's name, which is removed. */
 async function errorsOf(text: string | Uint8Array, options?: LoadOptions): Promise<string[]> {
   const file = fileWith(text);
-  const lines = (await refusalOf(file, options)).message.split('\n  ').slice(1);
+  const lines = (await rejectionOf(file, options)).message.split('\n  ').slice(1);
   expect(lines.filter((line) => !line.startsWith(`${file}:`))).toEqual([]);
   return lines.map((line) => line.slice(file.length + 1));
 }
@@ -80,6 +80,7 @@ describe('a file is rejected, with its line and the cause,', () => {
       Buffer.from(`${clean}  cluster_id: Köln\n  storage: {path: données}\n`, 'latin1'),
       '5: the file is not UTF-8',
     ],
+    ['for a Markdown fence', `\`\`\`yaml\n${clean}\`\`\`\n`, '1: the file begins with a Markdown fence'],
     ['for binary data', Buffer.from([1, 2, 3, 0, 5]), ' the file is not text'],
     [
       'for an unset variable in braces',
@@ -105,7 +106,7 @@ describe('a file is rejected, with its line and the cause,', () => {
 
   it('for a directory', async () => {
     const directory = temporaryDirectory();
-    expect((await refusalOf(directory)).message).toContain(`${directory}: the file is a directory`);
+    expect((await rejectionOf(directory)).message).toContain(`${directory}: the file is a directory`);
   });
 });
 
@@ -150,6 +151,8 @@ describe('a value is kept, with a warning,', () => {
     ['  cluster_id: “orders”', {}, 'cluster_id includes its quotation marks'],
     ['', { RAFT_CLUSTER_ID: '"orders"' }, 'cluster_id includes its quotation marks'],
     ['', { RAFT_CLUSTER_ID: 'orders ' }, 'cluster_id begins or ends with white space'],
+    ['  admin_api: { enable_auth: on, api_key: a\u200bb }', {}, 'api_key contains a control character or an invisible'],
+    ['discovery: { service_name: shop, backend: mdns }', {}, 'discovery is outside consensus'],
     ['health: { enabled: false }', {}, 'health is outside consensus'],
     ['enable_tls: true', {}, 'moved to consensus.security.enable_tls'],
   ])('for %j %j', async (line, env, expected) => {
@@ -249,4 +252,16 @@ it.each([
   const node = await createNode(file, { stateMachine: new Sum(), env: {}, logTo: { write: (one) => lines.push(one) } });
   onTestFinished(() => node.stop());
   expect(lines.join().includes('the peer port has no TLS and no authentication')).toBe(isOpen);
+});
+
+it('a reload logs only new warnings', async () => {
+  const lines: string[] = [];
+  const text = `${head}  transport: { type: memory }\n  storage: { type: memory }\n  admin_api: { enabled: no }\n`;
+  const file = fileWith(text);
+  const node = await createNode(file, { stateMachine: new Sum(), env: {}, logTo: { write: (one) => lines.push(one) } });
+  onTestFinished(() => node.stop());
+  writeFileSync(file, `${text}  raft: { apply_timeout: 5 }`);
+  await node.reload();
+  await node.reload();
+  expect(lines.filter((line) => line.includes('"warn"'))).toEqual(like('storage.type', 'raft.apply_timeout'));
 });

@@ -27,8 +27,8 @@ async function running(keys = '', logTo?: CreateNodeOptions['logTo']): Promise<R
   return { node: node as unknown as ConfiguredNode, lines, write: (next) => writeFileSync(file, textWith(next)) };
 }
 
-describe('a configuration that is read again', () => {
-  it('takes effect where it can, and says what needs a restart', async () => {
+describe('a reload', () => {
+  it('applies live keys, and lists those that need a restart', async () => {
     const { node, write, lines } = await running('raft: { apply_timeout: 5s }');
     write('raft: { heartbeat_interval: 100ms, pre_vote: false }, cluster_id: other');
     const result = await node.reload();
@@ -48,13 +48,13 @@ describe('a configuration that is read again', () => {
     expect(lines.filter(({ level }) => level === 'error')).toHaveLength(1);
   });
 
-  it('takes back what was changed on the node itself, which the configuration shows until then', async () => {
+  it('reverts updateConfig, whose changes the configuration shows until then', async () => {
     const { node } = await running();
     await node.updateConfig({ heartbeatIntervalMs: 200 });
     expect(node.config.raft.heartbeat_interval).toBe(200);
     expect(await node.reload()).toEqual({ applied: ['raft.heartbeat_interval'], restart: [] });
     expect(node.config.raft.heartbeat_interval).toBe(150);
-    // Also what no key says, or several do.
+    // Also options without a key, or with several.
     await node.updateConfig({ logRaftDetails: true });
     await node.reload();
     expect(await node.updateConfig({ logRaftDetails: true })).toHaveProperty('logRaftDetails.from', false);
@@ -67,7 +67,7 @@ describe('a configuration that is read again', () => {
     expect(node.config.raft).toMatchObject({ apply_timeout: 30_000, heartbeat_interval: 150 });
   });
 
-  it('must fit what stays as it is until a restart', async () => {
+  it('must be consistent with the keys that stay unchanged until a restart', async () => {
     const { node, write } = await running();
     // Fits the new size of messages, which is not in effect.
     write('raft: { snapshot_chunk_size: 8MiB, apply_timeout: 5s }, transport: { max_message_size: 16MiB }');
@@ -75,14 +75,14 @@ describe('a configuration that is read again', () => {
     expect(node.config.raft.apply_timeout).toBe(30_000);
   });
 
-  it('lets a default hold again where a key was taken out', async () => {
+  it('restores the default of a removed key', async () => {
     const { node, write } = await running('advanced: { disk_stall_timeout: 9s }');
     write('raft: { election_timeout_max: 3s }');
     expect((await node.reload()).applied).toEqual(['raft.election_timeout_max', 'advanced.disk_stall_timeout']);
     expect(node.config.advanced.disk_stall_timeout).toBe(3_000);
   });
 
-  it('has the defaults that the node derives from other keys, also after those have changed', async () => {
+  it('derives defaults again from the changed keys', async () => {
     const { node } = await running();
     const derived = ({ raft, election, advanced }: ConfiguredNode['config']) => ({
       leaderLeaseTimeoutMs: raft.leader_lease_timeout,
@@ -97,7 +97,7 @@ describe('a configuration that is read again', () => {
       expect(changes[name]).toEqual({ from: before[name], to: after[name] });
   });
 
-  it('is in effect as a whole when config.reloaded tells of it', async () => {
+  it('is fully applied when config.reloaded is emitted', async () => {
     const { node, write, lines } = await running('observability: { logging: { level: silent } }');
     const told: number[] = [];
     node.on('config.reloaded', () => {
@@ -110,7 +110,7 @@ describe('a configuration that is read again', () => {
     expect(lines).toContainEqual(expect.objectContaining({ message: 'an event listener failed' }));
   });
 
-  it('is told of with every key that has changed, also those that are no options of the engine', async () => {
+  it('emits every changed key, including those that are not options of RaftNode', async () => {
     const { node, write } = await running();
     const told: unknown[] = [];
     node.on('config.updated', ({ type }) => told.push(type));
@@ -120,7 +120,7 @@ describe('a configuration that is read again', () => {
     expect(told).toEqual(['config.updated', ['observability.logging.level']]);
   });
 
-  it('is in effect when updateConfig is told of', async () => {
+  it('is applied when updateConfig emits its event', async () => {
     const { node } = await running();
     const told: number[] = [];
     node.on('config.reloaded', () => told.push(node.config.raft.heartbeat_interval));
@@ -128,7 +128,7 @@ describe('a configuration that is read again', () => {
     expect(told).toEqual([200]);
   });
 
-  it('leaves nothing behind when the node itself refuses it', async () => {
+  it('changes nothing when the node rejects the options', async () => {
     const { node, write, lines } = await running();
     const before = node.config;
     write('observability: { logging: { level: silent } }, advanced: { max_memory_usage: 8MiB }');
@@ -137,7 +137,7 @@ describe('a configuration that is read again', () => {
     expect(lines.filter(({ level }) => level === 'error')).toHaveLength(1);
   });
 
-  it('decides whether the next line is JSON or for people', async () => {
+  it('switches the log between JSON and text', async () => {
     const text: string[] = [];
     const { node, write } = await running('', { write: (line) => text.push(line) });
     write('observability: { logging: { enable_structured: false } }');
@@ -148,7 +148,7 @@ describe('a configuration that is read again', () => {
     expect(JSON.parse(text.at(-1)!)).toMatchObject({ message: 'the configuration was reloaded' });
   });
 
-  it('begins and ends metrics, whose counters go on when something else changes', async () => {
+  it('starts and stops metrics, and keeps counters when other keys change', async () => {
     const { node, write } = await running();
     const refused = async () =>
       /^raft_proposals_rejected_total.* (\d+)$/m.exec((await node.metrics())?.body ?? '')?.[1];
@@ -165,7 +165,7 @@ describe('a configuration that is read again', () => {
     expect((await node.metrics())?.body).toContain('orders_term{');
   });
 
-  it('is found by itself when the file changes, and refused with a line in the log when it is wrong', async () => {
+  it('follows a change of the file, and logs an invalid one', async () => {
     const { node, write, lines } = await running();
     node.watchConfig({ intervalMs: 20 });
     write('raft: { apply_timeout: 5s }');

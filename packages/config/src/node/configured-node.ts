@@ -42,6 +42,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   readonly #load: () => Promise<LoadedConfig>;
   /** The files that were missing at the last load. */
   #missing: readonly string[];
+  /** The warnings of the last load, which a reload does not log again. */
+  #warned: ReadonlySet<string>;
   readonly #secretFiles: readonly string[];
   /** The options changed by `updateConfig` since the last load. */
   readonly #changed = new Set<keyof RaftTuning>();
@@ -63,6 +65,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.#observation = observation;
     this.#load = load;
     this.#missing = loaded.missing;
+    this.#warned = new Set(loaded.warnings.map(({ message }) => message));
     this.#config = loaded.config;
   }
 
@@ -159,7 +162,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.#config = next;
     for (const companion of this.#companions) companion.adopt?.(next);
     this.tellOfConfig(changes, applied);
-    for (const { path, message } of warnings) this.#logger.warn({ key: path }, message);
+    for (const { path, message } of warnings) if (!this.#warned.has(message)) this.#logger.warn({ key: path }, message);
+    this.#warned = new Set(warnings.map(({ message }) => message));
     this.#logger.info({ applied, restart }, 'the configuration was reloaded');
     if (restart.length > 0) this.#logger.warn({ restart }, 'some changed keys take effect after a restart');
     return { applied, restart };

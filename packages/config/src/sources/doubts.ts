@@ -46,6 +46,9 @@ export function doubtsAboutText(text: string, { secret }: KeyInfo['type'], isFro
       must: `be written without${secret ? ' it, on every node' : ' it'}`,
     };
   }
+  if (/[\p{Cc}\u00a0\u200b\ufeff]/u.test(text.trim())) {
+    return { found: 'contains a control character or an invisible one', must: 'be typed again' };
+  }
   return undefined;
 }
 

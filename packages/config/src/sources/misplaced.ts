@@ -52,7 +52,8 @@ function classifySection(group: string, section: Tree): Omit<Misplaced, 'path'> 
     return isForeign ? [] : [path.slice(group.length + 1)];
   });
   if (known.length === 0) return undefined;
-  const isSure =
-    known.some(isDistinctive) || (known.length === members.length && known.some((name) => name !== 'enabled'));
+  const isAllKnown = known.length === members.length && known.some((name) => name !== 'enabled');
+  // A section with foreign keys may be the application's, but ignoring these three is too dangerous to risk.
+  const isSure = isAllKnown || (['security', 'admin_api', 'raft'].includes(group) && known.some(isDistinctive));
   return { belongs: group, severity: isSure ? 'error' : 'warning' };
 }

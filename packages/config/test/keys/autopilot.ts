@@ -4,7 +4,7 @@ import { after, Cluster, clock, until } from '../support/cluster.js';
 import { outcomeOf } from '../support/outcome.js';
 import type { Observation, Observations } from './observation.js';
 
-/** How long a new member is a learner, when something happens to it meanwhile. */
+/** How long a new member stays a learner in a given scenario. */
 async function apprenticeship(
   autopilot: AutopilotConfig,
   meanwhile: (cluster: Cluster) => unknown = () => {},

@@ -10,7 +10,7 @@ import { handedOn, type Observation, type Observations, readsSecret, shownBy } f
 const nobody = JSON.stringify([]);
 const self = { id: 'a', address: '10.0.0.1', port: 7_000 };
 
-/** What Kubernetes is asked, and the port at which the one node is found that it has. */
+/** The requests to Kubernetes, and the port of the one discovered node. */
 async function askedOfKubernetes(keys: DiscoveryConfig): Promise<{ readonly asked: string; readonly port: number }> {
   const ports = [
     { name: 'raft', port: 7_000 },
@@ -33,7 +33,7 @@ async function askedOfKubernetes(keys: DiscoveryConfig): Promise<{ readonly aske
   return { asked: api.asked.join('\n'), port: found?.port ?? 0 };
 }
 
-/** What Consul is asked while a node registers there and watches for a while. */
+/** The requests to Consul while a node registers and watches. */
 async function askedOfConsul(keys: DiscoveryConfig): Promise<string> {
   const consul = await listener(nobody, { 'x-consul-index': '7' });
   const registry = await registryWith({ type: 'consul', endpoints: [consul.url], ...keys });

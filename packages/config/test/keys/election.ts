@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { after, Cluster, until } from '../support/cluster.js';
 import { handedOn, type Observations } from './observation.js';
 
-/** Whoever follows the first leader, when `c` has another priority than the others. */
+/** The successor of the first leader, when `c` has a different priority. */
 async function successor(election: ElectionConfig, priorityOfC: number): Promise<string> {
   const cluster = await Cluster.of(3, { election }, {}, ({ node_id }) =>
     node_id === 'c' ? { election: { priority: priorityOfC } } : {},
@@ -38,7 +38,7 @@ export const election: Observations<ElectionConfig> = {
         const leader = await cluster.leader();
         await leader.apply(1);
         const follower = cluster.nodes.find((node) => node !== leader)!;
-        // It stands for election, and asks the third, which hears the leader.
+        // It campaigns, and requests the vote of the third node, which is in contact with the leader.
         cluster.network.cut(leader.nodeId, follower.nodeId);
         await after(10_000);
         expect(leader.isLeader).toBe(leader_stickiness > 0);

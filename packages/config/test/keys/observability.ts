@@ -11,7 +11,7 @@ import { type Line, recordingLogger } from '../../../../tooling/vitest/recording
 import { after, Cluster } from '../support/cluster.js';
 import type { Observations } from './observation.js';
 
-/** What Prometheus reads from a node that leads and has taken a command. */
+/** The metrics page of a leader that has applied one command. */
 async function pageOf(metrics: MetricsConfig): Promise<string | undefined> {
   const cluster = await Cluster.of(1, { observability: { metrics: { enabled: true, ...metrics } } });
   const node = await cluster.leader();
@@ -63,7 +63,7 @@ export const metrics: Observations<MetricsConfig> = {
   ],
 };
 
-/** What the program's OpenTelemetry gets from a node that is elected and takes ten commands. */
+/** The spans of a node that is elected and applies ten commands. */
 async function spansWith(tracing: TracingConfig): Promise<ReadableSpan[]> {
   const exporter = new InMemorySpanExporter();
   const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
@@ -107,7 +107,7 @@ export const tracing: Observations<TracingConfig> = {
   ],
 };
 
-/** What a node writes until it leads. */
+/** The log of a node until it is leader. */
 async function linesWith(logging: LoggingConfig): Promise<Line[]> {
   const lines: Line[] = [];
   const cluster = await Cluster.of(2, { observability: { logging } }, { logger: recordingLogger(lines) });

@@ -7,7 +7,7 @@ import { transportOptions } from '../../src/node/transport.js';
 import { tuningOf } from '../../src/node/tuning.js';
 import { valueAt } from '../../src/path.js';
 
-/** What shows that a key has an effect, in a sentence, and the test of it. */
+/** A key's effect as a sentence, and its test. */
 export type Observation = readonly [says: string, test: () => Promise<void>];
 
 /** One for each key of a group. */
@@ -27,7 +27,7 @@ async function optionsFrom(settings: Omit<Config, 'node_id'>): Promise<object> {
 /** A test, by its file below packages/ and its title. */
 export type TestName = readonly [file: string, title: string];
 
-/** The named test shows it. */
+/** An effect that the named test checks. */
 export function shownBy([file, title]: TestName): Observation {
   const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
   return [title, async () => expect(text).toContain(title)];

@@ -66,7 +66,7 @@ async function catchUp(raft: RaftConfig): Promise<{ entries: number; bytes: numb
   }));
 }
 
-/** The most that a follower was sent at a time while it answered nothing. */
+/** The most data in flight to an unresponsive follower. */
 async function unanswered(raft: RaftConfig): Promise<{ messages: number; bytes: number }> {
   const cluster = await formed(raft, 2);
   const leader = await cluster.leader();

@@ -4,7 +4,7 @@ import type { AdminAPIConfig } from '@raft/config';
 import { type Line, recordingLogger } from '../../../../tooling/vitest/recording-logger.ts';
 import { Cluster, type Settings, type SumNode } from './cluster.js';
 
-/** A node that serves administrators at any free port, and the address of that; null where it serves none. */
+/** A node with the admin API on a free port, and its URL; null if the API is disabled. */
 export async function serving(
   admin_api: AdminAPIConfig,
   settings: Settings = {},

@@ -8,7 +8,7 @@ export { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts
 
 export type SumNode = ConfiguredNode<Addend, number, null, number>;
 type Options = Partial<CreateNodeOptions<Addend, number, null, number>>;
-/** What a test says beyond who the node is. */
+/** A test's settings, other than the node's identity. */
 export type Settings = Omit<Config, 'node_id' | 'peers' | 'bind_port'>;
 
 /** A message on its way, and when it left. */
@@ -32,7 +32,7 @@ export class WatchedNetwork extends MemoryNetwork {
     return message.type === type && sender === silenced ? null : super.deliver(from, to, message);
   }
 
-  /** From now on messages of this type, from one node or from all, get lost, and nobody notices. */
+  /** Silently drops messages of this type, from one node or from all. */
   mute(type: Message['type'], from?: string): void {
     this.muted = { type, from };
   }
@@ -53,7 +53,7 @@ export class Cluster {
 
   constructor(private readonly settings: Settings) {}
 
-  /** Starts nodes named `a`, `b`, … of one configuration, and of what is a node's own; they stop with the test. */
+  /** Starts nodes `a`, `b`, … with a common configuration and per-node overrides. They stop with the test. */
   static async of(
     size: number,
     settings: Settings = {},

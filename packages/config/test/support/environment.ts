@@ -1,4 +1,4 @@
-/** Tests run beside each other: none serves administrators at the port of the defaults unless it is about them. */
+/** Tests run in parallel, so only those about the admin API may use its default port. */
 export const withoutAdmin = { RAFT_ADMIN_API__ENABLED: 'false' };
 
 /** The same, and no leader steps down because the machine is busy with other tests. */

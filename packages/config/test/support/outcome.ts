@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
 
-/** The code that a call is refused with, or `done`. */
+/** The error code of a call, or `done`. */
 export async function outcomeOf(call: Promise<unknown>): Promise<string> {
   try {
     await call;

@@ -3,7 +3,10 @@ import { RaftError } from '@raft/core';
 import { expect } from 'vitest';
 
 /** The error that loading ends in. */
-export async function refusalOf(source: ConfigSource | ConfigSource[], options: LoadOptions = {}): Promise<RaftError> {
+export async function rejectionOf(
+  source: ConfigSource | ConfigSource[],
+  options: LoadOptions = {},
+): Promise<RaftError> {
   const error: unknown = await loadConfig(source, { env: {}, ...options }).then(
     () => expect.fail('the configuration was accepted'),
     (reason: unknown) => reason,
@@ -17,5 +20,5 @@ export async function problemsOf(
   source: ConfigSource | ConfigSource[],
   options?: LoadOptions,
 ): Promise<readonly ConfigProblem[]> {
-  return (await refusalOf(source, options)).details.problems as readonly ConfigProblem[];
+  return (await rejectionOf(source, options)).details.problems as readonly ConfigProblem[];
 }

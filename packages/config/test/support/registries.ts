@@ -19,7 +19,7 @@ export async function registryWith(
   return registry!;
 }
 
-/** An HTTP server that notes what it is asked, and gives the same answer to everything, or none. */
+/** An HTTP server that records requests, and sends the same response to all, or none. */
 export async function listener(answer: string | null, headers: Readonly<Record<string, string>> = {}) {
   const asked: string[] = [];
   const noted = async (request: IncomingMessage): Promise<void> => {

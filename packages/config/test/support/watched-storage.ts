@@ -1,12 +1,12 @@
 import { type BatchOp, memoryStorage, type Storage, type WriteOptions } from '@raft/core';
 
-/** What a store was asked to write. */
+/** A write request to the store. */
 interface Write {
   readonly ops: readonly BatchOp[];
   readonly sync: boolean;
 }
 
-/** A store in memory that remembers what it was asked for, and that can hang. */
+/** An in-memory store that records requests, and can be stalled. */
 export class WatchedStorage implements Storage {
   readonly writes: Write[] = [];
   /** Ranges that were read: what a node looks up while it runs is its log. */
@@ -31,7 +31,7 @@ export class WatchedStorage implements Storage {
     return this.hanging.then(() => this.inner.batch(ops, options));
   }
 
-  /** No write ends any more, until the function is called that this gives. */
+  /** Stalls every write until the returned function is called. */
   hang(): () => void {
     let release = (): void => {};
     this.hanging = new Promise((resolve) => {
