@@ -119,7 +119,7 @@ describe('several sources', () => {
     expect(raft).toMatchObject({ heartbeat_interval: 2_000, election_timeout_min: 5_000, election_timeout_max: 9_000 });
   });
 
-  it('keep the values of an earlier file: defaults never override them', async () => {
+  it('configuration from a file silently overridden by defaults: the values of an earlier file are kept', async () => {
     const file = fileWith('consensus: { node_id: a, raft: { pre_vote: false, heartbeat_interval: 100 } }');
     const config = await load([file, { raft: { check_quorum: false } } as Config], { RAFT_RAFT__TRAILING_LOGS: '7' });
     expect(config.raft).toMatchObject({

@@ -53,7 +53,7 @@ const asks = (says: string, keys: DiscoveryConfig, expected: string): Observatio
 ];
 
 const real = (title: string): Observation => shownBy(['config/test/discovery.test.ts', title]);
-const found = real('nodes find each other, and found one cluster');
+const found = real('nodes discover each other and bootstrap one cluster');
 
 export const discovery: Observations<DiscoveryConfig> = {
   type: found,
