@@ -112,7 +112,7 @@ describe('metrics', () => {
     120_000,
   );
 
-  it('never decrease a counter, and a second scrape adds nothing', async () => {
+  it('counters added twice: a second scrape adds nothing, and no counter decreases', async () => {
     const scrape = async (): Promise<Map<string, number>> =>
       samples((await instrumented[1]!.metrics()).body, 'raft_operations_total');
     const before = await scrape();
