@@ -1,14 +1,14 @@
-import { change, Refusal } from './api.js';
+import { change, ErrorResponse } from './api.js';
 import { byId, element } from './dom.js';
 
 export interface Field {
   readonly name: string;
   readonly label: string;
-  /** What has to be typed: nothing else is taken. */
+  /** The text that the user must type to confirm. */
   readonly exactly?: string;
 }
 
-/** A change of the cluster that somebody has to confirm. */
+/** A cluster change that needs confirmation. */
 export interface Change {
   readonly title: string;
   readonly consequence: string;
@@ -18,7 +18,7 @@ export interface Change {
   readonly body: (values: Readonly<Record<string, string>>) => object;
 }
 
-/** Asks first; the dialog stays open, and says why, when the node refuses. */
+/** Asks for confirmation. If the node rejects the change, the dialog stays open and shows the error. */
 export function propose({ title, consequence, confirm, fields = [], path, body }: Change, onDone: () => void): void {
   const dialog = byId<HTMLDialogElement>('change');
   const button = byId<HTMLButtonElement>('change-confirm');
@@ -43,7 +43,7 @@ export function propose({ title, consequence, confirm, fields = [], path, body }
       dialog.close();
       onDone();
     } catch (error) {
-      problem.textContent = error instanceof Refusal ? error.message : 'No answer: it may have been done, or not';
+      problem.textContent = error instanceof ErrorResponse ? error.message : 'No answer: it may have been done, or not';
       button.disabled = false;
     }
   };

@@ -13,7 +13,7 @@ export function element<T extends keyof HTMLElementTagNameMap>(
   return made;
 }
 
-/** Writes only what is different, so that nobody loses a selection or is read the same words again. */
-export function say(where: HTMLElement, text: string): void {
+/** Sets the text only if it differs, which keeps selections and stops screen readers from repeating it. */
+export function setText(where: HTMLElement, text: string): void {
   if (where.textContent !== text) where.textContent = text;
 }

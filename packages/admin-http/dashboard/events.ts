@@ -6,7 +6,7 @@ import { clock } from './format.js';
 const shown = 50;
 const pauseMs = 2_000;
 
-/** What a line says in other words already. */
+/** Fields that the line already shows. */
 const leftOut = ['before', 'after'];
 
 function textOf(value: unknown): string {
@@ -21,7 +21,7 @@ function sentence({ type, data }: RaftEvent): (Node | string)[] {
   return [element('b', {}, [type]), ...values.map(([name, value]) => ` · ${name} ${textOf(value)}`)];
 }
 
-/** Shows events as they come, the newest first, for as long as the page is open. */
+/** Shows new events, newest first, while the page is open. */
 export async function followEvents(onEvent: () => void): Promise<never> {
   const list = byId('events');
   let last: string | undefined;
@@ -38,7 +38,7 @@ export async function followEvents(onEvent: () => void): Promise<never> {
         onEvent();
       }
     } catch {
-      // The page says by itself that the node does not answer.
+      // The status poll reports an unreachable node.
     }
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }

@@ -1,4 +1,4 @@
-/** How long something takes or has taken, as short as it can be said. */
+/** A duration in its shortest form. */
 export function duration(ms: number): string {
   if (ms < 1_000) return `${Math.round(ms)} ms`;
   if (ms < 120_000) return `${Math.round(ms / 1_000)} s`;
@@ -8,7 +8,7 @@ export function duration(ms: number): string {
 
 export const count = (value: number): string => value.toLocaleString('en');
 
-/** The time of day, which is what somebody compares with other logs. */
+/** The time of day, for comparison with other logs. */
 export function clock(wallTime: number): string {
   return new Date(wallTime).toLocaleTimeString('en-GB');
 }

@@ -1,20 +1,20 @@
-import { Refusal, report, useToken } from './api.js';
+import { ErrorResponse, report, useToken } from './api.js';
 import { propose } from './dialog.js';
-import { byId, element, say } from './dom.js';
+import { byId, element, setText } from './dom.js';
 import { followEvents } from './events.js';
 import { clock, count, duration } from './format.js';
 import { addition, showMembers } from './members.js';
-import { type Report, type Verdict, verdictOf } from './verdict.js';
+import { type Report, type Summary, summaryOf } from './summary.js';
 
 const everyMs = 2_000;
 let answeredAt: number | null = null;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let isDue = false;
 
-function showVerdict({ level, title, reasons }: Verdict): void {
-  byId('verdict').dataset.level = level;
-  say(byId('verdict-title'), title);
-  const list = byId('verdict-reasons');
+function showSummary({ level, title, reasons }: Summary): void {
+  byId('summary').dataset.level = level;
+  setText(byId('summary-title'), title);
+  const list = byId('summary-reasons');
   if (list.dataset.shown === reasons.join('\n')) return;
   list.dataset.shown = reasons.join('\n');
   list.replaceChildren(...reasons.map((reason) => element('li', {}, [reason])));
@@ -40,7 +40,7 @@ function showFigures({ status: { stats, cluster } }: Report): void {
     }
   }
   const values = list.querySelectorAll('dd');
-  for (const [i, value] of Object.values(figures).entries()) say(values[i]!, value);
+  for (const [i, value] of Object.values(figures).entries()) setText(values[i]!, value);
 }
 
 function showChecks({ health }: Report): void {
@@ -52,18 +52,18 @@ function showChecks({ health }: Report): void {
   byId('checks').replaceChildren(...lines);
 }
 
-/** Only the leader hears from everybody. */
+/** Only the leader knows the progress of every member. */
 function showWhere({ status: { node, cluster } }: Report): void {
-  say(byId('cluster'), cluster.id);
-  say(byId('node'), `as ${node.nodeId} sees it, ${node.role} · ${clock(Date.now())}`);
+  setText(byId('cluster'), cluster.id);
+  setText(byId('node'), `as ${node.nodeId} sees it, ${node.role} · ${clock(Date.now())}`);
   const note = byId('members-note');
   note.hidden = node.isLeader || cluster.leader === null;
-  say(note, `Only the leader knows contact and lag of everybody: open ${cluster.leader}.`);
+  setText(note, `Only the leader knows contact and lag of everybody: open ${cluster.leader}.`);
 }
 
 function show(found: Report): void {
   showWhere(found);
-  showVerdict(verdictOf(found));
+  showSummary(summaryOf(found));
   showFigures(found);
   showMembers(found.status.cluster, refresh);
   showChecks(found);
@@ -72,16 +72,16 @@ function show(found: Report): void {
 }
 
 function showFailure(error: unknown): void {
-  if (error instanceof Refusal && [401, 403, 429].includes(error.problem.status)) {
+  if (error instanceof ErrorResponse && [401, 403, 429].includes(error.problem.status)) {
     byId('access').hidden = false;
     byId('data').hidden = true;
-    say(byId('access-problem'), byId<HTMLInputElement>('token').value === '' ? '' : error.message);
-    showVerdict({ level: 'degraded', title: 'This node asks who you are', reasons: [] });
+    setText(byId('access-problem'), byId<HTMLInputElement>('token').value === '' ? '' : error.message);
+    showSummary({ level: 'degraded', title: 'This node asks who you are', reasons: [] });
     return;
   }
   const since = answeredAt === null ? [] : [`What follows is of ${clock(answeredAt)}`];
   const reasons = ['The process is down, or the network to it: look at another member', ...since];
-  showVerdict({ level: 'critical', title: 'This node does not answer', reasons });
+  showSummary({ level: 'critical', title: 'This node does not answer', reasons });
 }
 
 async function look(): Promise<void> {
@@ -93,7 +93,7 @@ async function look(): Promise<void> {
   }
 }
 
-/** Looks in a moment, and then again and again. Many calls at once are one look. */
+/** Polls soon, and then periodically. Concurrent calls share one poll. */
 function refresh(): void {
   if (isDue) return;
   isDue = true;

@@ -1,13 +1,13 @@
 import type { ClusterInfo, NodeInfo } from '@raft/core';
 import { propose } from './dialog.js';
-import { byId, element, say } from './dom.js';
+import { byId, element, setText } from './dom.js';
 import { count, duration } from './format.js';
-import type { Level } from './verdict.js';
+import type { Level } from './summary.js';
 
 const labels = ['Member', 'Role', 'Status', 'Last contact', 'Lag', 'Address', ''] as const;
 const levels: Readonly<Record<string, Level>> = { active: 'healthy', inactive: 'degraded', suspected: 'degraded' };
 
-/** The rows stay, and only their texts change: a button keeps the focus while the figures move. */
+/** Rows are updated in place, so that a button keeps the focus. */
 const rows = new Map<string, HTMLTableRowElement>();
 
 function lagOf({ lag, lagMs }: NodeInfo): string {
@@ -17,7 +17,8 @@ function lagOf({ lag, lagMs }: NodeInfo): string {
 
 function rowOf(member: NodeInfo, refresh: () => void): HTMLTableRowElement {
   const { id, adminUrl } = member;
-  const name = adminUrl === null ? id : element('a', { href: `${adminUrl}/dashboard` }, [id]);
+  const name =
+    adminUrl === null || !/^https?:\/\//i.test(adminUrl) ? id : element('a', { href: `${adminUrl}/dashboard` }, [id]);
   const lead = element('button', { type: 'button', onclick: () => propose(leadershipTo(id), refresh) }, [
     'Make leader …',
   ]);
@@ -79,13 +80,16 @@ export function showMembers({ nodes }: ClusterInfo, refresh: () => void): void {
     if (!rows.has(id)) byId('members').append(row);
     rows.set(id, row);
     const [, roleCell, statusCell, contactCell, lagCell, addressCell, actions] = row.cells;
-    say(roleCell!, suffrage === 'learner' ? 'learner' : role);
-    say(statusCell!, status ?? 'not known here');
+    setText(roleCell!, suffrage === 'learner' ? 'learner' : role);
+    setText(statusCell!, status ?? 'not known here');
     statusCell!.className = status === null ? 'quiet' : 'level';
     statusCell!.dataset.level = status === null ? 'unknown' : (levels[status] ?? 'critical');
-    say(contactCell!, lastContactMs === null ? '–' : lastContactMs < 1_000 ? 'now' : `${duration(lastContactMs)} ago`);
-    say(lagCell!, lagOf(member));
-    say(addressCell!, `${address}:${port}`);
+    setText(
+      contactCell!,
+      lastContactMs === null ? '–' : lastContactMs < 1_000 ? 'now' : `${duration(lastContactMs)} ago`,
+    );
+    setText(lagCell!, lagOf(member));
+    setText(addressCell!, `${address}:${port}`);
     actions!.querySelector('button')!.disabled = role === 'leader' || suffrage === 'learner';
   }
 }

@@ -1,14 +1,15 @@
 import { RaftError } from '@raft/core';
-import { leaderUrlOf, type Problem, problemResponse } from '@raft/middleware';
+import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
 import { z } from 'zod';
 import { dashboardPage } from './dashboard.js';
-import { refuseForeignPages } from './http/browsers.js';
+import { rejectForeignPages } from './http/browsers.js';
 import { type Caller, credentialsOf } from './http/caller.js';
 import { timeoutQuery } from './http/durations.js';
-import { EventLog } from './http/event-log.js';
-import { bodyOf, validated } from './http/validate.js';
+import { EventStreams } from './http/event-streams.js';
+import { ownProblem } from './http/own-problem.js';
+import { validated } from './http/validate.js';
 import type { AnyNode } from './node.js';
 import { openApi } from './openapi.js';
 import type { AdminApiOptions } from './options.js';
@@ -17,27 +18,30 @@ import { routes } from './routes/index.js';
 
 const defaultPrefix = '/consensus';
 const defaultBodyBytes = 2 * 1024 * 1024;
-/** Readers find what happens here, however little is kept for those that come back. */
+/** Streams are served from the history, so it is never shorter than this. */
 const leastHistory = 100;
 
-/** The API as the web knows it: mount `fetch` wherever requests arrive. */
+/** The admin API as a web handler, for an existing server. */
 export interface AdminApi {
-  /** `caller`: who asks, for the audit log and the limit to guessing tokens. Default: somebody unknown. */
+  /** `caller` identifies the client in the audit log and in the limit on failed authentications. Default: unknown. */
   fetch(request: Request, caller?: Caller): Promise<Response>;
-  /** Ends the streams of events. */
+  /** Ends the event streams. */
   close(): Promise<void>;
 }
 
-/** The administrators' interface of a node, without a server. */
+/** Creates the admin API of a node, without a server. */
 export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi {
   const { pathPrefix = defaultPrefix, corsOrigins = [], eventHistory = 1_000, dashboard = true } = options;
-  const events = new EventLog(node, Math.max(leastHistory, eventHistory));
+  const events = new EventStreams(node.events(), {
+    history: Math.max(leastHistory, eventHistory),
+    streams: options.maxEventStreams ?? 1_024,
+  });
   const services = { node, options, events };
   const app = new Hono<{ Bindings: Caller }>();
   if (corsOrigins.length > 0) app.use(cors({ origin: [...corsOrigins], exposeHeaders: ['Retry-After'] }));
-  app.use(({ req }, next) => {
-    refuseForeignPages(req.raw, corsOrigins);
-    return next();
+  app.use(async ({ req }, next) => {
+    await rejectForeignPages(req.raw, corsOrigins);
+    await next();
   });
   const base = pathPrefix === '/' ? '' : pathPrefix.replace(/\/$/, '');
   app.get(`${base}/openapi.json`, () => Response.json(openApi(routes, base)));
@@ -47,7 +51,7 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     for (const one of atPath) {
       app.on(one.method, pattern, async ({ req, env }) => {
         const response = await serve(one, req.raw, req.param(), env, services);
-        // Of an answer to HEAD nobody reads the body, and a stream would go on for ever.
+        // Nobody reads the body of a response to HEAD, so a stream would never end.
         if (req.raw.method === 'HEAD') await response.body?.cancel();
         return response;
       });
@@ -55,10 +59,13 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     app.all(pattern, () => notAllowed(atPath));
   }
   app.notFound(({ req }) => {
-    const message = `there is nothing at ${req.path}; GET ${base}/openapi.json lists the routes`;
-    return refusal(node, new RaftError('RAFT_NODE_NOT_FOUND', message));
+    const hint = req.path.startsWith(base)
+      ? ''
+      : '. This is the admin API: to route requests to your application, set appUrl';
+    const message = `there is no route ${req.path}; GET ${base}/openapi.json lists the routes${hint}`;
+    throw new RaftError('RAFT_NODE_NOT_FOUND', message);
   });
-  app.onError((error) => refusal(node, reworded(error, options)));
+  app.onError((error) => errorResponse(node, reworded(error, options)));
   return {
     fetch: async (request, caller = { address: 'unknown' }) => app.fetch(request, caller),
     close: () => events.close(),
@@ -70,7 +77,7 @@ function byPath(all: readonly Route[]): Map<string, Route[]> {
   for (const one of all) {
     for (const path of [one.path, ...(one.aliases ?? [])]) paths.set(path, [...(paths.get(path) ?? []), one]);
   }
-  // `/nodes/add` before `/nodes/{id}`, which it would be taken for.
+  // `/nodes/add` must come before `/nodes/{id}`, which also matches it.
   return new Map([...paths].sort(([a], [b]) => Number(a.includes('{')) - Number(b.includes('{'))));
 }
 
@@ -80,25 +87,15 @@ export function reworded(error: Error, { reword }: AdminApiOptions): Error {
   return message === error.message ? error : RaftError.fromJSON({ ...error.toJSON(), message });
 }
 
-function refusal(node: AnyNode, error: unknown): Response {
+function errorResponse(node: AnyNode, error: unknown): Response {
   return problemResponse(error, { leader: node.leader, leaderUrl: leaderUrlOf(node, ({ adminUrl }) => adminUrl) });
 }
 
 function notAllowed(atPath: readonly Route[]): Response {
   const methods = atPath.map(({ method }) => method);
   const allow = [...(methods.includes('GET') ? ['HEAD'] : []), ...methods].join(', ');
-  const problem: Problem<'METHOD_NOT_ALLOWED'> = {
-    type: 'about:blank',
-    title: 'method not allowed',
-    status: 405,
-    code: 'METHOD_NOT_ALLOWED',
-    detail: `use ${allow}`,
-    retryable: false,
-    indeterminate: false,
-    details: {},
-  };
   const headers = { 'Content-Type': 'application/problem+json', Allow: allow };
-  return new Response(`${JSON.stringify(problem)}\n`, { status: 405, headers });
+  return new Response(ownProblem(405, `use ${allow}`), { status: 405, headers });
 }
 
 async function serve(
@@ -110,13 +107,13 @@ async function serve(
 ): Promise<Response> {
   const { access, openMetrics = false } = services.options;
   const role = route.path === '/metrics' && openMetrics ? null : route.role;
-  const perform = async (call: Call<never, never>): Promise<Response> => answer(route, await route.handle(call));
+  const perform = async (call: Call<never, never>): Promise<Response> => toResponse(route, await route.handle(call));
   if (access === undefined || role === null) return perform(await callOf(route, request, params, services));
   const action = `${route.method} ${route.path}`;
   const asked = { action, role, ...credentialsOf(request.headers, caller) };
   access.authorize(asked);
   const call = await callOf(route, request, params, services);
-  // Looking is not worth a line in the audit log, unless it was refused, or takes everything along.
+  // Reads are audited only if they are rejected. A backup needs the admin role, so it is audited.
   if (role === 'read') return perform(call);
   return access.perform({ ...asked, action: [action, ...subjectOf(call.body)].join(' ') }, () => perform(call));
 }
@@ -135,14 +132,28 @@ async function callOf(
   const { timeout, ...others } = Object.fromEntries(new URL(request.url).searchParams);
   const { timeout: timeoutMs } = validated(timeoutQuery, { timeout }, 'the query') as z.output<typeof timeoutQuery>;
   const query = validated(route.query ?? z.strictObject({}), others, 'the query');
-  const maxBytes = services.options.maxBodyBytes ?? defaultBodyBytes;
-  const body = route.body === undefined ? {} : validated(route.body, await bodyOf(request, maxBytes), 'the body');
+  const body = await bodyOf(route, request, services.options);
   const limits = { signal: request.signal, ...(timeoutMs !== undefined && { timeoutMs }) };
-  // The schemas have checked what the handler of this very route was typed with.
+  // The route's schemas have checked the types that its handler declares.
   return { ...services, request, params, query: query as never, body: body as never, limits };
 }
 
-function answer(route: Route, result: unknown): Response {
+async function bodyOf({ body, shorthand }: Route, request: Request, options: AdminApiOptions): Promise<unknown> {
+  if (body === undefined) return {};
+  const json = await readJson(request, { maxBytes: options.maxBodyBytes ?? defaultBodyBytes });
+  if (json === undefined) return validated(body, {}, 'the body');
+  if (shorthand === undefined) return validated(body, json, 'the body');
+  // A bare null is more likely a client's mistake than a command, so it has to be sent in the field.
+  const isObject = typeof json === 'object' && !Array.isArray(json);
+  return validated(
+    body,
+    isObject ? json : { [shorthand]: json },
+    'the body',
+    `To send any ${shorthand}, use {"${shorthand}": …}`,
+  );
+}
+
+function toResponse(route: Route, result: unknown): Response {
   if (result instanceof Response) return result;
   return Response.json(result ?? null, { status: route.status ?? 200, headers: { 'Cache-Control': 'no-store' } });
 }

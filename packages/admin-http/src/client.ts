@@ -1,7 +1,6 @@
 import {
   type ApplyResult,
   type ClusterInfo,
-  type Command,
   type Configuration,
   type Consistency,
   type HealthStatus,
@@ -18,16 +17,16 @@ import {
 import type { ProblemDocument } from '@raft/middleware';
 import { readEvents } from './http/read-events.js';
 
-/** How much longer than the node a caller waits, so that the node can say what has become of the request. */
-const answerMs = 1_000;
+/** The client waits this much longer than the node, so that it gets the node's own timeout error. */
+const graceMs = 1_000;
 
 export interface AdminClientOptions {
   /** With the prefix: `http://127.0.0.1:8080/consensus`. */
   readonly url: string;
   readonly token?: string;
-  /** Milliseconds until a call gives up. Default 30,000. */
+  /** The timeout of a request in milliseconds. Default 30,000. */
   readonly timeoutMs?: number;
-  /** Default: the one of the process. Give another one for certificates of your own. */
+  /** Default: the global `fetch`. Pass another one to use your own CA or a client certificate. */
   readonly fetch?: typeof globalThis.fetch;
 }
 
@@ -63,7 +62,7 @@ type Waiting = Guard & {
   readonly wait?: boolean;
 };
 
-/** The administrators' interface of a node, from elsewhere. Refusals are `RaftError`s, as on the node itself. */
+/** A client for the admin API of a node. It throws the same `RaftError`s as the node. */
 export class AdminClient {
   constructor(private readonly options: AdminClientOptions) {}
 
@@ -74,7 +73,7 @@ export class AdminClient {
   status(): Promise<NodeStatus> {
     return this.get('/status');
   }
-  /** Also of an unhealthy node. */
+  /** Resolves for an unhealthy node too. */
   health(): Promise<HealthStatus> {
     return this.get('/health/detailed');
   }
@@ -152,16 +151,16 @@ export class AdminClient {
     return this.post('/config/check', {});
   }
 
-  /** With `session` and `sequence`, repeating the call cannot do the work twice. */
-  apply<R = unknown>(command: Command, session?: { session: string; sequence: number }): Promise<ApplyResult<R>> {
-    return this.post('/apply', { ...command, ...session });
+  /** With `session` and `sequence`, a retry is not applied twice. */
+  apply<R = unknown>(command: unknown, session?: { session: string; sequence: number }): Promise<ApplyResult<R>> {
+    return this.post('/apply', { ...commandFields(command), ...session });
   }
   /** An empty entry, written and applied like any other. */
   barrier(): Promise<{ readonly index: number }> {
     return this.post('/barrier', {});
   }
   read<A = unknown>(query: unknown, { consistency, maxStalenessMs }: ReadQuery = {}): Promise<ReadResult<A>> {
-    return this.post('/read', { query, consistency, max_staleness: maxStalenessMs });
+    return this.post('/read', { ...valueField('query', query), consistency, max_staleness: maxStalenessMs });
   }
 
   /** Events from now on, until `signal` aborts or the node stops. */
@@ -169,7 +168,7 @@ export class AdminClient {
     yield* this.eventsFrom('/events', signal);
   }
 
-  /** The latest events, without those of every write; the oldest first. */
+  /** Recent events, oldest first, without the per-write events. */
   async *recentEvents(): AsyncGenerator<RaftEvent> {
     yield* this.eventsFrom('/events?recent=100&follow=false');
   }
@@ -179,13 +178,12 @@ export class AdminClient {
     yield* await this.stream('/backup', signal);
   }
 
-  /** Any other route, as it is. */
+  /** Sends a request to any route. */
   async send(method: 'GET' | 'POST', path: string, body?: unknown): Promise<Response> {
     const timeout = new AbortController();
     const timeoutMs = this.options.timeoutMs ?? 30_000;
-    // The node gives up first, and says why.
     const late = (): void => timeout.abort(new Error(`no response within ${timeoutMs} ms`));
-    const timer = setTimeout(late, timeoutMs + answerMs);
+    const timer = setTimeout(late, timeoutMs + graceMs);
     try {
       const limited = `${path}${path.includes('?') ? '&' : '?'}timeout=${Math.ceil(timeoutMs)}ms`;
       const response = await this.request(method, limited, body, timeout.signal);
@@ -215,7 +213,7 @@ export class AdminClient {
   private async request(method: string, path: string, body: unknown, signal?: AbortSignal): Promise<Response> {
     const { token, fetch = globalThis.fetch } = this.options;
     const headers: Record<string, string> = { Accept: 'application/json, text/plain, */*' };
-    if (token !== undefined) headers.Authorization = `Bearer ${token}`;
+    if (token !== undefined) headers.Authorization = bearer(token);
     if (body !== undefined) headers['Content-Type'] = 'application/json';
     const init = {
       method,
@@ -233,7 +231,7 @@ export class AdminClient {
     throw errorOf((await response.json()) as ProblemDocument);
   }
 
-  /** The body of an answer that is one of a node: a proxy speaks for those that it has not reached. */
+  /** Rejects an error page that comes from a proxy instead of the node. */
   private async contentOf(response: Response, method: string): Promise<Response> {
     if (response.ok || typeOf(response).startsWith('application/json')) return response;
     await response.body?.cancel();
@@ -247,6 +245,27 @@ export function adminClient(options: AdminClientOptions): AdminClient {
 
 function typeOf({ headers }: Response): string {
   return headers.get('content-type') ?? '';
+}
+
+function valueField(name: string, value: unknown): object {
+  return value instanceof Uint8Array
+    ? { [`${name}_base64`]: Buffer.from(value).toString('base64') }
+    : { [name]: value };
+}
+
+/** `{ type, payload }` is sent as it is, which nodes of every release accept. */
+function commandFields(command: unknown): object {
+  const { type, payload, ...others } = Object(command);
+  return typeof type === 'string' && Object.keys(others).length === 0
+    ? { type, payload }
+    : valueField('command', command);
+}
+
+/** `fetch` would quote an invalid token in its error. */
+function bearer(token: string): string {
+  if (/^[\x20-\x7e\xa0-\xff]*$/.test(token.trim())) return `Bearer ${token.trim()}`;
+  const message = 'the token has a line break or another character that an HTTP header cannot carry; copy it again';
+  throw new RaftError('RAFT_VALIDATION', message, { fatal: false });
 }
 
 /** Only fields that are set are sent: older nodes reject those that they do not know. */

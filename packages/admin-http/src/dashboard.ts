@@ -1,6 +1,6 @@
 import { page, policy } from './generated/page.js';
 
-/** The operators' page. It holds nothing of the node: it asks the routes beside it, with the token of whoever reads it. */
+/** The dashboard. The page is static and public: it fetches its data from the other routes, with the user's token. */
 export function dashboardPage(): Response {
   const headers = {
     'Content-Type': 'text/html; charset=utf-8',

@@ -1,4 +1,4 @@
 import type { RaftNode } from '@raft/core';
 
-/** Any node: the API hands commands and queries over as they come, and the state machine says what it makes of them. */
+/** A node with any state machine: the API passes commands and queries on unchanged. */
 export type AnyNode = RaftNode<never, unknown, never, unknown>;

@@ -4,7 +4,7 @@ import type { Route } from './route.js';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** How each refusal reads. */
+/** The schema of an error response. */
 const problem: Json = {
   type: 'object',
   required: ['type', 'title', 'status', 'detail'],
@@ -34,7 +34,7 @@ function queryParameters(schema: z.ZodObject): Json[] {
   });
 }
 
-function operationOf({ path, role, summary, query, body, status = 200 }: Route): Json {
+function operationOf({ path, role, summary, query, body, shorthand, status = 200 }: Route): Json {
   const inPath = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => {
     return { name, in: 'path', required: true, schema: { type: 'string' } };
   });
@@ -43,15 +43,17 @@ function operationOf({ path, role, summary, query, body, status = 200 }: Route):
     ...(query === undefined ? [] : queryParameters(query)),
     ...queryParameters(timeoutQuery),
   ];
-  const refusals = {
+  const bare = { description: `Short for {"${shorthand}": …}.`, type: ['string', 'number', 'boolean', 'array'] };
+  const schema = body && (shorthand === undefined ? schemaOf(body) : { anyOf: [schemaOf(body), bare] });
+  const errors = {
     description: 'The request was rejected or failed.',
     content: { 'application/problem+json': { schema: problem } },
   };
   return {
     summary,
     parameters,
-    ...(body !== undefined && { requestBody: { content: { 'application/json': { schema: schemaOf(body) } } } }),
-    responses: { [status]: { description: 'Done.' }, default: refusals },
+    ...(schema !== undefined && { requestBody: { content: { 'application/json': { schema } } } }),
+    responses: { [status]: { description: 'Done.' }, default: errors },
     security: role === null ? [] : [{ bearer: [] }, { apiKey: [] }],
     ...(role !== null && { 'x-role': role }),
   };

@@ -1,6 +1,6 @@
 import type { Role } from '@raft/security';
 import type { z } from 'zod';
-import type { EventLog } from './http/event-log.js';
+import type { EventStreams } from './http/event-streams.js';
 import type { AnyNode } from './node.js';
 import type { AdminApiOptions } from './options.js';
 
@@ -8,7 +8,7 @@ import type { AdminApiOptions } from './options.js';
 export interface Services {
   readonly node: AnyNode;
   readonly options: AdminApiOptions;
-  readonly events: EventLog;
+  readonly events: EventStreams;
 }
 
 export interface Call<Q, B> extends Services {
@@ -17,27 +17,28 @@ export interface Call<Q, B> extends Services {
   readonly params: Readonly<Record<string, string>>;
   readonly query: Q;
   readonly body: B;
-  /** How long the caller wants to wait, and until when it listens. */
+  /** The caller's timeout, and a signal that aborts when it disconnects. */
   readonly limits: { readonly signal: AbortSignal; readonly timeoutMs?: number };
 }
 
 export type Method = 'GET' | 'POST';
 
-/** One thing that the API can do. Its schemas check the request, describe the route, and type its handler. */
+/** One route. Its schemas validate the request, describe it in OpenAPI, and type the handler. */
 export interface Route {
   readonly method: Method;
-  /** Below the prefix, with `{name}` for parts that vary. */
+  /** Relative to the prefix, with `{name}` for parameters. */
   readonly path: string;
-  /** Other paths for the same. */
   readonly aliases?: readonly string[];
-  /** What the caller has to be allowed; null for everybody. */
+  /** The required role; null for a public route. */
   readonly role: Role | null;
   readonly summary: string;
   readonly query?: z.ZodObject;
   readonly body?: z.ZodObject;
+  /** A body that is not a JSON object is the value of this field. */
+  readonly shorthand?: string;
   /** The status of success. Default 200. */
   readonly status?: number;
-  /** What is answered: data become JSON, a `Response` goes as it is. */
+  /** Returns a `Response`, or data to send as JSON. */
   handle(call: Call<never, never>): unknown;
 }
 
@@ -47,7 +48,7 @@ interface TypedRoute<Q extends z.ZodObject, B extends z.ZodObject> extends Omit<
   handle(call: Call<z.output<Q>, z.output<B>>): unknown;
 }
 
-/** Types a handler by the schemas of its route, which are what it is called with. */
+/** Infers the handler's types from the route's schemas. */
 export function route<Q extends z.ZodObject, B extends z.ZodObject>(definition: TypedRoute<Q, B>): Route {
   return definition;
 }

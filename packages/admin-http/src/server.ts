@@ -1,28 +1,34 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
-import { isIP } from 'node:net';
+import { type AddressInfo, isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
 import { adminApi, reworded } from './api.js';
-import { refuseForeignNames } from './http/browsers.js';
+import { rejectForeignNames } from './http/browsers.js';
 import type { Caller } from './http/caller.js';
+import { rejectClient } from './http/client-errors.js';
 import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
 
-/** A server for the administrators' interface of one node. */
+/** An HTTP server for the admin API of one node. */
 export interface AdminServer {
   /** `http://host:port` and the prefix; known once it listens. */
   readonly url: string;
   /** Listens. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it cannot. */
   start(): Promise<void>;
-  /** Answers what was asked, then closes; after `timeoutMs` (default 5,000) whatever is left. Idempotent. */
+  /**
+   * Finishes pending requests and closes. After `timeoutMs` (default 5,000) it drops the remaining connections.
+   * Idempotent.
+   */
   stop(options?: { readonly timeoutMs?: number }): Promise<void>;
 }
 
 /**
- * @throws {RaftError} `RAFT_INVALID_CONFIG` when it would listen beyond this machine without `access`, unless
- * `allowUnauthenticated` says so.
+ * Creates a server for the admin API.
+ *
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` if it would listen beyond loopback without `access` or
+ * `allowUnauthenticated`
  */
 export function adminServer(node: AnyNode, options: AdminServerOptions = {}): AdminServer {
   const { host = '127.0.0.1', access, allowUnauthenticated = false } = options;
@@ -33,8 +39,17 @@ export function adminServer(node: AnyNode, options: AdminServerOptions = {}): Ad
       `${what}: set the option access, listen on 127.0.0.1, or set allowUnauthenticated`,
     );
   }
+  for (const name of ['headersTimeoutMs', 'requestTimeoutMs'] as const) {
+    const value = options[name] ?? 1;
+    if (!(value >= 1 && value < 2 ** 31)) {
+      throw new RaftError('RAFT_INVALID_CONFIG', `${name} must be from 1 to ${2 ** 31 - 1} milliseconds, not ${value}`);
+    }
+  }
   return new Server(node, options);
 }
+
+/** `@raft/middleware` reads this property of the node, so that it does not take this server for the application's. */
+const portProperty = Symbol.for('@raft/admin-http.port');
 
 class Server implements AdminServer {
   private readonly api;
@@ -42,25 +57,38 @@ class Server implements AdminServer {
   private readonly logger: Logger;
   private stopping: Promise<void> | undefined;
   private readonly endTls: () => void;
+  /** The latest response on each connection. */
+  private readonly responses = new WeakMap<object, ServerResponse>();
 
   constructor(
-    node: AnyNode,
+    private readonly node: AnyNode,
     private readonly options: AdminServerOptions,
   ) {
-    const { tls, logger = silentLogger } = options;
+    const { tls, logger = silentLogger, headersTimeoutMs = 10_000, requestTimeoutMs = 60_000 } = options;
+    const headersTimeout = Math.ceil(Math.min(headersTimeoutMs, requestTimeoutMs));
+    const connectionsCheckingInterval = Math.ceil(Math.min(1_000, headersTimeout / 4));
+    const timeouts = { headersTimeout, requestTimeout: Math.ceil(requestTimeoutMs), connectionsCheckingInterval };
     this.logger = boundedLogger(toLogger(logger));
     this.api = adminApi(node, options);
-    const onRequest = (request: IncomingMessage, response: ServerResponse): void => void this.answer(request, response);
+    const onRequest = (request: IncomingMessage, response: ServerResponse): void =>
+      void this.respond(request, response);
     if (tls === undefined) {
-      this.server = createServer(onRequest);
+      this.server = createServer(timeouts, onRequest);
       this.endTls = () => {};
     } else {
-      const server = createSecureServer(secureOptions(tls), onRequest);
+      const server = createSecureServer(
+        { ...secureOptions(tls), ...timeouts, handshakeTimeout: headersTimeout },
+        onRequest,
+      );
       this.server = server;
       const { credentials } = tls;
       const renew = (): void => server.setSecureContext(secureOptions(tls));
       this.endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
     }
+    this.server.on('clientError', (error, socket) => {
+      const response = this.responses.get(socket);
+      rejectClient(error, socket, timeouts, response?.headersSent === true && !response.writableFinished);
+    });
   }
 
   get url(): string {
@@ -84,7 +112,11 @@ class Server implements AdminServer {
           }),
         );
       });
-      this.server.listen(port, host, resolve);
+      this.server.listen(port, host, () => {
+        const value = (this.server.address() as AddressInfo).port;
+        Reflect.defineProperty(this.node, portProperty, { value, configurable: true });
+        resolve();
+      });
     });
   }
 
@@ -104,11 +136,11 @@ class Server implements AdminServer {
     clearTimeout(timer);
   }
 
-  private async answerTo(request: Request, caller: Caller): Promise<Response> {
+  private async responseTo(request: Request, caller: Caller): Promise<Response> {
     const { host = '127.0.0.1', access, allowUnauthenticated = false } = this.options;
     if (access === undefined && isLoopback(host) && !allowUnauthenticated) {
       try {
-        refuseForeignNames(request);
+        rejectForeignNames(request);
       } catch (error) {
         return problemResponse(reworded(RaftError.from(error), this.options), { leader: null, leaderUrl: null });
       }
@@ -116,11 +148,12 @@ class Server implements AdminServer {
     return this.api.fetch(request, caller);
   }
 
-  private async answer(message: IncomingMessage, response: ServerResponse): Promise<void> {
+  private async respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
+    this.responses.set(message.socket, response);
     try {
-      await sendResponse(await this.answerTo(nodeRequest(message, response), callerOf(message)), response);
+      await sendResponse(await this.responseTo(nodeRequest(message, response), callerOf(message)), response);
     } catch (error) {
-      // Mostly the fault of the client, which chooses both the URL and the error that quotes it.
+      // Truncated, because the client chooses the URL, and the error quotes it.
       const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));
       this.logger.warn({ path, reason }, 'a request failed');
       if (!response.headersSent) response.writeHead(400);
@@ -137,11 +170,11 @@ function callerOf({ socket }: IncomingMessage): Caller {
 
 function secureOptions({ credentials, mutual = true, minVersion = 'TLSv1.2', ciphers }: TlsOptions): ServerOptions {
   const { cert, key, ca } = 'current' in credentials ? credentials.current : credentials;
-  // People come with a token as well as with a certificate: one is asked for, and none is refused for lack of it.
+  // A client certificate is optional, because a client can also use a token.
   const asks = { requestCert: mutual && ca !== undefined, rejectUnauthorized: false };
   return { cert, key, minVersion, ...(ca !== undefined && { ca }), ...(ciphers !== undefined && { ciphers }), ...asks };
 }
 
 function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || host.startsWith('127.');
+  return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
 }

@@ -36,7 +36,7 @@ describe.skipIf(missing !== undefined)('in a browser', () => {
     await using cluster = await Cluster.start(['a', 'b', 'c']);
     const before = cluster.leader;
     const page = await browser.open(`${before.server.url}/dashboard`);
-    await expect.poll(() => page.textContent('#verdict'), patience).toContain('All is well');
+    await expect.poll(() => page.textContent('#summary'), patience).toContain('All is well');
     const target = cluster.follower.node.nodeId;
     expect(await page.locator('#access').isVisible()).toBe(false);
     const row = page.getByRole('row', { name: `${target} follower` });
@@ -79,11 +79,11 @@ describe.skipIf(missing !== undefined)('in a browser', () => {
     const page = await browser.open(`${leader.server.url}/dashboard`);
     const others = cluster.members.filter((member) => member !== leader);
     await others[0]!.node.stop({ graceful: false });
-    await expect.poll(() => page.textContent('#verdict'), patience).toContain('if one more voter fails');
+    await expect.poll(() => page.textContent('#summary'), patience).toContain('if one more voter fails');
     await others[1]!.node.stop({ graceful: false });
-    await expect.poll(() => page.textContent('#verdict'), patience).toContain('No quorum: nothing can be written');
+    await expect.poll(() => page.textContent('#summary'), patience).toContain('No quorum: nothing can be written');
     await leader.server.stop({ timeoutMs: 0 });
-    await expect.poll(() => page.textContent('#verdict'), patience).toContain('does not answer');
+    await expect.poll(() => page.textContent('#summary'), patience).toContain('does not answer');
     await page.close();
   }, 180_000);
 
@@ -97,7 +97,7 @@ describe.skipIf(missing !== undefined)('in a browser', () => {
     expect(await page.locator('#data').isVisible()).toBe(false);
     await page.locator('#token').fill('right-token');
     await page.keyboard.press('Enter');
-    await expect.poll(() => page.textContent('#verdict'), patience).toContain('All is well');
+    await expect.poll(() => page.textContent('#summary'), patience).toContain('All is well');
     await page.close();
   }, 180_000);
 });

@@ -1,8 +1,5 @@
 import { Agent, request } from 'node:http';
-import type { RaftEvent } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { EventLog } from '../src/http/event-log.js';
-import type { AnyNode } from '../src/node.js';
 import { Cluster } from './support/cluster.js';
 
 let cluster: Cluster;
@@ -189,25 +186,6 @@ async function firstEvent(response: Response): Promise<{ readonly id: string }> 
   }
   throw new Error(`the stream ended after: ${text}`);
 }
-
-it('a reader of events that falls behind goes on with what is still kept', async () => {
-  const queue: ((result: IteratorResult<RaftEvent>) => void)[] = [];
-  const events = { next: () => new Promise<IteratorResult<RaftEvent>>((resolve) => queue.push(resolve)) };
-  const log = new EventLog({ events: () => events } as unknown as AnyNode, 10);
-  const happens = async (count: number): Promise<void> => {
-    for (let i = 0; i < count; i++) {
-      queue.shift()!({ done: false, value: { type: 'log.committed' } as RaftEvent });
-      await new Promise((resolve) => setImmediate(resolve));
-    }
-  };
-  const reader = log.after(undefined, new AbortController().signal);
-  const first = reader.next();
-  await happens(3);
-  const numbers = [(await first).value!.id, (await reader.next()).value!.id];
-  await happens(50);
-  for (let i = 0; i < 10; i++) numbers.push((await reader.next()).value!.id);
-  expect(numbers.map((id) => Number(id.split('-')[1]))).toEqual([1, 2, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53]);
-});
 
 it('events are streamed, and go on after a broken connection', async () => {
   const { server, node, client } = cluster.leader;

@@ -1,25 +1,29 @@
 import { RaftError } from '@raft/core';
+import { isSafeMethod } from './methods.js';
 
-/** Names the nodes that a request has come through. */
+/** Names the node that forwarded a request. */
 const viaHeader = 'x-raft-forwarded-by';
 
-/** Meant for one connection, not for what is behind it (RFC 9110, 7.6.1). */
+/** Hop-by-hop headers, which a proxy must not pass on (RFC 9110, 7.6.1). */
 const hopHeaders = ['connection', 'keep-alive', 'proxy-connection', 'te', 'trailer', 'transfer-encoding', 'upgrade'];
 
 function withoutHopHeaders(headers: Headers): Headers {
   const passed = new Headers(headers);
-  const named = headers.get('connection')?.split(',') ?? [];
-  for (const name of [...hopHeaders, ...named.map((one) => one.trim())]) if (name !== '') passed.delete(name);
+  const named = (headers.get('connection') ?? '').toLowerCase().split(',');
+  const dropped = new Set([...hopHeaders, ...named.map((one) => one.trim())]);
+  for (const name of headers.keys()) if (dropped.has(name)) passed.delete(name);
   return passed;
 }
 
 export interface ForwardOptions {
   readonly nodeId: string;
-  /** Milliseconds until the other node has to have begun its answer. */
+  /** Milliseconds to wait for the headers of the response. */
   readonly timeoutMs: number;
 }
 
-/** What was asked for, at another origin. The path of a request is its caller's, and must not name a host. */
+/**
+ * The request's path and query at another origin. The client chooses the path, so it must not be able to name a host.
+ */
 export function sameAt(origin: string, request: Request): URL {
   const { pathname, search } = new URL(request.url);
   const url = new URL(origin);
@@ -28,15 +32,15 @@ export function sameAt(origin: string, request: Request): URL {
   return url;
 }
 
-/** Whether another node has passed the request on already: it is not passed on twice. */
+/** Whether another node has already forwarded the request. A request is forwarded at most once. */
 export function wasForwarded(request: Request): boolean {
   return request.headers.has(viaHeader);
 }
 
-/** The encodings that every version of Node unpacks by itself. */
+/** The encodings that `fetch` decompresses in every supported version of Node. */
 const unpacked = /^(x-gzip|gzip|deflate|br)$/i;
 
-/** Has the node at `origin` answer the request, its body and the answer's streamed through. */
+/** Proxies the request to the node at `origin`. Both bodies are streamed. */
 export async function forward(
   request: Request,
   origin: string,
@@ -46,7 +50,7 @@ export async function forward(
   headers.delete('host');
   headers.delete('expect');
   headers.set(viaHeader, nodeId);
-  // What is not compressed on the way need not be unpacked here.
+  // Avoids compressing on the leader only to decompress here.
   headers.set('accept-encoding', 'identity');
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(), timeoutMs);
@@ -60,12 +64,12 @@ export async function forward(
       redirect: 'manual',
       ...(body !== null && { body, duplex: 'half' as const }),
     } as const;
-    const answer = await fetch(sameAt(origin, request), init);
-    const passedOn = withoutHopHeaders(answer.headers);
-    // A leader that compresses all the same: `fetch` has unpacked what it can.
+    const result = await fetch(sameAt(origin, request), init);
+    const passedOn = withoutHopHeaders(result.headers);
+    // The leader compressed anyway, and `fetch` has decompressed the body.
     if (unpacked.test(passedOn.get('content-encoding') ?? ''))
       for (const name of ['content-encoding', 'content-length']) passedOn.delete(name);
-    return new Response(answer.body, { status: answer.status, headers: passedOn });
+    return new Response(result.body, { status: result.status, headers: passedOn });
   } catch (cause) {
     throw lost(request.method, origin, cause);
   } finally {
@@ -74,12 +78,12 @@ export async function forward(
 }
 
 function lost(method: string, origin: string, cause: unknown): RaftError {
-  const isSafe = method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
+  const isSafe = isSafeMethod(method);
   const next = isSafe
     ? 'nothing was changed, try again'
-    : 'the request may have been carried out; look before repeating it';
+    : 'the request may have been carried out; check before you repeat it';
   const outcome = isSafe ? { retryable: true } : { indeterminate: true };
-  return new RaftError('RAFT_CONNECTION_FAILED', `the leader at ${origin} did not answer: ${next}`, {
+  return new RaftError('RAFT_CONNECTION_FAILED', `the leader at ${origin} did not respond: ${next}`, {
     cause,
     ...outcome,
   });

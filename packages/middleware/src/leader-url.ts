@@ -1,14 +1,35 @@
 import type { NodeInfo } from '@raft/core';
 import type { ConsensusNode } from './middleware.js';
 
-/** Where a member's HTTP service is reached, `http://host:port`; null when that is not known. */
+/** Returns the origin of a member's HTTP service, `http://host:port`, or null if it is unknown. */
 export type UrlOf = (member: NodeInfo) => string | null;
 
-/** The origin of the member's administrators' interface: right where it is served beside the application. */
-export const adminOrigin: UrlOf = ({ adminUrl }) => (adminUrl === null ? null : new URL(adminUrl).origin);
+function parsed(url: string | null | undefined): URL | null {
+  return typeof url === 'string' && URL.canParse(url) ? new URL(url) : null;
+}
 
-/** Where the leader's HTTP service is reached; null while nobody leads, or while it has not said. */
-export function leaderUrlOf(node: ConsensusNode, urlOf: UrlOf = adminOrigin): string | null {
-  const leader = node.clusterInfo().nodes.find(({ id }) => id === node.leader);
-  return leader === undefined ? null : urlOf(leader);
+/** The origin of the member's admin API. Use it if one server has both the admin API and the application. */
+export const adminOrigin: UrlOf = ({ adminUrl }) => parsed(adminUrl)?.origin ?? null;
+
+/** `adminServer` of `@raft/admin-http` sets this property of the node to the port that it listens on. */
+const adminServerPort = Symbol.for('@raft/admin-http.port');
+
+/** Whether this node's `adminUrl` leads to a server that has only the admin API. The other members are assumed to be alike. */
+function hasSeparateAdminServer(node: ConsensusNode, members: readonly NodeInfo[]): boolean {
+  const url = parsed(members.find(({ id }) => id === node.nodeId)?.adminUrl);
+  if (url === null) return false;
+  return Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === Reflect.get(node, adminServerPort);
+}
+
+/**
+ * The origin of the leader's application, or null if there is no leader or its URL is unknown.
+ *
+ * @param urlOf default: the leader's `appUrl`, or else the origin of its `adminUrl` unless that is a separate server
+ */
+export function leaderUrlOf(node: ConsensusNode, urlOf?: UrlOf): string | null {
+  const { nodes } = node.clusterInfo();
+  const leader = nodes.find(({ id }) => id === node.leader);
+  if (leader === undefined) return null;
+  if (urlOf !== undefined) return urlOf(leader);
+  return parsed(leader.appUrl)?.origin ?? (hasSeparateAdminServer(node, nodes) ? null : adminOrigin(leader));
 }

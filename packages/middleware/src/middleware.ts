@@ -1,27 +1,26 @@
 import type { RaftNode } from '@raft/core';
 
-/** What the rules look at: a `RaftNode`, or whatever stands for one. */
+/** The part of a `RaftNode` that the middleware uses. */
 export type ConsensusNode = Pick<
   RaftNode<never, unknown, never, unknown>,
   'nodeId' | 'clusterId' | 'term' | 'role' | 'leader' | 'isLeader' | 'clusterInfo' | 'stats' | 'catchUp'
 >;
 
-/** What a middleware can do besides answering. */
 export interface MiddlewareContext {
-  /** Calls `change` with the headers of whatever response is sent in the end, just before they are. */
+  /** Calls `change` with the headers of the final response, just before they are sent. */
   onResponse(change: (headers: Headers) => void): void;
 }
 
 /**
- * Looks at a request before the application does. A response ends the matter; `undefined` lets the request through. The
- * body is not touched unless the request is passed on to another node.
+ * Runs before the application. Returns a response to end the request, or `undefined` to pass it on. The body is read
+ * only if the request is forwarded to another node.
  */
 export type Middleware = (
   request: Request,
   context: MiddlewareContext,
 ) => Response | undefined | Promise<Response | undefined>;
 
-/** One middleware out of several: they are asked in order, and the first response counts. */
+/** Runs several middlewares in order, until one returns a response. */
 export function compose(...middlewares: readonly Middleware[]): Middleware {
   return async (request, context) => {
     for (const middleware of middlewares) {

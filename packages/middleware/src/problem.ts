@@ -5,17 +5,17 @@ export interface ProblemContext {
   readonly leaderUrl: string | null;
 }
 
-/** What became of a request that failed (RFC 9457). */
+/** A problem document (RFC 9457). */
 export interface Problem<Code extends string = RaftErrorCode> {
   readonly type: 'about:blank';
   readonly title: string;
   readonly status: number;
-  /** Stable; the detail is not. */
+  /** Stable across releases, unlike `detail`. */
   readonly code: Code;
   readonly detail: string;
-  /** Repeating the request may help and cannot do the work twice. */
+  /** A retry may succeed, and cannot apply the request twice. */
   readonly retryable: boolean;
-  /** The work may have been done. */
+  /** The request may have taken effect. */
   readonly indeterminate: boolean;
   readonly details: Readonly<Record<string, unknown>>;
 }
@@ -32,7 +32,7 @@ export function problemOf(thrown: unknown): Problem {
   return { type: 'about:blank', title, status, code, detail, retryable, indeterminate, details };
 }
 
-/** An error as a response: `application/problem+json`, with `Retry-After` where waiting is known to help. */
+/** Converts an error to an `application/problem+json` response, with `Retry-After` if waiting can help. */
 export function problemResponse(thrown: unknown, context: ProblemContext): Response {
   const problem: ProblemDocument = { ...problemOf(thrown), ...context };
   const headers = new Headers({ 'Content-Type': 'application/problem+json', 'Cache-Control': 'no-store' });

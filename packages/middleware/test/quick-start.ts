@@ -21,10 +21,13 @@ class Counter implements StateMachine<number, number, null, number> {
   }
 }
 
+const port = Number(process.env.PORT ?? 3000);
+const appUrl = `http://127.0.0.1:${port}`;
 const counter = new Counter();
 const node = new RaftNode({
   nodeId: 'node-1',
   peers: [{ id: 'node-1', address: 'memory', port: 1 }],
+  appUrl, // where the other nodes reach this node's application
   stateMachine: counter,
   storage: memoryStorage(),
   transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
@@ -39,9 +42,8 @@ app.use(toExpress(rules));
 app.get('/total', (_, response) => void response.json(counter.query()));
 app.post('/total', async (_, response) => void response.json((await node.apply(1)).value));
 
-const server = createServer(app).listen(0, '127.0.0.1', async () => {
-  const { port } = server.address() as { port: number };
-  const response = await fetch(`http://127.0.0.1:${port}/total`, { method: 'POST' });
+const server = createServer(app).listen(port, '127.0.0.1', async () => {
+  const response = await fetch(`${appUrl}/total`, { method: 'POST' });
   console.log(await response.json(), response.headers.get('x-consensus-leader')); // 1 true
   server.close();
   await node.stop();

@@ -3,9 +3,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   addLeaderHeader,
   type ConsistencyLevel,
+  consensusHeaders,
   consistency,
   type Middleware,
   readYourWrites,
+  rejectCrossSite,
   requireLeader,
   requireQuorum,
 } from '../src/index.js';
@@ -174,4 +176,45 @@ it('refuses without a quorum, and without a leader', async () => {
   for (const mode of modes) {
     expect(await problem(await run(requireLeader(leader.node, { mode })))).toMatchObject({ code: 'RAFT_NO_LEADER' });
   }
+});
+
+it.each([
+  ['linearizable', '/?consistency=weak', {}, { consistency: 'linearizable' }],
+  ['strong', '/', { 'x-consistency-level': 'Bounded' }, { consistency: 'linearizable' }],
+  ['bounded', '/?consistency=local', { 'x-max-staleness': '99999' }, { consistency: 'bounded', maxStalenessMs: 5_000 }],
+  ['bounded', '/', { 'x-max-staleness': '10' }, { consistency: 'bounded', maxStalenessMs: 10 }],
+  ['bounded', '/?consistency=strong', {}, { consistency: 'linearizable' }],
+  [undefined, '/?consistency=weak', {}, { consistency: 'local' }],
+])('with the minimum %s, a request for %s %j waits for %j', async (minimum, path, headers, expected) => {
+  const calls = [];
+  const node = { catchUp: async (options) => calls.push(options) };
+  await run(consistency(node, 'bounded', { minimum }), path, { headers });
+  expect(calls).toMatchObject([expected]);
+});
+
+it('a misspelled minimum fails when the route is defined', () => {
+  expect(() => consistency(cluster.leader.node, 'local', { minimum: 'linearisable' })).toThrow('unknown consistency');
+});
+
+it.each([
+  ['zürich 100%', 'zürich 100%'],
+  ['東京', '%E6%9D%B1%E4%BA%AC'],
+  ['a\r\nb', 'a%0D%0Ab'],
+  [' a', '%20a'],
+  ['\ud800', '%EF%BF%BD'],
+])('the cluster id %j is sent as %s', async (clusterId, expected) => {
+  const node = { nodeId: 'a', clusterId, leader: null, stats: () => ({ lastApplied: 0 }) };
+  expect((await run(consensusHeaders(node))).headers.get('x-consensus-cluster-id')).toBe(expected);
+});
+
+it.each([
+  ['POST', {}, undefined],
+  ['GET', { 'sec-fetch-site': 'cross-site' }, undefined],
+  ['PUT', { origin: 'http://here' }, undefined],
+  ['PUT', { origin: 'http://friend', 'sec-fetch-site': 'cross-site' }, undefined],
+  ['POST', { origin: 'http://other' }, 403],
+  ['POST', { origin: 'null' }, 403],
+  ['DELETE', { 'sec-fetch-site': 'same-site' }, 403],
+])('rejectCrossSite gives %s with %j the status %s', async (method, headers, status) => {
+  expect((await run(rejectCrossSite(['http://friend']), '/', { method, headers })).response?.status).toBe(status);
 });

@@ -1,4 +1,4 @@
-/** Answers with what `chunks` gives. Waits for the first of them: an error until then is a refusal with its status. */
+/** A response that streams `chunks`. Waits for the first chunk, so that an early error still gets its HTTP status. */
 export async function byteStream(chunks: AsyncGenerator<Uint8Array>): Promise<Response> {
   let next = await chunks.next();
   const body = new ReadableStream<Uint8Array>({

@@ -1,7 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
 import type { AccessRequest } from '@raft/security';
 
-/** Who is at the other end of a connection, as far as the server knows. */
+/** The client of a request. */
 export interface Caller {
   /** The IP address. */
   readonly address: string;

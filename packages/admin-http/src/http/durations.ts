@@ -11,7 +11,7 @@ export const duration = z
     return Number(number) * unitsMs[unit]!;
   });
 
-/** What every route takes besides its own. */
+/** The query parameters that every route accepts. */
 export const timeoutQuery = z.object({
   timeout: duration.optional().describe('The timeout: 500ms, 2s, 1m.'),
 });

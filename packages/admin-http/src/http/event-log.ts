@@ -1,98 +1,81 @@
 import type { RaftEvent } from '@raft/core';
-import type { AnyNode } from '../node.js';
 
-export interface NumberedEvent {
-  /** Grows from event to event; another start of the program has other ids. */
-  readonly id: string;
+/** Kept in addition to the history, so that per-write events do not push them out. */
+const maxNotableEvents = 100;
+const maxChunkBytes = 64 * 1024;
+
+interface Entry {
+  readonly number: number;
   readonly event: RaftEvent;
+  /** As a server-sent event. Encoded once, when the first client needs it. */
+  bytes?: Buffer;
 }
 
-/** How many events are kept that `isRare`. */
-const rareEvents = 100;
+export interface Chunk {
+  readonly bytes: Buffer;
+  /** The number of the first event after it. */
+  readonly next: number;
+}
 
-/** What does not happen with every write: who leads, who takes part, and whatever goes wrong. */
-const isRare = ({ event }: NumberedEvent): boolean => !event.type.startsWith('log.');
+/** Any event but those that every write causes. */
+export const isNotable = ({ type }: RaftEvent): boolean => !type.startsWith('log.');
 
-/** The latest events of a node, numbered, so that a reader whose connection broke goes on where it was. */
+/** The latest events of a node, numbered from 1, so that a client can resume where it was. */
 export class EventLog {
+  /** Makes the ids of one process differ from those of the next. */
   private readonly run = Date.now().toString(36);
-  private readonly kept: NumberedEvent[] = [];
-  private readonly rare: NumberedEvent[] = [];
-  private readonly listeners = new Set<() => void>();
-  private readonly source: AsyncIterator<RaftEvent>;
-  private next = 1;
-  private ended = false;
+  /** A ring: event `n` is at `n % size`. */
+  private readonly history: Entry[] = [];
+  private readonly notable: Entry[] = [];
+  private count = 0;
 
-  constructor(
-    node: AnyNode,
-    private readonly size: number,
-  ) {
-    this.source = node.events();
-    void this.follow();
+  constructor(private readonly size: number) {}
+
+  /** The number that the next event gets. */
+  get next(): number {
+    return this.count + 1;
   }
 
-  /** Events after the one with this id; those from now on when it is not known any more, or none is given. */
-  async *after(id: string | undefined, signal: AbortSignal): AsyncGenerator<NumberedEvent> {
-    const at = this.kept.findIndex((one) => one.id === id);
-    let from = at === -1 ? this.next : this.numberOf(at) + 1;
-    while (!signal.aborted) {
-      const first = this.next - this.kept.length;
-      // Who reads slowly misses what is not kept any more.
-      from = Math.max(from, first);
-      if (from < this.next) yield this.kept[from++ - first]!;
-      else if (this.ended) return;
-      else await this.change(signal);
+  add(event: RaftEvent): void {
+    const entry = { number: ++this.count, event };
+    this.history[entry.number % this.size] = entry;
+    if (isNotable(event) && this.notable.push(entry) > maxNotableEvents) this.notable.shift();
+  }
+
+  /** The number of the event after the one with this id; undefined if the id is not of this process. */
+  after(id: string | undefined): number | undefined {
+    const number = id?.startsWith(`${this.run}-`) ? Number(id.slice(this.run.length + 1)) : Number.NaN;
+    return Number.isInteger(number) && number >= 0 && number <= this.count ? number + 1 : undefined;
+  }
+
+  /** The number at which the last `count` notable events start. */
+  recent(count: number): number {
+    return this.notable.slice(-count)[0]?.number ?? this.next;
+  }
+
+  /** Encodes events from the number `from` on, about 64 KiB at most. A comment reports those that are no longer kept. */
+  read(from: number, onlyNotable: boolean): Chunk {
+    const parts: Buffer[] = [];
+    let length = 0;
+    let next = from;
+    for (const entry of this.entries(from)) {
+      if (length >= maxChunkBytes) break;
+      if (!onlyNotable && entry.number > next) parts.push(Buffer.from(`: ${entry.number - next} events skipped\n\n`));
+      next = entry.number + 1;
+      if (onlyNotable && !isNotable(entry.event)) continue;
+      const { number, event } = entry;
+      entry.bytes ??= Buffer.from(
+        `id: ${this.run}-${number}\nevent: ${event.type}\ndata: ${JSON.stringify(event)}\n\n`,
+      );
+      parts.push(entry.bytes);
+      length += entry.bytes.length;
     }
+    return { bytes: Buffer.concat(parts), next };
   }
 
-  /** Up to `count` that have been, without those of every write. */
-  async *latest(count: number): AsyncGenerator<NumberedEvent> {
-    yield* this.rare.slice(-count);
-  }
-
-  /** As `after`, without those of every write; where it does not go on after `id`, it begins with up to `count` recent ones. */
-  async *rareAfter(id: string | undefined, count: number, signal: AbortSignal): AsyncGenerator<NumberedEvent> {
-    const isKnown = this.kept.some((one) => one.id === id);
-    const from = isKnown ? id : this.kept.at(-1)?.id;
-    if (!isKnown) yield* this.latest(count);
-    for await (const one of this.after(from, signal)) if (isRare(one)) yield one;
-  }
-
-  async close(): Promise<void> {
-    await this.source.return?.();
-  }
-
-  private numberOf(position: number): number {
-    return this.next - this.kept.length + position;
-  }
-
-  private change(signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const done = (): void => {
-        this.listeners.delete(done);
-        signal.removeEventListener('abort', done);
-        resolve();
-      };
-      this.listeners.add(done);
-      signal.addEventListener('abort', done, { once: true });
-      if (signal.aborted) done();
-    });
-  }
-
-  private async follow(): Promise<void> {
-    for (let result = await this.source.next(); result.done !== true; result = await this.source.next()) {
-      const one = { id: `${this.run}-${this.next++}`, event: result.value };
-      this.kept.push(one);
-      if (this.kept.length > this.size) this.kept.shift();
-      if (isRare(one)) this.rare.push(one);
-      if (this.rare.length > rareEvents) this.rare.shift();
-      this.wake();
-    }
-    this.ended = true;
-    this.wake();
-  }
-
-  private wake(): void {
-    for (const listener of [...this.listeners]) listener();
+  private *entries(from: number): Generator<Entry> {
+    const oldest = this.next - this.size;
+    yield* this.notable.filter(({ number }) => number >= from && number < oldest);
+    for (let number = Math.max(from, oldest); number < this.next; number++) yield this.history[number % this.size]!;
   }
 }

@@ -1,4 +1,9 @@
-import type { NumberedEvent } from './event-log.js';
+import type { RaftEvent } from '@raft/core';
+
+interface NumberedEvent {
+  readonly id: string;
+  readonly event: RaftEvent;
+}
 
 /** The events in a stream of server-sent events. */
 export async function* readEvents(body: ReadableStream<Uint8Array>): AsyncGenerator<NumberedEvent> {

@@ -10,7 +10,7 @@ interface Check {
   readonly message: string;
 }
 
-/** Entries that a node may be behind its leader and still be ready. */
+/** How many entries a node may lag behind its leader and still be ready. */
 const maxBehind = 1_000;
 
 function readiness(node: AnyNode): readonly Check[] {
@@ -34,7 +34,10 @@ function readiness(node: AnyNode): readonly Check[] {
 
 function probe(checks: readonly Check[], verbose: boolean): Response {
   const ok = checks.every((check) => check.ok);
-  const lines = checks.map(({ name, ok: isOk, message }) => `[${isOk ? '+' : '-'}] ${name}: ${message}`);
+  const lines = checks.map(({ name, ok: isOk, message }) => {
+    // Messages quote users' text, and this response goes to terminals.
+    return `[${isOk ? '+' : '-'}] ${name}: ${message.replace(/\p{Cc}/gu, ' ')}`;
+  });
   const text = verbose || !ok ? [...lines, ok ? 'ok' : 'not ready'].join('\n') : 'ok';
   const headers = { 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store' };
   return new Response(`${text}\n`, { status: ok ? 200 : 503, headers });
@@ -49,7 +52,7 @@ export function worded(text: string, { reword }: AdminApiOptions): string {
   return reword?.(text) ?? text;
 }
 
-function answer(status: HealthStatus, body: unknown): Response {
+function toResponse(status: HealthStatus, body: unknown): Response {
   return Response.json(body, { status: status.healthy ? 200 : 503 });
 }
 
@@ -86,7 +89,7 @@ export const healthRoutes: readonly Route[] = [
     summary: 'The health of the node in one word; 503 when it is unhealthy.',
     handle: ({ node }) => {
       const status = node.health();
-      return answer(status, { healthy: status.healthy, status: status.status });
+      return toResponse(status, { healthy: status.healthy, status: status.status });
     },
   }),
   route({
@@ -104,7 +107,7 @@ export const healthRoutes: readonly Route[] = [
         message: worded(check.message, options),
         ...(check.nextStep && { nextStep: worded(check.nextStep, options) }),
       }));
-      return answer(status, { ...status, checks });
+      return toResponse(status, { ...status, checks });
     },
   }),
   route({

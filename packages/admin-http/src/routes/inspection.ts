@@ -1,13 +1,13 @@
 import { EntryType, type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
 import { z } from 'zod';
-import { eventStream } from '../http/event-stream.js';
+
 import { type Route, route } from '../route.js';
 import { worded } from './health.js';
 
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
-/** An entry without what is in it: commands may hold what is nobody's business. */
+/** An entry without its data, because commands may be confidential. */
 function describeEntry({ index, term, type, data, clusterTime, wallTime, trace }: LogEntry): unknown {
   return { index, term, type: typeNames.get(type), bytes: data.length, clusterTime, wallTime, trace };
 }
@@ -168,10 +168,11 @@ export const inspectionRoutes: readonly Route[] = [
       follow: z.enum(['false']).optional().describe('With `recent`: ends after the past events.'),
     }),
     handle: ({ events, request, query: { recent, follow } }) => {
-      const last = request.headers.get('last-event-id') ?? undefined;
-      const { signal } = request;
-      if (recent !== undefined && follow !== undefined) return eventStream(events.latest(recent));
-      return eventStream(recent === undefined ? events.after(last, signal) : events.rareAfter(last, recent, signal));
+      const lastEventId = request.headers.get('last-event-id') ?? undefined;
+      return events.open(
+        { lastEventId, recent, follows: follow === undefined || recent === undefined },
+        request.signal,
+      );
     },
   }),
 ];

@@ -3,6 +3,10 @@ import { byteStream } from '../http/byte-stream.js';
 import { duration } from '../http/durations.js';
 import { type Route, route } from '../route.js';
 
+const bytes = z.base64().transform((text) => Buffer.from(text, 'base64'));
+
+const countOf = (...values: unknown[]): number => values.filter((value) => value !== undefined).length;
+
 export const stateRoutes: readonly Route[] = [
   ...(['write', 'admin'] as const).map((role) =>
     route({
@@ -27,22 +31,30 @@ export const stateRoutes: readonly Route[] = [
     summary: 'Applies a command through the leader, from any node; responds once it is applied on this node.',
     body: z
       .strictObject({
-        type: z.string().describe('The type of the command.'),
-        payload: z.unknown().optional().describe('The payload of the command.'),
+        command: z.unknown().optional().describe('The command: any JSON value.'),
+        command_base64: bytes.optional().describe('The command as bytes, for a node with `rawCodec`.'),
+        type: z.string().optional().describe('With `payload`: short for the command `{ type, payload }`.'),
+        payload: z.unknown().optional(),
         session: z
           .string()
           .optional()
           .describe('With `sequence`: a command retried with the same sequence number is applied once.'),
         sequence: z.number().int().min(1).optional().describe('1, 2, 3, … within the session.'),
       })
+      .refine((body) => countOf(body.command, body.command_base64, body.type) === 1, {
+        message: 'give exactly one of type, command and command_base64',
+      })
+      .refine(({ type, payload }) => payload === undefined || type !== undefined, { message: 'payload needs type' })
       .refine(({ session, sequence }) => (session === undefined) === (sequence === undefined), {
         message: 'session and sequence go together',
         path: ['session'],
       }),
+    shorthand: 'command',
     handle: ({ node, body, limits }) => {
       const { type, payload, session: id, sequence } = body;
       const session = id === undefined || sequence === undefined ? {} : { session: { id, sequence } };
-      return node.apply({ type, payload } as never, { ...limits, ...session });
+      const command = type === undefined ? (body.command_base64 ?? body.command) : { type, payload };
+      return node.apply(command as never, { ...limits, ...session });
     },
   }),
   route({
@@ -59,18 +71,24 @@ export const stateRoutes: readonly Route[] = [
     path: '/read',
     role: 'read',
     summary: 'Queries the state machine.',
-    body: z.strictObject({
-      query: z.unknown().optional(),
-      consistency: z.enum(['linearizable', 'lease', 'bounded', 'local']).optional(),
-      max_staleness: z
-        .union([z.number().min(0), duration])
-        .optional()
-        .describe('For `bounded`: the maximum staleness of the result.'),
-    }),
+    body: z
+      .strictObject({
+        query: z.unknown().optional().describe('The query: any JSON value.'),
+        query_base64: bytes.optional().describe('The query as bytes.'),
+        consistency: z.enum(['linearizable', 'lease', 'bounded', 'local']).optional(),
+        max_staleness: z
+          .union([z.number().min(0), duration])
+          .optional()
+          .describe('For `bounded`: the maximum staleness of the result.'),
+      })
+      .refine((body) => countOf(body.query, body.query_base64) <= 1, {
+        message: 'give query or query_base64, not both',
+      }),
+    shorthand: 'query',
     handle: ({ node, body, limits }) => {
       const { query, consistency, max_staleness: maxStalenessMs } = body;
       const bounds = { ...(consistency && { consistency }), ...(maxStalenessMs !== undefined && { maxStalenessMs }) };
-      return node.read(query as never, { ...limits, ...bounds });
+      return node.read((body.query_base64 ?? query) as never, { ...limits, ...bounds });
     },
   }),
   route({

@@ -19,8 +19,8 @@ import {
 class Names implements StateMachine<Command, unknown, string, unknown> {
   private names = new Map<string, unknown>();
   apply({ command }: { readonly command: Command }): unknown {
-    if (command.type === 'forget') throw new CommandRejected('nothing is forgotten here');
-    const { key, value } = (command.payload ?? {}) as { key?: string; value?: unknown };
+    if (command?.type === 'forget') throw new CommandRejected('nothing is forgotten here');
+    const { key, value } = (command?.payload ?? {}) as { key?: string; value?: unknown };
     this.names.set(String(key), value);
     return this.names.size;
   }

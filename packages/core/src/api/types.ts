@@ -139,6 +139,8 @@ export interface NodeInfo extends Member {
   readonly featureLevel?: number | null;
   /** The URL of the member's admin API; null if it has none or has not reported it. */
   readonly adminUrl: string | null;
+  /** The member's `appUrl` option; null when it has none, or has not introduced itself. */
+  readonly appUrl?: string | null;
 }
 
 /** A disagreement between the configured or discovered peers and the stored membership. */

@@ -4,12 +4,12 @@ import { contextOf, requestOf, send } from './node-http.js';
 
 type ConnectHandler = (request: IncomingMessage, response: ServerResponse, next: (error?: unknown) => void) => void;
 
-/** For Express and whatever takes its middleware. Put it before the parsers of bodies, or `forward` has nothing to send on. */
+/** For Express and Connect. Put it before body parsers, or `forward` has no body to send. */
 export function toExpress(middleware: Middleware): ConnectHandler {
   return (request, response, next) => {
     Promise.resolve()
       .then(() => middleware(requestOf(request, response), contextOf(response)))
-      .then((answer) => (answer === undefined ? next() : send(answer, response)))
+      .then((result) => (result === undefined ? next() : send(result, response)))
       .catch(next);
   };
 }

@@ -12,9 +12,9 @@ export function toFastify(
   middleware: Middleware,
 ): (request: { readonly raw: IncomingMessage }, reply: Reply) => Promise<void> {
   return async ({ raw }, reply) => {
-    const answer = await middleware(requestOf(raw, reply.raw), contextOf(reply.raw));
-    if (answer === undefined) return;
+    const result = await middleware(requestOf(raw, reply.raw), contextOf(reply.raw));
+    if (result === undefined) return;
     reply.hijack();
-    await send(answer, reply.raw);
+    await send(result, reply.raw);
   };
 }

@@ -11,13 +11,13 @@ export function toHono(
 ): (context: HonoContext, next: () => Promise<void>) => Promise<Response | undefined> {
   return async (context, next) => {
     const changes: ((headers: Headers) => void)[] = [];
-    const answer = await middleware(context.req.raw, { onResponse: (change) => changes.push(change) });
-    if (answer === undefined) await next();
-    const response = answer ?? context.res;
-    // The headers of a response that came from elsewhere cannot be changed.
+    const result = await middleware(context.req.raw, { onResponse: (change) => changes.push(change) });
+    if (result === undefined) await next();
+    const response = result ?? context.res;
+    // The headers of a fetched response are immutable.
     const changed = new Response(response.body, response);
     for (const change of changes) change(changed.headers);
-    if (answer !== undefined) return changed;
+    if (result !== undefined) return changed;
     context.res = changed;
     return undefined;
   };

@@ -12,12 +12,12 @@ interface KoaContext {
 export function toKoa(middleware: Middleware): (context: KoaContext, next: () => Promise<unknown>) => Promise<void> {
   return async (context, next) => {
     const { req, res } = context;
-    const answer = await middleware(requestOf(req, res), contextOf(res));
-    if (answer === undefined) {
+    const result = await middleware(requestOf(req, res), contextOf(res));
+    if (result === undefined) {
       await next();
       return;
     }
     context.respond = false;
-    await send(answer, res);
+    await send(result, res);
   };
 }

@@ -3,10 +3,10 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { MiddlewareContext } from '../middleware.js';
 
-/** Express keeps the whole path here when a router has taken a part of it away. */
+/** Express keeps the full path here when a router has removed a prefix. */
 type Incoming = IncomingMessage & { readonly originalUrl?: string };
 
-/** The request as the web knows it. Its body is read from `message` only when somebody reads it. */
+/** Converts Node's request to a web `Request`. The body stays in `message` until it is read. */
 export function requestOf(message: Incoming, response: ServerResponse): Request {
   const { method = 'GET', headers: given, socket } = message;
   const scheme = 'encrypted' in socket && socket.encrypted ? 'https' : 'http';
@@ -28,7 +28,7 @@ export function requestOf(message: Incoming, response: ServerResponse): Request 
   return new Request(url, { method, headers, signal, body: lazily(message), duplex: 'half' });
 }
 
-/** A client may name no host, or nonsense: that is neither a part of the path nor a reason to fail. */
+/** A missing or invalid Host header must neither become part of the path nor fail the request. */
 function originOf(scheme: string, host: string): string {
   const origin = `${scheme}://${host}`;
   return URL.canParse(origin) ? new URL(origin).origin : `${scheme}://localhost`;
@@ -45,7 +45,7 @@ function lazily(message: IncomingMessage): ReadableStream<Uint8Array> {
         else controller.enqueue(value);
       },
       async cancel() {
-        // What nobody reads is let by, so that the answer can be sent over the same connection.
+        // Discards the rest, so that the response can be sent on the same connection.
         await chunks?.return?.();
         message.resume();
       },
@@ -54,7 +54,7 @@ function lazily(message: IncomingMessage): ReadableStream<Uint8Array> {
   );
 }
 
-/** What is asked of the response is done when its headers are written, whoever writes them. */
+/** Applies `onResponse` changes when the headers are written, by the application or by a middleware. */
 export function contextOf(response: ServerResponse): MiddlewareContext {
   const changes: ((headers: Headers) => void)[] = [];
   return {
@@ -74,7 +74,7 @@ export function contextOf(response: ServerResponse): MiddlewareContext {
   };
 }
 
-/** What is set so far, but for what has several values: nobody here changes that. */
+/** The headers set so far, except those with several values, which no middleware changes. */
 function headersOf(response: ServerResponse): Headers {
   const headers = new Headers();
   for (const [name, value] of Object.entries(response.getHeaders())) {
@@ -83,18 +83,18 @@ function headersOf(response: ServerResponse): Headers {
   return headers;
 }
 
-/** Sends what a middleware has answered. */
-export async function send(answer: Response, response: ServerResponse): Promise<void> {
-  response.statusCode = answer.status;
-  answer.headers.forEach((value, name) => {
+/** Writes a web `Response` to Node's response. */
+export async function send(result: Response, response: ServerResponse): Promise<void> {
+  response.statusCode = result.status;
+  result.headers.forEach((value, name) => {
     if (name !== 'set-cookie') response.setHeader(name, value);
   });
-  const cookies = answer.headers.getSetCookie();
+  const cookies = result.headers.getSetCookie();
   if (cookies.length > 0) response.setHeader('set-cookie', cookies);
-  if (answer.body === null) {
+  if (result.body === null) {
     response.end();
     return;
   }
-  // A client or a leader that goes away in the middle ends the answer: there is nobody left to tell.
-  await pipeline(Readable.fromWeb(answer.body as Parameters<typeof Readable.fromWeb>[0]), response).catch(() => {});
+  // If the client or the leader disconnects midway, the connection is closed: the status has already been sent.
+  await pipeline(Readable.fromWeb(result.body as Parameters<typeof Readable.fromWeb>[0]), response).catch(() => {});
 }

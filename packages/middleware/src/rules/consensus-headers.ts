@@ -1,20 +1,30 @@
 import type { ConsensusNode, Middleware } from '../middleware.js';
 
-/** The index applied on the node that answered, when it did. */
+/** The applied index of the node at the time of its response. */
 export const indexHeader = 'X-Consensus-Index';
 
-/** A leader that has answered through this node was further than it, and the client's own writes are up to there. */
+/**
+ * Keeps a higher index from a forwarded response: it covers the client's write, which this node may not have applied
+ * yet.
+ */
 export function setIndex(headers: Headers, node: ConsensusNode): void {
-  const answered = Number(headers.get(indexHeader) ?? 0);
-  headers.set(indexHeader, String(Math.max(answered, node.stats().lastApplied)));
+  const forwarded = Number(headers.get(indexHeader) ?? 0);
+  headers.set(indexHeader, String(Math.max(forwarded, node.stats().lastApplied)));
 }
 
-/** Says in every response who answered, and what it knew: `X-Consensus-Node-ID`, `-Cluster-ID`, `-Term`, `-Role`, … */
+/** Text that a header cannot carry is percent-encoded as UTF-8. */
+function headerValue(text: string): string {
+  const isAllowed = /^[\x20-\x7e\xa0-\xff]*$/.test(text) && text === text.trim();
+  // Through a buffer, because `encodeURIComponent` throws for a lone surrogate.
+  return isAllowed ? text : encodeURIComponent(Buffer.from(text).toString());
+}
+
+/** Adds the node's identity and state to every response: `X-Consensus-Node-ID`, `-Cluster-ID`, `-Term`, `-Role`, … */
 export function consensusHeaders(node: ConsensusNode): Middleware {
   return (_request, { onResponse }) => {
     onResponse((headers) => {
       headers.set('X-Consensus-Node-ID', node.nodeId);
-      headers.set('X-Consensus-Cluster-ID', node.clusterId);
+      headers.set('X-Consensus-Cluster-ID', headerValue(node.clusterId));
       headers.set('X-Consensus-Term', String(node.term));
       headers.set('X-Consensus-Role', node.role);
       setIndex(headers, node);
@@ -24,7 +34,7 @@ export function consensusHeaders(node: ConsensusNode): Middleware {
   };
 }
 
-/** Says in every response who leads: `X-Consensus-Leader` whether this node does, `X-Consensus-Leader-ID` who. */
+/** Adds `X-Consensus-Leader` (whether this node is the leader) and `X-Consensus-Leader-ID` to every response. */
 export function addLeaderHeader(node: ConsensusNode): Middleware {
   return (_request, { onResponse }) => {
     onResponse((headers) => setLeader(headers, node));

@@ -13,7 +13,11 @@ const levels: Readonly<Record<string, Consistency>> = {
   local: 'local',
 };
 
-/** How fresh the state is that the application looks at. `strong`, `boundedStaleness` and `weak` are other names. */
+/** The weakest first. */
+const strengths: readonly Consistency[] = ['local', 'bounded', 'linearizable'];
+const defaultMaxStalenessMs = 5_000;
+
+/** How fresh the state must be when the application reads it. `strong`, `boundedStaleness` and `weak` are aliases. */
 export const ConsistencyLevel = Object.freeze({
   linearizable: 'linearizable',
   strong: 'strong',
@@ -26,25 +30,32 @@ export const ConsistencyLevel = Object.freeze({
 export type ConsistencyLevel = (typeof ConsistencyLevel)[keyof typeof ConsistencyLevel];
 
 export interface ConsistencyOptions {
-  /** For `bounded`, when the request does not say: how many milliseconds old the state may be. Default 5,000. */
+  /** For `bounded`, unless the request has `X-Max-Staleness`: the maximum age of the state in milliseconds. Default 5,000. */
   readonly maxStalenessMs?: number;
+  /**
+   * The weakest level that is served: a request for less gets this one. With `bounded`, a request cannot raise
+   * `maxStalenessMs` either. Default: none, so a request can choose any level.
+   */
+  readonly minimum?: ConsistencyLevel;
   /** How long a request waits for the state to be fresh enough. Default: the node's `readTimeoutMs`. */
   readonly timeoutMs?: number;
 }
 
 /**
- * Waits until this node's state is as fresh as `level` asks, before the application looks at it. A request can ask for
- * another level, by `X-Consistency-Level` or `?consistency=`, and with `X-Max-Staleness` for a bound in milliseconds,
- * measured against the leader.
+ * Delays a request until this node's state meets `level`. A request can choose another level, down to `options.minimum`, with
+ * `X-Consistency-Level` or `?consistency=`, and a staleness bound in milliseconds with `X-Max-Staleness`.
+ *
+ * @throws {RaftError} `RAFT_VALIDATION` for an unknown `minimum`
  */
 export function consistency(
   node: ConsensusNode,
   level: ConsistencyLevel = 'linearizable',
   options: ConsistencyOptions = {},
 ): Middleware {
+  const minimum = levelOf(options.minimum ?? 'local');
   return async (request) => {
     try {
-      await node.catchUp(wanted(request, level, options));
+      await node.catchUp(readOptions(request, level, minimum, options));
       return undefined;
     } catch (error) {
       return problemResponse(error, { leader: node.leader, leaderUrl: leaderUrlOf(node) });
@@ -52,23 +63,26 @@ export function consistency(
   };
 }
 
-function wanted(
+function levelOf(text: string): Consistency {
+  const name = text.toLowerCase();
+  if (Object.hasOwn(levels, name)) return levels[name]!;
+  const known = Object.keys(levels).join(', ');
+  throw new RaftError('RAFT_VALIDATION', `unknown consistency '${text}'; use one of ${known}`, { fatal: false });
+}
+
+function readOptions(
   request: Request,
   level: ConsistencyLevel,
+  minimum: Consistency,
   { maxStalenessMs, timeoutMs }: ConsistencyOptions,
 ): ReadOptions {
-  const asked =
-    request.headers.get('x-consistency-level') ?? new URL(request.url).searchParams.get('consistency') ?? level;
-  const chosen = Object.hasOwn(levels, asked) ? levels[asked] : undefined;
-  if (chosen === undefined) {
-    const known = Object.keys(levels).join(', ');
-    throw new RaftError('RAFT_VALIDATION', `consistency '${asked}' is not known; ask for one of ${known}`, {
-      fatal: false,
-    });
-  }
-  const bound = boundOf(request) ?? maxStalenessMs;
+  const requested = levelOf(
+    request.headers.get('x-consistency-level') ?? new URL(request.url).searchParams.get('consistency') ?? level,
+  );
+  let bound = boundOf(request) ?? maxStalenessMs;
+  if (minimum === 'bounded' && bound !== undefined) bound = Math.min(bound, maxStalenessMs ?? defaultMaxStalenessMs);
   return {
-    consistency: chosen,
+    consistency: strengths.indexOf(requested) < strengths.indexOf(minimum) ? minimum : requested,
     signal: request.signal,
     ...(bound !== undefined && { maxStalenessMs: bound }),
     ...(timeoutMs !== undefined && { timeoutMs }),

@@ -5,8 +5,8 @@ import { problemResponse } from '../problem.js';
 import { indexHeader, setIndex } from './consensus-headers.js';
 
 /**
- * Every response says in `X-Consensus-Index` how far its node was. A client that sends the header back on its next request
- * sees there, on whatever node, at least what it saw before, its own writes among it.
+ * Adds the node's applied index to every response, as `X-Consensus-Index`. A client that sends the header back sees at
+ * least that state, including its own writes, on any node.
  */
 export function readYourWrites(node: ConsensusNode, options: { readonly timeoutMs?: number } = {}): Middleware {
   return async (request, { onResponse }) => {
@@ -25,7 +25,7 @@ export function readYourWrites(node: ConsensusNode, options: { readonly timeoutM
 function indexOf(token: string): number {
   const index = Number(token);
   if (/^\d+$/.test(token) && Number.isSafeInteger(index)) return index;
-  throw new RaftError('RAFT_VALIDATION', `${indexHeader} '${token}' must be the number that an earlier response had`, {
+  throw new RaftError('RAFT_VALIDATION', `${indexHeader} '${token}' must be the number from an earlier response`, {
     fatal: false,
   });
 }

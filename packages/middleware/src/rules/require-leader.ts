@@ -1,36 +1,46 @@
 import { NotLeaderError, RaftError } from '@raft/core';
 import { forward, sameAt, wasForwarded } from '../forward.js';
 import { leaderUrlOf, type UrlOf } from '../leader-url.js';
+import { isSafeMethod } from '../methods.js';
 import type { ConsensusNode, Middleware } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 
 export interface RequireLeaderOptions {
   /**
-   * What happens on a node that does not lead.
+   * What a node that is not the leader does.
    *
-   * - `reject`: 503 with a problem document that names the leader and its URL. Default.
-   * - `redirect`: 307 to the same path and query on the leader.
-   * - `forward`: the leader answers, through this node.
+   * - `reject`: responds with 503 and a problem document that names the leader and its URL. Default.
+   * - `redirect`: responds with 307 to the same path and query on the leader.
+   * - `forward`: proxies the request to the leader.
    */
   readonly mode?: 'reject' | 'redirect' | 'forward';
-  /** Where a member's HTTP service is reached. Default: the origin of its `adminUrl`. */
+  /** The origin of a member's application. Default: its `appUrl`; see `leaderUrlOf`. */
   readonly urlOf?: UrlOf;
-  /** For `forward`: milliseconds until the leader has to have begun its answer. Default 30,000. */
+  /** For `forward`: milliseconds to wait for the headers of the leader's response. Default 30,000. */
   readonly timeoutMs?: number;
 }
 
-/** Lets requests through on the leader only. */
+function withoutUrl(node: ConsensusNode, error: RaftError, { mode, urlOf }: RequireLeaderOptions): RaftError {
+  const leader = node.clusterInfo().nodes.find(({ id }) => id === node.leader);
+  const unset = 'it has no application URL. Set the option appUrl (app_url in a file) on every node';
+  const byDefault = leader?.version == null ? 'its appUrl is not known yet. Try again' : unset;
+  const cause = urlOf === undefined ? byDefault : 'urlOf returned null for it';
+  const message = `${node.nodeId} cannot ${mode} the request to the leader, ${node.leader}: ${cause}`;
+  return new RaftError(error.code, message, { details: error.details });
+}
+
+/** Passes requests to the application on the leader only. */
 export function requireLeader(node: ConsensusNode, options: RequireLeaderOptions = {}): Middleware {
   const { mode = 'reject', urlOf, timeoutMs = 30_000 } = options;
   return async (request) => {
     if (node.isLeader) return undefined;
     const { leader, nodeId } = node;
     const leaderUrl = leaderUrlOf(node, urlOf);
-    const refuse = (error: RaftError): Response => problemResponse(error, { leader, leaderUrl });
-    if (leader === null) return refuse(new RaftError('RAFT_NO_LEADER', 'no leader is elected; try again in a moment'));
-    if (mode === 'reject' || leaderUrl === null || wasForwarded(request)) {
-      return refuse(new NotLeaderError({ nodeId, leaderId: leader, leaderAddress: null }));
-    }
+    const reject = (error: RaftError): Response => problemResponse(error, { leader, leaderUrl });
+    if (leader === null) return reject(new RaftError('RAFT_NO_LEADER', 'no leader is elected; try again in a moment'));
+    const notLeader = (): RaftError => new NotLeaderError({ nodeId, leaderId: leader, leaderAddress: null });
+    if (mode === 'reject' || wasForwarded(request)) return reject(notLeader());
+    if (leaderUrl === null) return reject(withoutUrl(node, notLeader(), options));
     if (mode === 'redirect') {
       const headers = { Location: sameAt(leaderUrl, request).href, 'Cache-Control': 'no-store' };
       return new Response(null, { status: 307, headers });
@@ -38,16 +48,13 @@ export function requireLeader(node: ConsensusNode, options: RequireLeaderOptions
     try {
       return await forward(request, leaderUrl, { nodeId, timeoutMs });
     } catch (error) {
-      return refuse(RaftError.from(error));
+      return reject(RaftError.from(error));
     }
   };
 }
 
-/** Methods that change nothing: any node may answer them. */
-const safeMethods = new Set(['GET', 'HEAD', 'OPTIONS']);
-
-/** Reads anywhere, everything else on the leader. */
+/** Like `requireLeader`, but any node serves GET, HEAD and OPTIONS. */
 export function readOnlyRouting(node: ConsensusNode, options?: RequireLeaderOptions): Middleware {
   const onLeader = requireLeader(node, options);
-  return (request, context) => (safeMethods.has(request.method) ? undefined : onLeader(request, context));
+  return (request, context) => (isSafeMethod(request.method) ? undefined : onLeader(request, context));
 }

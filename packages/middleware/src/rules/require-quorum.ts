@@ -3,7 +3,7 @@ import { leaderUrlOf } from '../leader-url.js';
 import type { ConsensusNode, Middleware } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 
-/** Answers 503 while this node belongs to no working quorum: nothing could be committed. */
+/** Responds with 503 while this node has no quorum, so nothing can be committed. */
 export function requireQuorum(node: ConsensusNode): Middleware {
   return () => {
     const { hasQuorum, quorumSize: required, healthyNodes: available, nodes } = node.clusterInfo();

@@ -41,6 +41,8 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly transport: Transport;
   /** The URL of this node's admin API, for other members and their users: `http://host:port`. */
   readonly adminUrl?: string;
+  /** The origin at which the other members reach this node's application, `http://host:port`. `@raft/middleware` routes requests to it. */
+  readonly appUrl?: string;
   /** Event types that are not delivered to listeners. Default: none. */
   readonly silentEvents?: readonly RaftEventType[];
   /** Serializes commands. Default: JSON. */
@@ -70,6 +72,7 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly storage: Storage;
   readonly transport: Transport;
   readonly adminUrl?: string;
+  readonly appUrl?: string;
   readonly codec: Codec<C>;
   readonly resultCodec: Codec<R>;
   /** Adds the ids of node and cluster to every line. */
@@ -228,6 +231,9 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   if (typeof options.clusterId !== 'string' || options.clusterId === '') {
     problems.push('clusterId must be a non-empty string');
   }
+  if (options.appUrl !== undefined && !isHttpOrigin(options.appUrl)) {
+    problems.push('appUrl must be an http or https URL without a path or credentials, such as http://10.0.0.1:3000');
+  }
   for (const part of ['stateMachine', 'storage', 'transport'] as const) {
     if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);
   }
@@ -312,4 +318,10 @@ function peerProblems({ nodeId, peers }: { nodeId: string; peers: readonly PeerA
     }
   }
   return problems;
+}
+
+function isHttpOrigin(text: string): boolean {
+  if (!URL.canParse(text)) return false;
+  const { protocol, origin, href } = new URL(text);
+  return (protocol === 'http:' || protocol === 'https:') && href === `${origin}/`;
 }

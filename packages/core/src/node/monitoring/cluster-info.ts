@@ -54,7 +54,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
 function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Described, now: number): NodeInfo {
   const { id } = member;
   const isSelf = id === replica.id;
-  const { version, adminUrl } = isSelf
+  const { version, adminUrl, appUrl } = isSelf
     ? nodeMonitor.introduction()
     : (nodeMonitor.peers.introductionOf(id) ?? unknownPeer);
   const progress = replica.leadership?.progress.get(id);
@@ -72,6 +72,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
     version,
     featureLevel: capabilities.levelOf(id),
     adminUrl,
+    appUrl: appUrl ?? null,
   };
 }
 
@@ -80,7 +81,7 @@ export function quorumStatus({ totalNodes, healthyNodes, quorumSize }: ClusterIn
   return { totalNodes, healthyNodes: healthyNodes ?? reached, required: quorumSize };
 }
 
-const unknownPeer = { version: null, adminUrl: null };
+const unknownPeer = { version: null, adminUrl: null, appUrl: null };
 
 function roleOf({ id }: Member, replica: Replica): Role {
   if (id === replica.id) return replica.publicRole;

@@ -28,6 +28,7 @@ export interface NodeMonitorParts {
     readonly heartbeatIntervalMs: number;
     readonly statsPeriodMs: number;
     readonly adminUrl?: string;
+    readonly appUrl?: string;
   };
   /** From the call of `apply` to its result, of calls on this node. */
   readonly applyLatency: Histogram;
@@ -130,11 +131,12 @@ export class NodeMonitor {
   /** This node's introduction to its peers. */
   introduction(): Introduction {
     const { clock, options } = this.parts;
-    const { adminUrl = null } = options;
+    const { adminUrl = null, appUrl } = options;
     const times = { now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
     return {
       version: coreVersion(),
       adminUrl,
+      ...(appUrl !== undefined && { appUrl }),
       capabilities: this.parts.capabilities.stated,
       isDiskLow: this.parts.disk.isLow,
       ...times,

@@ -9,6 +9,7 @@ export interface Introduction extends ClockReading {
   readonly version: string;
   /** The URL of its admin API. */
   readonly adminUrl: string | null;
+  readonly appUrl?: string;
   readonly capabilities?: StatedCapabilities;
   /** Its disk is below the free-space reserve. */
   readonly isDiskLow?: boolean;

@@ -2,10 +2,10 @@ import type { HealthStatus } from '@raft/core';
 import type { NodeStatus } from '../src/client.js';
 import { duration } from './format.js';
 
-/** `critical`: nothing can be written, or this node is out. `degraded`: works, and somebody should look. */
+/** `critical`: writes fail, or this node is down. `degraded`: the cluster works but needs attention. */
 export type Level = 'healthy' | 'degraded' | 'critical';
 
-export interface Verdict {
+export interface Summary {
   readonly level: Level;
   readonly title: string;
   /** The most urgent first. */
@@ -16,12 +16,12 @@ export interface Verdict {
 export interface Report {
   readonly status: NodeStatus;
   readonly health: HealthStatus;
-  /** The node's own sentence. */
+  /** The result of `node.why()`. */
   readonly why: string;
 }
 
-/** What somebody who was woken up needs to know first. */
-export function verdictOf({ status, health, why }: Report): Verdict {
+/** The headline of the page and its reasons. */
+export function summaryOf({ status, health, why }: Report): Summary {
   const { node, stats, cluster } = status;
   if (node.state !== 'running') return { level: 'critical', title: `This node is ${node.state}`, reasons: [why] };
   if (!cluster.hasQuorum) return { level: 'critical', title: 'No quorum: nothing can be written', reasons: [why] };

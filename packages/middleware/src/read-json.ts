@@ -1,0 +1,61 @@
+import { RaftError } from '@raft/core';
+import { findLoss } from './json-losses.js';
+
+export interface ReadJsonOptions {
+  /** The maximum size of the body. Default 2 MiB. */
+  readonly maxBytes?: number;
+}
+
+type Body = Pick<Request, 'body' | 'headers'>;
+
+function invalid(reason: string, message: string): RaftError {
+  return new RaftError('RAFT_VALIDATION', `the body ${message}`, { fatal: false, details: { reason } });
+}
+
+async function bytesOf({ body, headers }: Body, maxBytes: number): Promise<Buffer> {
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  const isDeclaredTooLarge = Number(headers.get('content-length')) > maxBytes;
+  if (isDeclaredTooLarge) await body?.cancel();
+  else {
+    for await (const chunk of body ?? []) {
+      length += chunk.length;
+      if (length > maxBytes) break;
+      chunks.push(chunk);
+    }
+    if (length <= maxBytes) return Buffer.concat(chunks);
+  }
+  const message = `the body has more than ${maxBytes} bytes; send a smaller body`;
+  throw new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { maxBodyBytes: maxBytes } });
+}
+
+function textOf(bytes: Buffer): string {
+  try {
+    // The decoder drops a byte order mark.
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw invalid('encoding', 'is not UTF-8; send it as uncompressed UTF-8');
+  }
+}
+
+/**
+ * Reads a JSON body, whatever its content type. Unlike `request.json()`, it rejects a body that would be stored differently
+ * from how it was sent. Resolves to `undefined` for an empty body.
+ *
+ * @throws {RaftError} `RAFT_COMMAND_TOO_LARGE` above `maxBytes`; `RAFT_VALIDATION` with `details.reason` set to `encoding`,
+ * `syntax`, `number` (it would be rounded), `duplicate-key` or `depth` (more than 1,000 levels)
+ */
+export async function readJson(request: Body, { maxBytes = 2 * 1024 * 1024 }: ReadJsonOptions = {}): Promise<unknown> {
+  const text = textOf(await bytesOf(request, maxBytes));
+  if (text.trim() === '') return undefined;
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (cause) {
+    const hint = /^\s*[[{"]/.test(text) ? '' : '. A string needs quotes: "like this"';
+    throw invalid('syntax', `is not valid JSON: ${(cause as Error).message}${hint}`);
+  }
+  const loss = findLoss(text);
+  if (loss !== undefined) throw invalid(loss.reason, loss.message);
+  return value;
+}
