@@ -89,7 +89,7 @@ export const calls = [
   {
     name: 'commands that have left the queue are not counted against the limit',
     file: 'node/writes/proposer.ts',
-    find: 'if (this.queue.all.length + this.underWay < maxPendingProposals) return false;',
+    find: 'if (this.queue.all.length + this.inFlight < maxPendingProposals) return false;',
     replace: 'if (this.queue.all.length < maxPendingProposals) return false;',
     only: ['bursts', 'partitions', 'slow-disks'],
   },

@@ -50,9 +50,9 @@ export const damage = [
     name: 'a repaired range is acknowledged before it is durable',
     fast: true,
     file: 'consensus/handlers/append-request.ts',
-    find: 'replica.writes.afterAll(from, answer, index);',
+    find: 'replica.writes.afterAll(from, response, index);',
     replace:
-      'if (log.promised === null) replica.writes.afterAll(from, answer, index); else replica.send(from, answer);',
+      'if (log.promised === null) replica.writes.afterAll(from, response, index); else replica.send(from, response);',
     only: faults,
   },
 ];

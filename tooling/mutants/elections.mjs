@@ -40,8 +40,8 @@ export const elections = [
     name: 'a restart forgets the vote',
     fast: true,
     file: 'disk/load.ts',
-    find: 'return { ...found, hardState, isDamaged, forgot: false };',
-    replace: 'return { ...found, hardState: { term: hardState.term, vote: null }, isDamaged, forgot: false };',
+    find: 'return { ...found, hardState, isCorrupt, forgot: false };',
+    replace: 'return { ...found, hardState: { term: hardState.term, vote: null }, isCorrupt, forgot: false };',
   },
   {
     name: 'a candidacy is announced before it is durable',

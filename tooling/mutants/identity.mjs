@@ -39,8 +39,8 @@ export const identity = [
   {
     name: 'a node that has forgotten its vote goes on as itself',
     file: 'disk/load.ts',
-    find: 'isDamaged: true, forgot: true };',
-    replace: 'isDamaged: true, forgot: identity == null };',
+    find: 'isCorrupt: true, forgot: true };',
+    replace: 'isCorrupt: true, forgot: identity == null };',
     only: ['damage'],
   },
 ];

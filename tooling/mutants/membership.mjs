@@ -227,7 +227,7 @@ export const membership = [
   {
     name: 'a promoted member is not bound to its data',
     file: 'node/membership/changes.ts',
-    find: 'return { ...member, incarnation: leadership?.dataOf(member.id) ?? member.incarnation };',
+    find: 'return { ...member, incarnation: leadership?.incarnationOf(member.id) ?? member.incarnation };',
     replace: 'return member;',
   },
 ];

@@ -16,7 +16,7 @@ export const reads = [
   {
     name: 'a leader has its lease back when a transfer has failed',
     file: 'consensus/rules/transfer.ts',
-    find: 'if (transfer.sent && mayStand(replica)) leadAnew(replica);',
+    find: 'if (transfer.sent && mayCampaign(replica)) campaignInNewTerm(replica);',
     replace: 'leadership.timeoutNowSent = false;',
   },
   {

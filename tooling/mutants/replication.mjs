@@ -4,8 +4,8 @@ export const replication = [
     name: 'entries are acknowledged before they are durable',
     fast: true,
     file: 'consensus/handlers/append-request.ts',
-    find: 'replica.writes.afterAll(from, answer, index);',
-    replace: 'replica.send(from, answer);',
+    find: 'replica.writes.afterAll(from, response, index);',
+    replace: 'replica.send(from, response);',
   },
   {
     name: 'entries of old terms are committed by counting',

@@ -18,9 +18,9 @@ export const sessions = [
     name: 'a repeated command is answered as if it had been done now',
     fast: true,
     file: 'sessions/sessions.ts',
-    find: 'if (verdict !== null) return verdict;',
+    find: 'if (decision !== null) return decision;',
     replace:
-      "if (verdict?.type === 'done') return { ...verdict, outcome: { ...verdict.outcome, index: entry.index } };\n    if (verdict !== null) return verdict;",
+      "if (decision?.type === 'done') return { ...decision, outcome: { ...decision.outcome, index: entry.index } };\n    if (decision !== null) return decision;",
     only: ['partitions', 'delays', 'drops'],
   },
   {

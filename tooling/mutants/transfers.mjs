@@ -61,7 +61,7 @@ export const transfers = [
   {
     name: 'proposals are accepted during a transfer',
     file: 'consensus/rules/replication.ts',
-    find: 'if (leadership.isHandingOver) return',
+    find: 'if (leadership.isTransferring) return',
     replace: 'if (false) return',
     test,
   },
@@ -75,7 +75,7 @@ export const transfers = [
   {
     name: 'the target of a transfer campaigns as a learner',
     file: 'consensus/rules/transfer.ts',
-    find: ' || !mayStand(replica)',
+    find: ' || !mayCampaign(replica)',
     replace: '',
     test,
   },

@@ -137,7 +137,7 @@ export type {
   TransportContext,
   TransportStats,
 } from './contracts/transport.js';
-export { begun } from './disk/snapshot-format.js';
+export { begun, startStream } from './disk/snapshot-format.js';
 export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';

@@ -44,7 +44,7 @@ const anything: readonly unknown[] = [
 ];
 
 describe('a RaftError', () => {
-  it('has what its code fixes', () => {
+  it('has the defaults of its code', () => {
     for (const code of raftErrorCodes) {
       const error = new RaftError(code, 'what happened');
       expect(error).toMatchObject({ name: 'RaftError', code, message: 'what happened', details: {} });
@@ -103,7 +103,7 @@ describe('two installed copies', () => {
     expect(RaftError.from(foreign)).toBe(foreign);
   });
 
-  it('do not take anything else for one', async () => {
+  it('do not match other values', async () => {
     for (const value of anything) expect(value instanceof RaftError).toBe(false);
     expect(new RaftError('RAFT_OVERLOADED', 'x') instanceof NotLeaderError).toBe(false);
     expect(new NotLeaderError(notLeader)).toBeInstanceOf(NotLeaderError);
@@ -112,22 +112,19 @@ describe('two installed copies', () => {
 });
 
 describe('from', () => {
-  it('keeps an error that is one', () => {
+  it('returns a RaftError unchanged', () => {
     const error = new RaftError('RAFT_STOPPED', 'x');
     expect(RaftError.from(error)).toBe(error);
   });
 
-  it.each(anything.map((value, i) => ({ i, value })))(
-    'makes one of anything else and keeps it as the cause: $i',
-    (row) => {
-      const error = RaftError.from(row.value, 'RAFT_STORAGE_FAILED');
-      expect(error).toMatchObject({ code: 'RAFT_STORAGE_FAILED', fatal: true });
-      expect(error.cause).toBe(row.value);
-      expect(RaftError.from(row.value).code).toBe('RAFT_INTERNAL');
-    },
-  );
+  it.each(anything.map((value, i) => ({ i, value })))('wraps any other value and keeps it as the cause: $i', (row) => {
+    const error = RaftError.from(row.value, 'RAFT_STORAGE_FAILED');
+    expect(error).toMatchObject({ code: 'RAFT_STORAGE_FAILED', fatal: true });
+    expect(error.cause).toBe(row.value);
+    expect(RaftError.from(row.value).code).toBe('RAFT_INTERNAL');
+  });
 
-  it('takes over the message of an error', () => {
+  it('uses the message of an error', () => {
     expect(RaftError.from(new Error('plain')).message).toBe('plain');
     expect(RaftError.from('text').message).toBe('text');
   });
@@ -228,7 +225,7 @@ describe('a rejected command', () => {
   });
 });
 
-it('a leader that is handing over does not send the caller to itself', () => {
+it('a leader that is transferring leadership does not redirect the caller to itself', () => {
   const { message } = new NotLeaderError({ nodeId: 'a', leaderId: 'a', leaderAddress: 'a:1' });
   expect(message).toBe('node a is not the leader: it is transferring leadership; try again');
 });

@@ -1,16 +1,16 @@
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
-  andThen,
   type BatchSize,
   type Claim,
+  chainResult,
   claim,
-  explained,
   type KeyRange,
   type MaybePromise,
   SideFiles,
   type StorageEngine,
   type StoredRecord,
   type StoreErrors,
+  translateErrors,
 } from '@raft/core/storage';
 import { Checkpointer } from './checkpointer.js';
 import { type Database, openDatabase } from './database.js';
@@ -124,35 +124,35 @@ export class SqliteEngine implements StorageEngine {
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
     const commit = (): MaybePromise<void> => this.#records.write(ops, size);
-    const committed = explained(
-      this.#tracker.needsEpoch ? () => andThen(this.#raiseEpoch(), commit) : commit,
+    const committed = translateErrors(
+      this.#tracker.needsEpoch ? () => chainResult(this.#raiseEpoch(), commit) : commit,
       this.#explainFailure,
     );
-    return andThen(committed, () => {
+    return chainResult(committed, () => {
       this.checkpointer.wrote(size);
       this.#tracker.committed();
       if (!flush) return;
       this.#tracker.syncing();
       // The disk is waited for where the driver does its own waiting.
       const synced = committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
-      return andThen(synced, () => this.#tracker.synced());
+      return chainResult(synced, () => this.#tracker.synced());
     });
   }
 
   /** Empties the change buffer. Needs no sync: the records are the same before and after. */
   merge(): MaybePromise<void> {
     this.#tracker.committed();
-    return explained(() => this.#records.merge(), this.#explainFailure);
+    return translateErrors(() => this.#records.merge(), this.#explainFailure);
   }
 
   /** Moves the log into the database file, without waiting for anything. */
   checkpoint(): MaybePromise<void> {
-    return explained(() => this.#checkpoint(sql.checkpoint), this.#explainFailure);
+    return translateErrors(() => this.#checkpoint(sql.checkpoint), this.#explainFailure);
   }
 
   /** Writes the database anew without its free pages, then empties the log. */
   compact(): MaybePromise<void> {
-    return explained(() => perform(this.#vacuum()), this.#explainFailure);
+    return translateErrors(() => perform(this.#vacuum()), this.#explainFailure);
   }
 
   check(): MaybePromise<string[]> {
@@ -179,13 +179,13 @@ export class SqliteEngine implements StorageEngine {
   }
 
   #raiseEpoch(): MaybePromise<void> {
-    const read = andThen(this.#connection.exec(sql.raiseEpoch), () => this.#statements.all(sql.epoch));
-    return andThen(read, ([row]) => this.#tracker.epochRaised(Number(row?.schema_version)));
+    const read = chainResult(this.#connection.exec(sql.raiseEpoch), () => this.#statements.all(sql.epoch));
+    return chainResult(read, ([row]) => this.#tracker.epochRaised(Number(row?.schema_version)));
   }
 
   #checkpoint(statement: string): MaybePromise<void> {
     this.#tracker.checkpointing();
-    return andThen(this.#statements.all(statement), ([row]) => {
+    return chainResult(this.#statements.all(statement), ([row]) => {
       if (row?.busy === 0 && row.log === row.checkpointed) this.#tracker.checkpointed();
     });
   }

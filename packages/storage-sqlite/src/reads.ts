@@ -1,6 +1,6 @@
 import { isUint8Array } from 'node:util/types';
 import type { RangeOptions } from '@raft/core';
-import { andThen, type KeyRange, type MaybePromise, type StoredRecord } from '@raft/core/storage';
+import { chainResult, type KeyRange, type MaybePromise, type StoredRecord } from '@raft/core/storage';
 import type { SqliteRow } from './driver.js';
 import { type Statements, sql } from './statements.js';
 
@@ -11,7 +11,7 @@ const noLimit = -1;
 const recordOf = ({ key, value, sum }: SqliteRow): StoredRecord => ({ key, value, sum }) as StoredRecord;
 
 export function get(statements: Statements, key: Uint8Array): MaybePromise<StoredRecord | undefined> {
-  return andThen(statements.all(sql.get, [key]), ([row]) => row && recordOf({ ...row, key }));
+  return chainResult(statements.all(sql.get, [key]), ([row]) => row && recordOf({ ...row, key }));
 }
 
 export function getRange(
@@ -20,7 +20,7 @@ export function getRange(
   { limit = noLimit, reverse = false }: RangeOptions,
 ): MaybePromise<StoredRecord[]> {
   const found = statements.all(reverse ? sql.descending : sql.ascending, [start, end, limit]);
-  return andThen(found, (rows) => rows.map(recordOf));
+  return chainResult(found, (rows) => rows.map(recordOf));
 }
 
 /** The rows of the change buffer, oldest first. One that damage has given another type has no bytes. */
@@ -31,7 +31,7 @@ export async function bufferedBatches(statements: Statements): Promise<Buffer[]>
 
 /** What SQLite finds wrong with its pages and indexes, in its own words. */
 export function checkStructure(statements: Statements): MaybePromise<string[]> {
-  return andThen(statements.all(sql.integrity), (rows) =>
+  return chainResult(statements.all(sql.integrity), (rows) =>
     rows.map((row) => String(Object.values(row)[0])).filter((line) => line !== 'ok'),
   );
 }

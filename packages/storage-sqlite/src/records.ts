@@ -1,7 +1,7 @@
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
-  andThen,
   type BatchSize,
+  chainResult,
   type KeyRange,
   type MaybePromise,
   type StoredRecord,
@@ -48,7 +48,9 @@ export class Records {
   }
 
   getRange(range: KeyRange, options: RangeOptions): MaybePromise<StoredRecord[]> {
-    return andThen(getRange(this.#statements, range, options), (older) => this.#buffer.overlay(older, range, options));
+    return chainResult(getRange(this.#statements, range, options), (older) =>
+      this.#buffer.overlay(older, range, options),
+    );
   }
 
   /** Commits the steps, all or none. */
@@ -56,7 +58,7 @@ export class Records {
     const fits = steps > 0 && bytes <= maxBatchBytes && this.#buffer.size + steps <= maxBufferedRecords;
     if (fits && ops.every(isSet)) {
       const packed = pack(ops, bytes);
-      return andThen(this.#statements.run(sql.buffer, [packed]), () => this.#buffer.add(packed, steps));
+      return chainResult(this.#statements.run(sql.buffer, [packed]), () => this.#buffer.add(packed, steps));
     }
     return this.#buffer.size === 0 ? applyBatch(this.#statements, ops) : this.#mergeBefore(ops);
   }
@@ -67,6 +69,6 @@ export class Records {
   }
 
   #mergeBefore(ops: readonly BatchOp[]): MaybePromise<void> {
-    return andThen(applyMerge(this.#statements, [...this.#buffer.toOps(), ...ops]), () => this.#buffer.clear());
+    return chainResult(applyMerge(this.#statements, [...this.#buffer.toOps(), ...ops]), () => this.#buffer.clear());
   }
 }

@@ -1,4 +1,4 @@
-import { andThen, type MaybePromise, type SqlValue } from '@raft/core/storage';
+import { chainResult, type MaybePromise, type SqlValue } from '@raft/core/storage';
 import type { SqliteConnection, SqliteRow, SqliteStatement } from './driver.js';
 
 /*
@@ -58,11 +58,11 @@ export class Statements {
   }
 
   run(text: string, params: readonly SqlValue[] = []): MaybePromise<void> {
-    return andThen(this.#statement(text), (statement) => statement.run(params));
+    return chainResult(this.#statement(text), (statement) => statement.run(params));
   }
 
   all(text: string, params: readonly SqlValue[] = []): MaybePromise<readonly SqliteRow[]> {
-    return andThen(this.#statement(text), (statement) => statement.all(params));
+    return chainResult(this.#statement(text), (statement) => statement.all(params));
   }
 
   upsertOf(rows: number): string {
@@ -73,7 +73,7 @@ export class Statements {
   #statement(text: string): MaybePromise<SqliteStatement> {
     const known = this.#prepared.get(text);
     if (known !== undefined) return known;
-    return andThen(this.#connection.prepare(text), (statement) => {
+    return chainResult(this.#connection.prepare(text), (statement) => {
       this.#prepared.set(text, statement);
       return statement;
     });

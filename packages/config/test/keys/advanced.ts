@@ -13,7 +13,7 @@ export const advanced: Observations<AdvancedConfig> = {
     ['node.maxMemoryBytes', 70 * 1_024 * 1_024],
     [
       'core/test/node/monitoring/watchdogs.test.ts',
-      'refuses proposals before it is reached, and takes them again when there is room',
+      'rejects proposals before it is reached, and takes them again when there is room',
     ],
   ),
   loop_stall_timeout: handedOn(

@@ -205,7 +205,7 @@ export class NotLeaderError extends RaftError {
   readonly leaderAddress: string | null;
 
   constructor(details: NotLeaderDetails) {
-    super('RAFT_NOT_LEADER', `node ${details.nodeId} is not the leader: ${whoLeads(details)}`, {
+    super('RAFT_NOT_LEADER', `node ${details.nodeId} is not the leader: ${leaderHint(details)}`, {
       details: { ...details },
     });
     this.name = 'NotLeaderError';
@@ -216,7 +216,7 @@ export class NotLeaderError extends RaftError {
   }
 }
 
-function whoLeads({ nodeId, leaderId }: NotLeaderDetails): string {
+function leaderHint({ nodeId, leaderId }: NotLeaderDetails): string {
   if (leaderId === null) return 'no leader is known yet';
   return leaderId === nodeId ? 'it is transferring leadership; try again' : `send the request to ${leaderId}`;
 }

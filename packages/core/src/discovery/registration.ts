@@ -1,6 +1,5 @@
 import type { DiscoveredNode } from '../contracts/discovery.js';
-
-const idPattern = /^[A-Za-z0-9._-]{1,128}$/;
+import { isNodeId } from '../log/member-checks.js';
 
 /** Validates a registry entry. Returns the node, or null if the entry does not describe one. */
 export function registration(
@@ -10,7 +9,7 @@ export function registration(
   metadata: Readonly<Record<string, string>> = {},
 ): DiscoveredNode | null {
   const number = typeof port === 'string' && port !== '' ? Number(port) : port;
-  if (typeof id !== 'string' || !idPattern.test(id) || typeof address !== 'string' || address === '') return null;
+  if (!isNodeId(id) || typeof address !== 'string' || address === '') return null;
   if (typeof number !== 'number' || !Number.isInteger(number) || number < 1 || number > 65_535) return null;
   return Object.keys(metadata).length === 0 ? { id, address, port: number } : { id, address, port: number, metadata };
 }

@@ -14,7 +14,7 @@ import {
   snapshotKey,
   unstartedKey,
 } from './keys.js';
-import { corruptRecord, encodePosition, isDamage, setRecord } from './record.js';
+import { corruptRecord, encodePosition, isCorruption, setRecord } from './record.js';
 import type { StoredSnapshot } from './snapshot-store.js';
 import { type EntryRange, readOne } from './verify-log.js';
 
@@ -115,7 +115,7 @@ export class DurableLog {
       const records = await this.storage.getRange(start, end, { limit });
       return { records, isLast: records.length < limit };
     } catch (error) {
-      if (limit === 1 || !isDamage(error)) throw error;
+      if (limit === 1 || !isCorruption(error)) throw error;
       return this.page(start, 1);
     }
   }
@@ -135,7 +135,7 @@ export class DurableLog {
     try {
       block = EntryBlock.decode(value);
     } catch (cause) {
-      throw isDamage(cause) ? corruptRecord(this.storage, name, cause) : cause;
+      throw isCorruption(cause) ? corruptRecord(this.storage, name, cause) : cause;
     }
     if (!logKey(block.firstIndex).equals(key)) throw corruptRecord(this.storage, name);
     return block;
@@ -162,7 +162,7 @@ export class DurableLog {
       if (cut !== undefined) ops.push(setBlock(cut.slice(cut.firstIndex, from - 1)));
     } catch (error) {
       const range = { first: indexIn(last.key), last: from - 1 };
-      const kept = isDamage(error) && salvage !== undefined ? await salvage(range) : null;
+      const kept = isCorruption(error) && salvage !== undefined ? await salvage(range) : null;
       if (kept === null) throw error;
       ops.push(...rewriteOps(range, kept));
     }

@@ -1,4 +1,4 @@
-import { lifeName } from '../consensus/state/peer-identity.js';
+import { bootId } from '../consensus/state/peer-identity.js';
 import type { Random } from '../contracts/clock.js';
 import { RaftError } from '../contracts/errors.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
@@ -44,11 +44,11 @@ export function checkIdentity(stored: Identity, expected: Pick<Identity, 'cluste
  * The identity for a start: with a new boot, unless the last one was never admitted. Otherwise an old copy that is
  * rejected and restarted repeatedly would reach the boot epoch that its peers know.
  */
-export function nextLife(identity: Identity, random: Random): Identity & { readonly life: Boot } {
+export function nextBoot(identity: Identity, random: Random): Identity & { readonly life: Boot } {
   const { incarnation, life: last, admitted } = identity;
   if (last !== null && !admitted) return { ...identity, life: last };
   const boot = (last?.boot ?? 0) + 1;
-  const name = lifeName(incarnation, boot, drawName(random, 1));
+  const name = bootId(incarnation, boot, drawName(random, 1));
   return { ...identity, life: { name, boot }, admitted: false, previous: last };
 }
 

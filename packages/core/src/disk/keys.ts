@@ -30,7 +30,7 @@ export const snapshotKey = ascii('s');
 export const stickinessKey = ascii('t');
 export const unstartedKey = ascii('u');
 export const capabilitiesKey = ascii('v');
-export const foundedKey = ascii('r');
+export const inheritedEndKey = ascii('r');
 
 export const snapshotDataStart = ascii('d');
 export const snapshotDataEnd = ascii('e');

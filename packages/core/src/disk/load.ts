@@ -8,7 +8,7 @@ import { isAfter, type LogPosition } from '../log/terms.js';
 import type { DurableLog } from './durable-log.js';
 import type { Identity } from './identity.js';
 import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
-import { corruptRecord, isDamage, readWhole } from './record.js';
+import { corruptRecord, isCorruption, readRecord } from './record.js';
 import { readThrough, splitState } from './snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 
@@ -29,7 +29,7 @@ export interface StoredState {
    * The storage is corrupt, or was and may not be fully repaired. A persistent state machine can then be ahead of the
    * log.
    */
-  readonly isDamaged: boolean;
+  readonly isCorrupt: boolean;
   /** The node has lost its hard state, and cannot continue under this incarnation. */
   readonly forgot: boolean;
 }
@@ -71,25 +71,32 @@ export class StoredStateReader {
     const found = { identity: identity ?? null, log, snapshot, members, damaged, oldestEntryAt: this.oldestEntryAt };
     const isEmpty = log.lastIndex === 0 && damaged.length === 0;
     if (isEmpty && identity === undefined && hardState === undefined && tail === undefined) {
-      return { ...found, hardState: { term: 0, vote: null }, isDamaged: false, forgot: false };
+      return { ...found, hardState: { term: 0, vote: null }, isCorrupt: false, forgot: false };
     }
     const end = { index: log.lastIndex, term: log.lastTerm };
     // The bootstrap record matters only to a node that has never had a log.
-    const forgotFounding = formation == null && tail?.index === 0;
+    const lostBootstrapRecord = formation == null && tail?.index === 0;
     // All of these records are written at the first start.
-    if (identity == null || hardState == null || tail == null || promise === null || forgotFounding || lostWrites) {
+    if (
+      identity == null ||
+      hardState == null ||
+      tail == null ||
+      promise === null ||
+      lostBootstrapRecord ||
+      lostWrites
+    ) {
       const term = Math.max(hardState?.term ?? 0, end.term);
-      return { ...found, hardState: { term, vote: null }, isDamaged: true, forgot: true };
+      return { ...found, hardState: { term, vote: null }, isCorrupt: true, forgot: true };
     }
     const promised = promise !== undefined && isAfter(promise, tail) ? promise : tail;
     if (isAfter(promised, end)) log.promised = promised;
-    const wasDamaged = identity.formerly.length > 0 || (promise?.index ?? 0) > end.index;
-    const isDamaged = damaged.length > 0 || !log.isWhole || wasDamaged;
-    return { ...found, hardState, isDamaged, forgot: false };
+    const wasCorrupt = identity.formerly.length > 0 || (promise?.index ?? 0) > end.index;
+    const isCorrupt = damaged.length > 0 || !log.isWhole || wasCorrupt;
+    return { ...found, hardState, isCorrupt, forgot: false };
   }
 
   private async find<T>(key: Uint8Array, name: string): Promise<T | null | undefined> {
-    const found = await readWhole<T>(this.parts.storage, key);
+    const found = await readRecord<T>(this.parts.storage, key);
     if (found === null) this.damaged.push(name);
     return found;
   }
@@ -125,7 +132,7 @@ export class StoredStateReader {
       else await readThrough(stream);
       return true;
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isCorruption(error)) throw error;
       this.damaged.push(`snapshot ${index}`);
       return false;
     } finally {
@@ -146,7 +153,7 @@ export class StoredStateReader {
         log.cache.evict(logCacheBytes, log.lastIndex);
       }
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isCorruption(error)) throw error;
       this.damaged.push(String(error.details.record ?? `log entry ${log.lastIndex + 1}`));
       durable.distrustFrom(log.lastIndex + 1);
     }

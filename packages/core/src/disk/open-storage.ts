@@ -1,6 +1,6 @@
 import type { Storage } from '../contracts/storage.js';
 import { checkReadable } from './readable.js';
-import { isDamage } from './record.js';
+import { isCorruption } from './record.js';
 
 export interface OpenedStorage {
   /** The store has lost synced writes, and shows an earlier state. It reports this again until `acceptLoss`. */
@@ -24,7 +24,7 @@ async function open(storage: Storage): Promise<boolean> {
     await storage.open();
     return false;
   } catch (error) {
-    if (!isDamage(error) || error.details.lostWrites !== true || storage.openDamaged === undefined) throw error;
+    if (!isCorruption(error) || error.details.lostWrites !== true || storage.openDamaged === undefined) throw error;
     await storage.openDamaged();
     return true;
   }

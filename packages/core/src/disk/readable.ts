@@ -2,7 +2,7 @@ import { RaftError } from '../contracts/errors.js';
 import { newerFormat } from '../contracts/newer-format.js';
 import type { Storage } from '../contracts/storage.js';
 import { formationKey, hardStateKey, identityKey, logTailKey } from './keys.js';
-import { isDamage, readWhole, unframe } from './record.js';
+import { isCorruption, readRecord, unframe } from './record.js';
 
 /** The version of all JSON records of a node. It is stored in the identity record; without one there it is 1. */
 export const recordFormat = 1;
@@ -25,7 +25,7 @@ export async function checkReadable(storage: Storage): Promise<void> {
       'Supply the key: encryptedStorage(storage, { key }), or security.enable_encryption and security.encryption_key in the configuration';
     throw notOurs(storage, 'the data are encrypted, and no encryption key was given', next);
   }
-  const identity = await readWhole<{ readonly format?: number }>(storage, identityKey);
+  const identity = await readRecord<{ readonly format?: number }>(storage, identityKey);
   if (identity === null && (await isOpaque(storage))) {
     const next =
       'If they were written through encryption or another wrapper, use it again; otherwise check the storage path';
@@ -41,14 +41,14 @@ async function isOpaque(storage: Storage): Promise<boolean> {
     const value = await valueAt(storage, key);
     if (value === undefined || unframe(value) !== null) return false;
   }
-  return (await readWhole(storage, formationKey)) == null;
+  return (await readRecord(storage, formationKey)) == null;
 }
 
 async function valueAt(storage: Storage, key: Uint8Array): Promise<Uint8Array | undefined> {
   try {
     return await storage.get(key);
   } catch (error) {
-    if (isDamage(error)) return undefined;
+    if (isCorruption(error)) return undefined;
     throw error;
   }
 }

@@ -60,23 +60,23 @@ export function decodeRecord<T>(record: Uint8Array): T | null {
 }
 
 /** Reads a record: null if it is corrupt, undefined if it is missing. */
-export async function readWhole<T>(storage: Pick<Storage, 'get'>, key: Uint8Array): Promise<T | null | undefined> {
+export async function readRecord<T>(storage: Pick<Storage, 'get'>, key: Uint8Array): Promise<T | null | undefined> {
   try {
     const record = await storage.get(key);
     return record === undefined ? undefined : decodeRecord<T>(record);
   } catch (error) {
     // The storage has checksums of its own.
-    if (isDamage(error)) return null;
+    if (isCorruption(error)) return null;
     throw error;
   }
 }
 
-export function isDamage(error: unknown): error is RaftError {
+export function isCorruption(error: unknown): error is RaftError {
   return error instanceof RaftError && error.code === 'RAFT_STORAGE_CORRUPT';
 }
 
 export function corruptRecord(storage: Storage, record: string, cause?: unknown): RaftError {
-  return damage(
+  return corruptionError(
     storage,
     record,
     'If other members are intact, move this data directory aside and run replaceNode() for it; otherwise restore a backup, or keep what is readable with recoverCluster()',
@@ -86,10 +86,14 @@ export function corruptRecord(storage: Storage, record: string, cause?: unknown)
 
 /** A running node cannot get this entry from anywhere. It may retract its acknowledgement only in a new boot. */
 export function lostEntry(storage: Storage, index: number): RaftError {
-  return damage(storage, `log entry ${index}`, 'Start the node again: the leader then resends the missing entries');
+  return corruptionError(
+    storage,
+    `log entry ${index}`,
+    'Start the node again: the leader then resends the missing entries',
+  );
 }
 
-function damage(storage: Storage, record: string, next: string, cause?: unknown): RaftError {
+function corruptionError(storage: Storage, record: string, next: string, cause?: unknown): RaftError {
   const store = storage.name ?? "this node's storage";
   const what = `${store}: the record '${record}' is corrupt or missing. Nothing was dropped or changed`;
   return new RaftError('RAFT_STORAGE_CORRUPT', `${what}. ${next}`, { cause, details: { store, record } });

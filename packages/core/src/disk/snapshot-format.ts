@@ -25,7 +25,7 @@ export interface State {
  * Starts a stream now and returns an equivalent one: a generator has run up to its first `await` or `yield` when this
  * returns. A node does this with the stream of `StateMachine.snapshot`, and tests can do the same.
  */
-export function begun(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+export function startStream(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   const parts = stream[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<Uint8Array>> | null = parts.next();
   // The reader of the stream gets the error.
@@ -43,6 +43,9 @@ export function begun(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Arr
   };
   return { [Symbol.asyncIterator]: () => ({ next, return: end }) };
 }
+
+/** @deprecated Use `startStream`. */
+export const begun: typeof startStream = startStream;
 
 /**
  * Builds the stream of a snapshot. The session table may be large, so this yields to the event loop after each piece.

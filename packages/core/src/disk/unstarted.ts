@@ -7,7 +7,7 @@ import type { LogPosition } from '../log/terms.js';
 import type { DurableLog } from './durable-log.js';
 import { unstartedKey } from './keys.js';
 import type { StoredState } from './load.js';
-import { readWhole } from './record.js';
+import { readRecord } from './record.js';
 
 /** How the single-node cluster in a storage was created, until a node has started it. */
 export type Unstarted = 'restored' | 'recovered';
@@ -35,14 +35,14 @@ export async function holdStart(
     hasPeers,
   }: { readonly storage: Storage; readonly durable: DurableLog; readonly hasPeers: boolean },
 ): Promise<{ readonly state: StoredState; readonly held: HeldStart | null }> {
-  const kind = await readWhole<Unstarted>(storage, unstartedKey);
+  const kind = await readRecord<Unstarted>(storage, unstartedKey);
   if (kind === undefined) return { state, held: null };
   const { log, snapshot } = state;
   const source = sourceOf(log.configuration.origin);
   const index = log.lastIndex - 1;
   // The first release starts such a cluster and leaves the record: the log has then grown.
   const isUnstarted = log.configurationIndex === log.lastIndex && log.configuration.members.length === 1;
-  if (kind === null || source === null || !isUnstarted || !hasPeers || state.isDamaged) {
+  if (kind === null || source === null || !isUnstarted || !hasPeers || state.isCorrupt) {
     await storage.delete(unstartedKey, { sync: true });
     return { state, held: null };
   }

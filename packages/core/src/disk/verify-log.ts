@@ -1,7 +1,7 @@
 import { EntryBlock } from '../contracts/entry-block.js';
 import type { KeyValue, Storage } from '../contracts/storage.js';
 import { indexIn, logEnd, logKey, logStart } from './keys.js';
-import { isDamage } from './record.js';
+import { isCorruption } from './record.js';
 
 const pageRecords = 8;
 
@@ -44,7 +44,7 @@ async function readPage(storage: Storage, start: Uint8Array): Promise<KeyValue[]
   try {
     return await storage.getRange(start, logEnd, { limit });
   } catch (error) {
-    if (damagedKey(error) === null) throw error;
+    if (corruptKey(error) === null) throw error;
   }
   const records: KeyValue[] = [];
   for (let from = start; records.length < limit; ) {
@@ -66,15 +66,15 @@ export async function readOne(
   try {
     return (await storage.getRange(start, end, { limit: 1, reverse }))[0];
   } catch (error) {
-    const key = damagedKey(error);
+    const key = corruptKey(error);
     if (key === null) throw error;
     return { key, value: new Uint8Array() };
   }
 }
 
 /** The key of the log record that a storage with its own checksums reports as corrupt. */
-function damagedKey(error: unknown): Buffer | null {
-  const key = isDamage(error) ? Buffer.from(String(error.details.record), 'hex') : null;
+function corruptKey(error: unknown): Buffer | null {
+  const key = isCorruption(error) ? Buffer.from(String(error.details.record), 'hex') : null;
   return key?.length === logStart.length + 8 && key[0] === logStart[0] ? key : null;
 }
 

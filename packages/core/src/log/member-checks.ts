@@ -20,6 +20,10 @@ function isText(value: unknown, maxLength: number): value is string {
   return typeof value === 'string' && value.length <= maxLength && !loneSurrogate.test(value);
 }
 
+export function isNodeId(id: unknown): id is string {
+  return typeof id === 'string' && /^[A-Za-z0-9._-]{1,128}$/.test(id);
+}
+
 export function isAddress(address: unknown): boolean {
   return isText(address, maxAddressLength) && /^[^\s/]+$/.test(address);
 }
@@ -32,8 +36,7 @@ export function checkMember({
   metadata,
 }: Pick<Member, 'id' | 'address' | 'port' | 'metadata'>): void {
   const problems: string[] = [];
-  if (typeof id !== 'string' || !/^[A-Za-z0-9._-]{1,128}$/.test(id))
-    problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
+  if (!isNodeId(id)) problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
   if (!isAddress(address)) problems.push(`its address '${shortened(address)}' is not a host name or IP address`);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     problems.push(`its port ${port} is not between 1 and 65535`);

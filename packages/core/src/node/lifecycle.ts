@@ -186,7 +186,7 @@ export class Lifecycle<C, R, Q, A> {
     }
     if (this.current !== 'running') return;
     const runtime = this.loaded;
-    if (drainMs > 0) await this.handOver(drainMs);
+    if (drainMs > 0) await this.transferLeadership(drainMs);
     if (drainMs > 0) await this.drain(drainMs);
     if (this.current !== 'running') {
       // It failed meanwhile: wait for that shutdown instead.
@@ -207,7 +207,7 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   /** A graceful stop transfers leadership, so that the others need not wait for an election timeout. */
-  private async handOver(timeoutMs: number): Promise<void> {
+  private async transferLeadership(timeoutMs: number): Promise<void> {
     if (this.loaded?.replica.leadership === null) return;
     const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
     await this.loaded!.leaderService.transfers.transfer(null, limit).catch((error: unknown) => {

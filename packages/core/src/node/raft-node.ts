@@ -37,7 +37,7 @@ import type { NewMember } from './membership/changes.js';
 import { makeParts, type NodeParts } from './node-parts.js';
 import { ReportingNode } from './node-status.js';
 import { IndexCall } from './reads/read-index.js';
-import { type Answering, Consistencies, indexIsLate, lateRead, ReadCall } from './reads/reader.js';
+import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
 import type { Runtime } from './runtime/runtime.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
@@ -206,7 +206,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return (await this.readFrom(nobody, undefined, { ...options, consistency })).index;
   }
 
-  private readFrom<P, T>(machine: Answering<P, T>, query: P, options: ReadOptions): Promise<ReadResult<T>> {
+  private readFrom<P, T>(machine: Queryable<P, T>, query: P, options: ReadOptions): Promise<ReadResult<T>> {
     const answer = new Promise<ReadResult<T>>((resolve, reject) => {
       if (options.minIndex !== undefined) checkIndex('minIndex', options.minIndex);
       const runtime = this.lifecycle.running();
@@ -419,7 +419,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 }
 
 const defaults: ReadOptions = Object.freeze({});
-const nobody: Answering<undefined, undefined> = { query: () => undefined };
+const nobody: Queryable<undefined, undefined> = { query: () => undefined };
 
 function checkIndex(name: string, index: number): void {
   if (Number.isInteger(index) && index >= 0) return;

@@ -2,8 +2,8 @@ import type { Clock, Random } from '../contracts/clock.js';
 import type { Storage } from '../contracts/storage.js';
 import { checkMember } from '../log/member-checks.js';
 import { systemClock, systemRandom } from '../util/system-clock.js';
-import { found } from './force-new-cluster.js';
-import { refuseState, withStorage } from './open.js';
+import { forceNewCluster } from './force-new-cluster.js';
+import { requireNoState, withStorage } from './open.js';
 
 export interface BootstrapOptions {
   /** The node's storage, closed and empty. */
@@ -34,9 +34,9 @@ export function bootstrap(options: BootstrapOptions): Promise<void> {
   const member = { id, address, port };
   return withStorage(storage, async (opened) => {
     checkMember(member);
-    await refuseState(storage, opened);
+    await requireNoState(storage, opened);
     const last = { index: 0, term: 0 };
-    await found(
+    await forceNewCluster(
       storage,
       { clusterId, member, last, term: 1, clusterTime: 0, birth: clock.wallNow(), removed: [], random },
       [],

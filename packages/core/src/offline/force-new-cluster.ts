@@ -7,8 +7,8 @@ import { drawName, type Identity, setIdentity } from '../disk/identity.js';
 import {
   capabilitiesKey,
   formationKey,
-  foundedKey,
   hardStateKey,
+  inheritedEndKey,
   logEnd,
   logKey,
   logTailKey,
@@ -17,7 +17,7 @@ import {
   promiseKey,
   unstartedKey,
 } from '../disk/keys.js';
-import { readWhole, setRecord } from '../disk/record.js';
+import { readRecord, setRecord } from '../disk/record.js';
 import type { Unstarted } from '../disk/unstarted.js';
 import { encodeConfiguration, votersOnly } from '../log/configuration.js';
 import type { StoredCapabilities } from '../log/feature-level.js';
@@ -49,7 +49,7 @@ const maxWaitMs = 3_000;
 export async function succeed(
   { kind, source, origin, ...before }: Predecessor,
   clock: Clock,
-): Promise<Pick<Founding, 'term' | 'clusterTime' | 'birth' | 'succession'>> {
+): Promise<Pick<NewCluster, 'term' | 'clusterTime' | 'birth' | 'succession'>> {
   const term = nextEpochTerm(before.term, clock.wallNow());
   const aheadMs = wallTimeAbove(term) - clock.wallNow();
   if (aheadMs > 0 && aheadMs <= maxWaitMs) await new Promise<void>((resolve) => clock.setTimer(resolve, aheadMs));
@@ -58,7 +58,7 @@ export async function succeed(
   return { term, clusterTime, birth, succession: { kind, source, timeJumpMs: clusterTime - before.clusterTime } };
 }
 
-export interface Founding {
+export interface NewCluster {
   readonly clusterId: string;
   readonly member: PeerAddress;
   /** The end of the log that the new cluster continues. */
@@ -78,8 +78,12 @@ export interface Founding {
  * Turns the storage into a single-voter cluster, in one atomic write together with `ops`. The configuration is the next
  * log entry. The storage gets a new incarnation, so that former members cannot mistake it for the old one.
  */
-export async function found(storage: Storage, founding: Founding, ops: readonly BatchOp[]): Promise<Identity> {
-  const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = founding;
+export async function forceNewCluster(
+  storage: Storage,
+  cluster: NewCluster,
+  ops: readonly BatchOp[],
+): Promise<Identity> {
+  const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = cluster;
   const incarnation = drawName(random, 4);
   const configuration = {
     ...votersOnly([{ ...member, incarnation }], makeOrigin(incarnation, birth, succession?.source)),
@@ -98,7 +102,7 @@ export async function found(storage: Storage, founding: Founding, ops: readonly 
     previous: null,
   };
   // Of several recoveries without a start in between, the first one counts.
-  const before = (await readWhole<number>(storage, foundedKey)) ?? Number.POSITIVE_INFINITY;
+  const before = (await readRecord<number>(storage, inheritedEndKey)) ?? Number.POSITIVE_INFINITY;
   await storage.batch(
     [
       ...ops,
@@ -111,7 +115,7 @@ export async function found(storage: Storage, founding: Founding, ops: readonly 
       setRecord(hardStateKey, { term, vote: null }),
       setIdentity(identity),
       ...(succession === undefined ? [] : await successionOps(storage, succession)),
-      setRecord(foundedKey, Math.min(before, last.index)),
+      setRecord(inheritedEndKey, Math.min(before, last.index)),
     ],
     { sync: true },
   );
@@ -119,7 +123,7 @@ export async function found(storage: Storage, founding: Founding, ops: readonly 
 }
 
 async function successionOps(storage: Storage, { kind }: Succession): Promise<BatchOp[]> {
-  const before = (await readWhole<StoredCapabilities>(storage, capabilitiesKey))?.levelInUse ?? FeatureLevel.initial;
+  const before = (await readRecord<StoredCapabilities>(storage, capabilitiesKey))?.levelInUse ?? FeatureLevel.initial;
   const capabilities: StoredCapabilities = { levelInUse: Math.max(before, FeatureLevel.timeJump), members: [] };
   return [setRecord(unstartedKey, kind), setRecord(capabilitiesKey, capabilities)];
 }

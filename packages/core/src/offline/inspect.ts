@@ -5,7 +5,7 @@ import type { Storage } from '../contracts/storage.js';
 import { DurableLog } from '../disk/durable-log.js';
 import { logStartKey, logTailKey, snapshotKey } from '../disk/keys.js';
 import { openStorage } from '../disk/open-storage.js';
-import { corruptRecord, readWhole } from '../disk/record.js';
+import { corruptRecord, readRecord } from '../disk/record.js';
 import type { StoredSnapshot } from '../disk/snapshot-store.js';
 import { decodeConfiguration } from '../log/configuration.js';
 import { decodeRequest } from '../log/session-entry.js';
@@ -79,27 +79,27 @@ export async function* readStoredLog(
   const { lostWrites } = await openStorage(storage);
   try {
     // The first block can begin with entries that a snapshot has replaced.
-    const start = await readWhole<LogPosition>(storage, logStartKey);
-    const snapshot = start === null ? await readWhole<StoredSnapshot>(storage, snapshotKey) : undefined;
+    const start = await readRecord<LogPosition>(storage, logStartKey);
+    const snapshot = start === null ? await readRecord<StoredSnapshot>(storage, snapshotKey) : undefined;
     const first = Math.max(from, ((start ?? snapshot?.metadata)?.index ?? 0) + 1);
     let left = limit;
     let next = first;
     for await (const block of new DurableLog(storage, true).blocks(first)) {
       for (const entry of block.entries(Math.max(first, block.firstIndex))) {
         if (left-- <= 0) return;
-        yield explained(entry);
+        yield decodeEntry(entry);
       }
       next = block.lastIndex + 1;
       if (left <= 0) return;
     }
-    const tail = await readWhole<LogPosition>(storage, logTailKey);
+    const tail = await readRecord<LogPosition>(storage, logTailKey);
     if (lostWrites || (tail?.index ?? 0) >= next) throw corruptRecord(storage, `log entry ${next}`);
   } finally {
     await storage.close();
   }
 }
 
-function explained(entry: LogEntry): StoredEntry {
+function decodeEntry(entry: LogEntry): StoredEntry {
   const { type, data } = entry;
   const nothing = { command: null, session: null, configuration: null };
   if (type === EntryType.normal) return { ...entry, ...nothing, command: data };

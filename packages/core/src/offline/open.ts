@@ -39,7 +39,7 @@ export function hasState(storage: Storage): Promise<boolean> {
   return withStorage(storage, (opened) => holdsState(storage, opened));
 }
 
-export async function refuseState(storage: Storage, opened: OpenedStorage): Promise<void> {
+export async function requireNoState(storage: Storage, opened: OpenedStorage): Promise<void> {
   if (!(await holdsState(storage, opened))) return;
   const what = 'the storage already holds the data of a member, and nothing was changed';
   throw new RaftError(

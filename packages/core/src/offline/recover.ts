@@ -8,7 +8,7 @@ import { memberOf } from '../log/configuration.js';
 import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
 import { systemClock, systemRandom } from '../util/system-clock.js';
-import { found, succeed } from './force-new-cluster.js';
+import { forceNewCluster, succeed } from './force-new-cluster.js';
 import { readState, withStorage } from './open.js';
 
 export interface RecoverOptions {
@@ -73,7 +73,7 @@ export function recoverCluster(options: RecoverOptions): Promise<RecoveryReport>
     const next = await succeed({ kind: 'recovered', source: sourceId(clusterId, origin), ...known }, clock);
     const last = { index: log.lastIndex, term: log.lastTerm };
     const removed = report.formerMembers.filter((id) => id !== nodeId);
-    await found(storage, { clusterId, member, last, ...next, removed, random }, []);
+    await forceNewCluster(storage, { clusterId, member, last, ...next, removed, random }, []);
     if (opened.lostWrites) await storage.acceptLoss?.();
     return report;
   });

@@ -10,8 +10,8 @@ import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
 import { systemClock, systemRandom } from '../util/system-clock.js';
 import { type BackupHeader, type OpenBackup, withBackup } from './backup-format.js';
-import { found, succeed } from './force-new-cluster.js';
-import { refuseState, withStorage } from './open.js';
+import { forceNewCluster, succeed } from './force-new-cluster.js';
+import { requireNoState, withStorage } from './open.js';
 
 export interface RestoreOptions {
   /** The node that will run on the storage. Default: the one that made the backup. */
@@ -80,7 +80,7 @@ export function restore(
 ): Promise<RestoreResult> {
   return withBackup(backup, (open) =>
     withStorage(storage, async (opened) => {
-      await refuseState(storage, opened);
+      await requireNoState(storage, opened);
       return restoreInto(storage, open, options);
     }),
   );
@@ -109,7 +109,7 @@ async function restoreInto(
   );
   const removed = configuration.members.map(({ id }) => id).filter((id) => id !== nodeId);
   // This write commits the restore: an interruption before it leaves a storage that counts as empty.
-  await found(storage, { clusterId, member, last: { index, term }, ...next, removed, random }, [
+  await forceNewCluster(storage, { clusterId, member, last: { index, term }, ...next, removed, random }, [
     setRecord(logStartKey, { index, term }),
     setRecord(snapshotKey, { key, metadata: header.snapshot }),
   ]);

@@ -1,6 +1,6 @@
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import { indexIn, outcomeEnd, outcomeKey } from '../disk/keys.js';
-import { decodeRecord, encodeRecord, isDamage, readWhole } from '../disk/record.js';
+import { decodeRecord, encodeRecord, isCorruption, readRecord } from '../disk/record.js';
 import type { Outcome } from './session.js';
 
 const pageRecords = 1_000;
@@ -41,9 +41,9 @@ export class OutcomeJournal {
       await this.turnTo(index);
       return this.page.get(index);
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isCorruption(error)) throw error;
       // The storage fails a whole page for one corrupt record.
-      return (await readWhole<Outcome>(this.storage, outcomeKey(index))) ?? undefined;
+      return (await readRecord<Outcome>(this.storage, outcomeKey(index))) ?? undefined;
     }
   }
 

@@ -5,43 +5,43 @@ import type { SessionRequest } from '../log/session-entry.js';
 import type { Outcome } from './session.js';
 import type { DeduplicationResult } from './session-table.js';
 
-export interface Question extends Pick<SessionRequest, 'id' | 'sequence'> {
+export interface CommandAttempt extends Pick<SessionRequest, 'id' | 'sequence'> {
   /** As far as the caller knows, an earlier attempt may have been applied. */
   readonly mayBeDone: boolean;
 }
 
 /** Returns the client's result, or throws its error. Every retry gets the same, including index and term. */
-export function answerOf<R>(verdict: DeduplicationResult, question: Question, codec: Codec<R>): ApplyResult<R> {
-  const name = `session '${question.id}'`;
-  const { mayBeDone } = question;
+export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAttempt, codec: Codec<R>): ApplyResult<R> {
+  const name = `session '${attempt.id}'`;
+  const { mayBeDone } = attempt;
   const before = mayBeDone ? 'an earlier attempt may have been applied' : 'the command was not applied';
-  switch (verdict.type) {
+  switch (decision.type) {
     case 'done':
-      return resultOf(verdict.outcome, question, codec);
+      return resultOf(decision.outcome, attempt, codec);
     case 'expired':
-      throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Continue with a new session`, question);
+      throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Continue with a new session`, attempt);
     case 'resumed':
-      throw problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, question);
+      throw problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, attempt);
     case 'mismatched': {
-      const what = `sequence number ${question.sequence} of ${name} belongs to another command, and this one was not applied`;
-      throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, question, false);
+      const what = `sequence number ${attempt.sequence} of ${name} belongs to another command, and this one was not applied`;
+      throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, attempt, false);
     }
     case 'forgotten': {
-      const what = `sequence number ${question.sequence} of ${name} was already acknowledged by the client`;
+      const what = `sequence number ${attempt.sequence} of ${name} was already acknowledged by the client`;
       throw problem(
         'RAFT_SESSION_CONFLICT',
         `${what}: its response is no longer cached, and the command is not applied`,
-        question,
+        attempt,
         true,
       );
     }
     case 'opened':
     case 'full':
-      throw RaftError.internal(`a command returned '${verdict.type}'`);
+      throw RaftError.internal(`a command returned '${decision.type}'`);
   }
 }
 
-function resultOf<R>(outcome: Outcome, question: Question, codec: Codec<R>): ApplyResult<R> {
+function resultOf<R>(outcome: Outcome, attempt: CommandAttempt, codec: Codec<R>): ApplyResult<R> {
   const { index, term, kind, data } = outcome;
   switch (kind) {
     case 'value':
@@ -54,16 +54,16 @@ function resultOf<R>(outcome: Outcome, question: Question, codec: Codec<R>): App
       throw problem(
         'RAFT_COMMAND_REJECTED',
         'the command was rejected; the reason is no longer cached',
-        question,
+        attempt,
         false,
       );
     case 'unwritable': {
       const what = `the command was applied as entry ${index}, but the result codec cannot encode its result`;
-      throw problem('RAFT_INVALID_COMMAND', `${what}. Return JSON values, or set resultCodec`, question, true);
+      throw problem('RAFT_INVALID_COMMAND', `${what}. Return JSON values, or set resultCodec`, attempt, true);
     }
     case 'lost': {
       const what = `the command was applied as entry ${index}, but its result was lost`;
-      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not retry it; check the state`, question, true);
+      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not retry it; check the state`, attempt, true);
     }
   }
 }
@@ -71,7 +71,7 @@ function resultOf<R>(outcome: Outcome, question: Question, codec: Codec<R>): App
 function problem(
   code: RaftErrorCode,
   message: string,
-  { id, sequence, mayBeDone }: Question,
+  { id, sequence, mayBeDone }: CommandAttempt,
   indeterminate = mayBeDone,
 ): RaftError {
   return new RaftError(code, message, { details: { session: id, sequence }, indeterminate });

@@ -30,7 +30,7 @@ export const openingNumbers = 128;
 const maxTableBytes = 64 * 1024 * 1024;
 
 /** Memory limit for cached responses. */
-const maxAnswerBytes = 64 * 1024 * 1024;
+const maxResponseBytes = 64 * 1024 * 1024;
 
 type SessionImage = Pick<
   Session,
@@ -63,7 +63,7 @@ export class SessionTable {
   private readonly recency = new LruList();
   private readonly ended: Tombstones;
   private sessionBytes = 0;
-  private answerBytes = 0;
+  private responseBytes = 0;
 
   /** Creates an empty table, or one from the output of `serialize`. `onEnded` is called for each session that ends. */
   constructor(
@@ -82,7 +82,7 @@ export class SessionTable {
 
   /** Roughly what the table takes in memory. */
   get bytes(): number {
-    return this.sessionBytes + this.answerBytes;
+    return this.sessionBytes + this.responseBytes;
   }
 
   /** Evictions are approaching. True early enough for a lagging node to notice before they begin. */
@@ -190,9 +190,9 @@ export class SessionTable {
     this.count(session, 1);
   }
 
-  private count({ bytes, answerBytes }: Session, sign: 1 | -1): void {
+  private count({ bytes, responseBytes }: Session, sign: 1 | -1): void {
     this.sessionBytes += sign * bytes;
-    this.answerBytes += sign * answerBytes;
+    this.responseBytes += sign * responseBytes;
   }
 
   /**
@@ -201,10 +201,10 @@ export class SessionTable {
    */
   private makeRoom(): void {
     while (this.sessionBytes > maxTableBytes) this.end(this.recency.oldest!);
-    if (this.answerBytes <= maxAnswerBytes) return;
+    if (this.responseBytes <= maxResponseBytes) return;
     for (const session of this.recency) {
-      if (this.answerBytes <= maxAnswerBytes / 2) return;
-      this.change(session, () => session.loseAnswers());
+      if (this.responseBytes <= maxResponseBytes / 2) return;
+      this.change(session, () => session.dropResults());
     }
   }
 

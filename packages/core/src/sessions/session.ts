@@ -42,7 +42,7 @@ export class Session {
   /** Approximate memory. Computed from the log alone, so that it is the same on every node. */
   bytes: number;
   /** Memory of the cached results, counted separately because application versions may return different ones. */
-  answerBytes = 0;
+  responseBytes = 0;
   /** Links of the LRU list. */
   older: Session | null = null;
   newer: Session | null = null;
@@ -75,7 +75,7 @@ export class Session {
     this.outcomes.set(sequence, outcome);
     this.highest = Math.max(this.highest, sequence);
     this.bytes += outcomeBytes;
-    this.answerBytes += outcome.data.length;
+    this.responseBytes += outcome.data.length;
   }
 
   /** Drops the responses that the client has acknowledged. */
@@ -89,12 +89,12 @@ export class Session {
   }
 
   /** Drops the cached results, but remembers that the commands were applied. */
-  loseAnswers(): void {
+  dropResults(): void {
     for (const [sequence, outcome] of this.outcomes) {
       const kind = outcome.kind === 'rejected' ? 'rejected' : 'lost';
       if (outcome.data !== '') this.outcomes.set(sequence, { ...outcome, kind, data: '' });
     }
-    this.answerBytes = 0;
+    this.responseBytes = 0;
   }
 
   private forget(sequence: number): void {
@@ -104,6 +104,6 @@ export class Session {
     if (outcome === undefined) return;
     this.outcomes.delete(sequence);
     this.bytes -= outcomeBytes;
-    this.answerBytes -= outcome.data.length;
+    this.responseBytes -= outcome.data.length;
   }
 }

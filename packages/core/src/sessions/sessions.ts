@@ -57,8 +57,8 @@ export class Sessions<R> {
   /** `run` applies a new command to the state machine. */
   apply(entry: LogEntry, run: (command: Uint8Array) => MaybePromise<R | Rejection>): MaybePromise<DeduplicationResult> {
     const request = decodeRequest(entry.data);
-    const verdict = this.table.decide(request, entry.clusterTime);
-    if (verdict !== null) return verdict;
+    const decision = this.table.decide(request, entry.clusterTime);
+    if (decision !== null) return decision;
     // Before the state machine runs: it may change the bytes of the command.
     const position = positionOf(entry, request);
     const done = (result: R | Rejection): DeduplicationResult => {

@@ -3,7 +3,7 @@ const generationSize = 50_000;
 /** About 100 MiB of memory with ids like UUIDs. */
 const maxGenerations = 20;
 
-type Ended = readonly [id: string, highest: number];
+type Tombstone = readonly [id: string, highest: number];
 
 interface Generation {
   readonly ids: Map<string, number>;
@@ -21,12 +21,12 @@ export class Tombstones {
   /** The oldest first; at least two. */
   private readonly list: Generation[];
 
-  constructor(generations: readonly (readonly Ended[])[] = [[], []], keptUntil: readonly number[] = []) {
+  constructor(generations: readonly (readonly Tombstone[])[] = [[], []], keptUntil: readonly number[] = []) {
     this.list = generations.map((ids, i) => ({ ids: new Map(ids), keepUntil: keptUntil[i] ?? 0 }));
   }
 
   /** With `keptUntil`, the constructor arguments for a copy. */
-  get generations(): readonly (readonly Ended[])[] {
+  get generations(): readonly (readonly Tombstone[])[] {
     return this.list.map(({ ids }) => [...ids]);
   }
 

@@ -4,7 +4,7 @@ import { Ballast, type BallastOptions } from './ballast.js';
 import { diskSpaceAt } from './disk-space.js';
 import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
-import { Session } from './session.js';
+import { OpenEngine } from './open-engine.js';
 import { SessionStorage } from './session-storage.js';
 
 /** A `Storage` with maintenance operations. */
@@ -39,7 +39,7 @@ export interface BaseOptions {
  * verifies checksums, and stops writing after a failure whose outcome is unknown.
  */
 export abstract class BaseStorage<Engine extends StorageEngine>
-  extends SessionStorage<Session<Engine>>
+  extends SessionStorage<OpenEngine<Engine>>
   implements MaintainedStorage
 {
   readonly sync: boolean;
@@ -75,16 +75,16 @@ export abstract class BaseStorage<Engine extends StorageEngine>
     await Promise.all([super.close(), this.#ballast?.idle]);
   }
 
-  protected override openSessionWith(make: () => Promise<Session<Engine>>): Promise<void> {
+  protected override openSessionWith(make: () => Promise<OpenEngine<Engine>>): Promise<void> {
     return super.openSessionWith(() => this.#withRoom(make));
   }
 
-  protected async openSession(): Promise<Session<Engine>> {
+  protected async openSession(): Promise<OpenEngine<Engine>> {
     return this.sessionOverEngine(await this.openEngine());
   }
 
-  protected sessionOverEngine(engine: Engine): Session<Engine> {
-    const session = new Session(engine, this.errors, this.sync);
+  protected sessionOverEngine(engine: Engine): OpenEngine<Engine> {
+    const session = new OpenEngine(engine, this.errors, this.sync);
     if (!this.sync)
       this.errors.warn(this.logger, 'writes are not synced to disk: a power cut can lose acknowledged writes');
     return session;

@@ -6,7 +6,7 @@ export type { KeyRange, StorageEngine, StoredRecord } from './engine.js';
 export { StoreErrors, type Trouble } from './errors.js';
 export { currentFormat, formatKey, inspectFormat, isOneBitApart, shortRange } from './format.js';
 export { confirmed, readAt } from './inspection.js';
-export { andThen, explained, type MaybePromise } from './maybe-promise.js';
+export { andThen, chainResult, explained, type MaybePromise, translateErrors } from './maybe-promise.js';
 export { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from './options.js';
 export { type PointOp, rangesOf, toPointOps } from './point-ops.js';
 export { RecoverableStorage } from './recoverable.js';

@@ -2,16 +2,25 @@
 export type MaybePromise<T> = T | Promise<T>;
 
 /** Passes a result to `next`: synchronously, unless it is a promise. */
-export function andThen<T, U>(result: MaybePromise<T>, next: (value: T) => MaybePromise<U>): MaybePromise<U> {
+export function chainResult<T, U>(result: MaybePromise<T>, next: (value: T) => MaybePromise<U>): MaybePromise<U> {
   return result instanceof Promise ? result.then(next) : next(result);
 }
 
 /** Runs `task`, and replaces any error that it throws or rejects with by the result of `translate`. */
-export function explained<T>(task: () => MaybePromise<T>, explain: (error: unknown) => unknown): MaybePromise<T> {
+export function translateErrors<T>(
+  task: () => MaybePromise<T>,
+  translate: (error: unknown) => unknown,
+): MaybePromise<T> {
   try {
     const result = task();
-    return result instanceof Promise ? result.catch((error: unknown) => Promise.reject(explain(error))) : result;
+    return result instanceof Promise ? result.catch((error: unknown) => Promise.reject(translate(error))) : result;
   } catch (error) {
-    throw explain(error);
+    throw translate(error);
   }
 }
+
+/** @deprecated Use `chainResult`. */
+export const andThen: typeof chainResult = chainResult;
+
+/** @deprecated Use `translateErrors`. */
+export const explained: typeof translateErrors = translateErrors;

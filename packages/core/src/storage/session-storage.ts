@@ -12,10 +12,10 @@ export interface StorageSession {
 /**
  * Manages a store's open and closed states: runs `open` and `close` in call order, and rejects operations while closed.
  */
-export abstract class SessionStorage<Session extends StorageSession> implements Storage {
+export abstract class SessionStorage<Open extends StorageSession> implements Storage {
   protected readonly errors: StoreErrors;
   /** Set while the store is open. */
-  #session: Session | undefined;
+  #session: Open | undefined;
   /** Identifies the latest call of `open`, until `close` is called. */
   #opening: symbol | undefined;
   /** Serializes opening and closing. Never rejects. */
@@ -30,10 +30,10 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
   }
 
   /** Opens the store, or throws and leaves nothing open. */
-  protected abstract openSession(): Promise<Session>;
+  protected abstract openSession(): Promise<Open>;
 
   /** `undefined` unless open. */
-  protected get session(): Session | undefined {
+  protected get session(): Open | undefined {
     return this.#session;
   }
 
@@ -42,7 +42,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
   }
 
   /** Like `open`, with a custom opener. */
-  protected openSessionWith(make: () => Promise<Session>): Promise<void> {
+  protected openSessionWith(make: () => Promise<Open>): Promise<void> {
     if (this.#opening !== undefined) return Promise.reject(this.errors.inUse());
     const opening = Symbol('open');
     this.#opening = opening;
@@ -77,7 +77,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     return this.whileOpen((session) => session.getRange(start, end, options));
   }
 
-  protected whileOpen<T>(operation: (session: Session) => Promise<T>): Promise<T> {
+  protected whileOpen<T>(operation: (session: Open) => Promise<T>): Promise<T> {
     try {
       if (this.#session === undefined || this.#opening === undefined) {
         throw this.errors.refused('not open. Call open() first');
@@ -88,7 +88,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     }
   }
 
-  async #open(opening: symbol, make: () => Promise<Session>): Promise<void> {
+  async #open(opening: symbol, make: () => Promise<Open>): Promise<void> {
     try {
       this.#session = await make();
     } catch (error) {
@@ -97,7 +97,7 @@ export abstract class SessionStorage<Session extends StorageSession> implements 
     }
   }
 
-  async #close(current: Session | undefined): Promise<void> {
+  async #close(current: Open | undefined): Promise<void> {
     // If `close` was called during `open`, the session was set after that call.
     const session = current ?? this.#session;
     this.#session = undefined;

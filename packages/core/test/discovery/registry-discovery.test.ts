@@ -7,7 +7,7 @@ const nothing = async (): Promise<void> => {};
 const nobody: RegistryView = { nodes: [], position: '1' };
 const never = new Promise<never>(() => {});
 
-/** A discovery whose looks for news are answered by `wait`. */
+/** A discovery whose long polls are answered by `wait`. */
 async function waiting(wait: () => Promise<RegistryView>, lines: Line[] = []) {
   const view: RegistryBackend['view'] = async (_, after) => (after === undefined ? nobody : wait());
   const options = { name: 'The registry', timeoutMs: 100, refreshIntervalMs: 100, logger: recordingLogger(lines) };
@@ -22,7 +22,7 @@ it('a watch ends with its discovery although the registry hangs', async () => {
   expect((await first).done).toBe(true);
 });
 
-it('a registry that does not answer any more is asked again', async () => {
+it('a registry that stops responding is polled again', async () => {
   const lines: Line[] = [];
   const { discovery } = await waiting(() => never, lines);
   await expect.poll(() => lines.length).toBeGreaterThan(1);
@@ -30,7 +30,7 @@ it('a registry that does not answer any more is asked again', async () => {
   await discovery.stop();
 });
 
-it('a registry that has no news but does not wait for any is not asked all the time', async () => {
+it('a registry that returns long polls at once is not polled in a busy loop', async () => {
   let looks = 0;
   const { discovery } = await waiting(async () => {
     looks++;
@@ -41,7 +41,7 @@ it('a registry that has no news but does not wait for any is not asked all the t
   await discovery.stop();
 });
 
-it('a registry that answers and cannot be watched is asked less and less often', async () => {
+it('a registry whose watch keeps failing is polled with backoff', async () => {
   const lines: Line[] = [];
   const { discovery } = await waiting(() => Promise.reject(new Error('forbidden')), lines);
   await expect.poll(() => lines.length, { timeout: 30_000 }).toBeGreaterThanOrEqual(3);
@@ -49,7 +49,7 @@ it('a registry that answers and cannot be watched is asked less and less often',
   await discovery.stop();
 });
 
-it('a registry that was away and does not know everybody yet removes nobody for a while', async () => {
+it('after a registry outage, missing nodes are not removed for a while', async () => {
   const node = (id: string, port = 1) => ({ id, address: 'memory', port });
   const looks: (readonly ReturnType<typeof node>[] | null)[] = [
     [node('a'), node('b', 2), node('b', 3)],

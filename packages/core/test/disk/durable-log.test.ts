@@ -25,7 +25,7 @@ class Bench {
     await this.write({ blocks: [block] });
   }
 
-  /** A new leader replaces what stands from `index` on, also in the middle of a block. */
+  /** A new leader replaces the entries from `index` on, possibly in the middle of a block. */
   async overwrite(index: number, count: number): Promise<void> {
     this.term++;
     const block = commandsAt(index, this.term, count);
@@ -89,7 +89,7 @@ it('the log on the disk is the one that was written, wherever it was cut', async
   );
 });
 
-it('who asks for entries that are gone gets none, not those that follow them', async () => {
+it('a read of compacted entries returns none, not the following ones', async () => {
   const bench = new Bench();
   await bench.storage.open();
   for (let i = 0; i < 5; i++) await bench.append(2);
@@ -115,7 +115,7 @@ it('a follower is sent a part of a block that is larger than a message may be no
   ]);
 });
 
-it('a log that begins anew, because its snapshot is not believed, has no snapshot before it', async () => {
+it('a log that restarts because its snapshot is ignored has no snapshot before it', async () => {
   const bench = new Bench();
   await bench.storage.open();
   await bench.install(5);

@@ -11,7 +11,7 @@ async function whole(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-it.each([1, 4, 5, 6, 13, 1_000])('gives each its own bytes, in pieces of %i', async (size) => {
+it.each([1, 4, 5, 6, 13, 1_000])('splits sessions and state machine bytes, in pieces of %i', async (size) => {
   const machine = Buffer.from('the state machine');
   const bytes = await whole(joinState(['clients', ' ✓'], pieces(machine, 3)));
   const state = await splitState(pieces(bytes, size));
@@ -19,7 +19,7 @@ it.each([1, 4, 5, 6, 13, 1_000])('gives each its own bytes, in pieces of %i', as
   expect(await whole(state.machine)).toEqual(machine);
 });
 
-it('refuses what ends too early, and what another version has written', async () => {
+it('rejects a truncated snapshot, and one of another version', async () => {
   const bytes = await whole(joinState(['clients'], pieces(Buffer.alloc(0), 1)));
   await expect(splitState(pieces(bytes.subarray(0, 7), 3))).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
   bytes[0] = 9;

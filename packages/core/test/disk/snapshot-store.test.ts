@@ -26,7 +26,7 @@ async function textOf(store: SnapshotStore, snapshot: StoredSnapshot): Promise<s
 
 const damage = { code: 'RAFT_STORAGE_CORRUPT' };
 
-it('a snapshot of whole chunks that do not belong together is not believed', async () => {
+it('a snapshot of intact chunks that do not belong together is rejected', async () => {
   const key: SnapshotKey = { origin: 'own', index: 5, term: 1 };
   const store = await storeOf(key);
   expect(await textOf(store, stored(key))).toBe('onetwo');

@@ -16,7 +16,7 @@ const proposals: fc.Arbitrary<Proposal> = fc.record(
 const batches = fc.array(proposals, { minLength: 1, maxLength: 12 });
 const times = { clusterTime: 12.5, wallTime: 1_700_000_000_000 };
 
-/** The same bytes with a right checksum: damage that only the structure can show. */
+/** The same bytes with a valid checksum: corruption that only the structure reveals. */
 function resealed(bytes: Buffer): Buffer {
   bytes.writeUInt32LE(crc32(bytes.subarray(4)), 0);
   return bytes;
@@ -103,13 +103,13 @@ describe('a block of entries', () => {
     );
   });
 
-  it('refuses a trace that does not fit', () => {
+  it('rejects a trace that does not fit', () => {
     const entry = { type: EntryType.normal, data: Buffer.alloc(0), trace: 'x'.repeat(256) };
     expect(() => EntryBlock.encode(1, 1, times, [entry])).toThrow(/256 bytes/);
   });
 });
 
-describe('damage', () => {
+describe('corruption', () => {
   const batch = [
     { type: EntryType.normal, data: Buffer.from('one'), trace: 'trace' },
     { type: EntryType.noop, data: Buffer.alloc(0) },
@@ -157,7 +157,7 @@ describe('damage', () => {
   it.each([
     ['a log entry has type 9', 9, blockHeaderBytes],
     ['a log block has version 2', 2, 4],
-  ])('mixed versions: refused because %s', (reason, value, offset) => {
+  ])('mixed versions: rejected because %s', (reason, value, offset) => {
     const newer = Buffer.from(bytes);
     newer.writeUInt8(value, offset);
     expect(corrupt(resealed(newer))).toMatchObject({
@@ -166,7 +166,7 @@ describe('damage', () => {
     });
   });
 
-  it('any bytes at all are read or refused, nothing else', () => {
+  it('any bytes at all are read or rejected, nothing else', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), (noise) => {
         const sealed = Buffer.concat([Buffer.alloc(4), Buffer.from([1, 0, 0, 0]), Buffer.from(noise)]);

@@ -9,7 +9,7 @@ interface Entry {
   readonly text: string;
 }
 
-/** The log as a plain array; entry 1 stands at 0. */
+/** The log as a plain array; entry 1 is at position 0. */
 class Model {
   entries: Entry[] = [];
   start = 0;
@@ -189,7 +189,7 @@ describe('the cache', () => {
     );
   });
 
-  it('lets go of what it has dropped', () => {
+  it('releases the blocks that it has evicted', () => {
     const cache = new BlockCache();
     for (let index = 1; index <= 50; index++) cache.append(commandsAt(index, 1));
     cache.evict(1, 50);

@@ -67,7 +67,7 @@ describe('the terms of a log, against a plain array', () => {
     );
   });
 
-  it('refuses a term that goes back', () => {
+  it('rejects a term that goes back', () => {
     const terms = new TermIndex({ index: 3, term: 5 });
     expect(() => terms.append(1, 4)).toThrow(/term 4 after term 5/);
   });

@@ -3,8 +3,8 @@ import { memoryStorage, RaftNode } from '../../src/index.js';
 import { after, clock } from './support/clock.js';
 import { placeOf, TestCluster, until } from './support/cluster.js';
 
-describe('who is told what has ended the node', () => {
-  it('the caller whose command the state machine could not bear', async () => {
+describe('the error that stopped the node reaches', () => {
+  it('the caller whose command made the state machine fail', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     await expect(node.apply({ add: 13 })).rejects.toMatchObject({
@@ -18,7 +18,7 @@ describe('who is told what has ended the node', () => {
   it.each([
     ['storage', 'open', 'RAFT_STORAGE_UNAVAILABLE'],
     ['transport', 'start', 'RAFT_TRANSPORT_UNAVAILABLE'],
-  ] as const)('whoever starts it, with a plain error of the %s', async (part, method, code) => {
+  ] as const)('the caller of start, with a plain error of the %s', async (part, method, code) => {
     await using cluster = new TestCluster(['a']);
     const node = cluster.make('a');
     const { options } = node as unknown as { options: Record<string, object> };
@@ -27,7 +27,7 @@ describe('who is told what has ended the node', () => {
   });
 });
 
-describe('bad input is refused at once', () => {
+describe('bad input is rejected at once', () => {
   it.each([
     ['no nodeId', { nodeId: undefined }, 'nodeId'],
     ['a number as nodeId', { nodeId: 7 }, 'nodeId'],
@@ -43,17 +43,17 @@ describe('bad input is refused at once', () => {
     expect(make).toThrow(problem);
   });
 
-  it('a founder that nobody could reach', async () => {
+  it('an initial member with an unusable address', async () => {
     const storage = memoryStorage();
     const founding = RaftNode.bootstrap({ storage, nodeId: 'a b', address: 'h', port: 0 });
     await expect(founding).rejects.toMatchObject({ code: 'RAFT_INVALID_PEER' });
     expect(await RaftNode.hasState(storage)).toBe(false);
   });
 
-  it('an index that is none, a session that is none, and always with a list of problems', async () => {
+  it('an invalid index or session, always with a list of problems', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
-    const begun = clock.now();
+    const startedAt = clock.now();
     for (const call of [node.waitFor(Number.NaN), node.read('total', { minIndex: -1 }), node.readLog({ limit: 0 })])
       await expect(call).rejects.toMatchObject({
         code: 'RAFT_VALIDATION',
@@ -64,11 +64,11 @@ describe('bad input is refused at once', () => {
     await expect(node.read('total', { timeoutMs: Number.NaN })).rejects.toMatchObject({
       details: { problems: [expect.stringContaining('timeoutMs')] },
     });
-    expect(clock.now() - begun).toBeLessThan(1_000);
+    expect(clock.now() - startedAt).toBeLessThan(1_000);
   });
 });
 
-it('work for the leader can be given to a node before it runs, and taken away again', async () => {
+it('a leader task can be added before the node runs, and removed again', async () => {
   await using cluster = new TestCluster(['a']);
   const node = cluster.make('a');
   const terms: number[] = [];
@@ -89,7 +89,7 @@ it('a member that has moved keeps its port unless another one is named', async (
   expect(moved).toMatchObject({ address: 'elsewhere', port: placeOf(nodeId)[2] });
 });
 
-it('a follower that is left alone tells how many voters it still reaches', async () => {
+it('an isolated follower reports how many voters it still reaches', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const follower = await cluster.follower();
   await until(() => follower.clusterInfo().hasQuorum);
@@ -99,7 +99,7 @@ it('a follower that is left alone tells how many voters it still reaches', async
   expect(await lost).toEqual({ totalNodes: 3, healthyNodes: 1, required: 2 });
 });
 
-it('a call that looks at something ends when its caller gives up', async () => {
+it('an inspection call ends when its caller aborts', async () => {
   await using cluster = await TestCluster.start(['a']);
   const node = await cluster.leader();
   node.addHealthCheck('slow', () => after(200).then(() => ({ level: 'healthy', message: 'at last' })));
@@ -109,7 +109,7 @@ it('a call that looks at something ends when its caller gives up', async () => {
   expect((await node.healthCheck()).checks.map(({ name }) => name)).toContain('slow');
 });
 
-it('a node on which nothing more happens takes its snapshot in time, once', async () => {
+it('an idle node takes its periodic snapshot on time, once', async () => {
   await using cluster = await TestCluster.start(['a'], { snapshotIntervalMs: 1_000 });
   const node = await cluster.leader();
   const taken: number[] = [];
@@ -120,7 +120,7 @@ it('a node on which nothing more happens takes its snapshot in time, once', asyn
   expect(node.latestSnapshot).toMatchObject({ id: `${node.term}-${index}`, index });
 });
 
-it('a node that may take little memory keeps less of its log there', async () => {
+it('a node with a low memory limit caches less of its log', async () => {
   await using cluster = new TestCluster(['a']);
   expect(() => cluster.make('a', { maxMemoryBytes: 64 * 1024 * 1024 })).not.toThrow();
 });

@@ -20,7 +20,7 @@ async function written(cluster: TestCluster, count: number): Promise<void> {
 }
 
 describe('bootstrap', () => {
-  it('founds a cluster of one, to which the others are added', async () => {
+  it('bootstraps a single-node cluster, to which the others are added', async () => {
     await using cluster = new TestCluster([]);
     const storage = memoryStorage();
     cluster.storages.set('a', storage);
@@ -34,7 +34,7 @@ describe('bootstrap', () => {
     expect((await cluster.node('b').read('total')).value).toBe(2);
   });
 
-  it('bootstrap twice refused', async () => {
+  it('bootstrap twice rejected', async () => {
     const storage = memoryStorage();
     await RaftNode.bootstrap({ storage, nodeId: 'a', ...where('a') });
     const again = RaftNode.bootstrap({ storage, nodeId: 'a', ...where('a') });
@@ -79,7 +79,7 @@ describe('a backup', () => {
     await expect(restored).rejects.toMatchObject({ code: 'RAFT_ALREADY_BOOTSTRAPPED' });
   });
 
-  it('that is damaged or cut short restores nothing', async () => {
+  it('that is corrupt or cut short restores nothing', async () => {
     await using cluster = await TestCluster.start(['a']);
     await written(cluster, 3);
     const backup = await bytesOf(cluster.node('a').backup());
@@ -118,7 +118,7 @@ describe('a backup', () => {
 
 describe('quorum-loss recovery', () => {
   it.each([{}, compacting])(
-    'keeps what the survivor has, and refuses the others until they are added',
+    'keeps what the survivor has, and rejects the others until they are added',
     async (tuning) => {
       await using cluster = await TestCluster.start(three, tuning);
       await written(cluster, 50);
@@ -145,7 +145,7 @@ describe('quorum-loss recovery', () => {
     },
   );
 
-  it('is refused where there is nothing to recover', async () => {
+  it('is rejected where there is nothing to recover', async () => {
     const recovery = RaftNode.recoverCluster({ storage: memoryStorage(), nodeId: 'a' });
     await expect(recovery).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
   });

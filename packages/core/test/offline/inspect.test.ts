@@ -34,7 +34,7 @@ async function entriesOf(storage: Storage, options = {}): Promise<StoredEntry[]>
   return entries;
 }
 
-it('a storage says whose it is, where its log begins and ends, and who takes part; nothing is changed', async () => {
+it('a storage reports its identity, the bounds of its log and the members; nothing is changed', async () => {
   const storage = await leftBehind();
   const before = await everything(storage);
   const found = await RaftNode.inspect(storage);
@@ -45,7 +45,7 @@ it('a storage says whose it is, where its log begins and ends, and who takes par
   expect(await everything(storage)).toEqual(before);
 });
 
-it('the entries are read with what they say', async () => {
+it('the entries are decoded', async () => {
   const storage = await leftBehind();
   const entries = await entriesOf(storage);
   const commands = entries.flatMap(({ command }) =>
@@ -82,7 +82,7 @@ it.each(['changed', 'missing'])('a record that is %s is found', async (how) => {
   if (how === 'changed') await expect(entriesOf(storage)).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
 });
 
-it('an empty storage belongs to nobody', async () => {
+it('an empty storage has no identity', async () => {
   const found = await RaftNode.inspect(memoryStorage());
   expect(found).toMatchObject({ nodeId: null, lastIndex: 0, lostUpTo: null, damaged: [] });
 });

@@ -3,7 +3,7 @@ import { TestCluster, until } from '../node/support/cluster.js';
 
 /**
  * The log behind a snapshot was removed in one batch. After a night of single writes these are hundreds of thousands of
- * records, for which a synchronous driver of SQLite held up the event loop, and with it the heartbeats.
+ * records, for which a synchronous driver of SQLite blocked the event loop, and with it the heartbeats.
  */
 it('removes a long log a part at a time', async () => {
   await using cluster = new TestCluster(['a'], { trailingLogs: 0, snapshotThreshold: 0 });

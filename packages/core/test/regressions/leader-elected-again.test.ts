@@ -7,7 +7,7 @@ import { capabilities } from '../node/support/capabilities.js';
 import { after, clock } from '../node/support/clock.js';
 
 /**
- * Found by the simulator (seed 83): the answer of the leader was lost, and the same node led again in the next term. The
+ * Found by the simulator (seed 83): the response of the leader was lost, and the same node led again in the next term. The
  * caller waited until its deadline for a leader that knew nothing of the call.
  */
 it('a call is repeated when the leader it was made to has been elected again', async () => {

@@ -8,7 +8,7 @@ import { SnapshotReceiver } from '../../src/node/snapshots/receiver.js';
 
 /**
  * Found by the simulator: a node had received half of a snapshot when its sender lost leadership. The new leader had only
- * an older snapshot, whose chunks were ignored for ever.
+ * an older snapshot, whose chunks were ignored forever.
  */
 it('takes an older snapshot from a new leader than the one that the former leader left unfinished', async () => {
   const storage = memoryStorage();

@@ -4,7 +4,7 @@ import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.
 
 /**
  * Found by the simulator: a learner was promoted while it was a few entries behind, and its log still named it with its former
- * incarnation. It neither voted nor admitted the leader after a restart, and without it there was no majority: for ever.
+ * incarnation. It neither voted nor admitted the leader after a restart, and without it there was no majority: forever.
  */
 it('a learner is not promoted before it has the entry that added it', async () => {
   await using cluster = await TestCluster.start(['a', 'b'], { maxAppendEntries: 8, stabilizationTimeMs: 10 });

@@ -3,14 +3,14 @@ import { defaultTuning, silentLogger } from '../../src/index.js';
 import { Autopilot, type AutopilotParts } from '../../src/node/membership/autopilot.js';
 
 /**
- * Found by the simulator: a leader that could not yet promote a learner tried again in every turn of the event loop, each
- * of which made the next.
+ * Found by the simulator: a leader that could not yet promote a learner retried in every event-loop iteration, and each
+ * retry scheduled the next.
  */
-it('a promotion that is refused is tried again at the next look, and not before', () => {
+it('a rejected promotion is retried at the next poll, and not before', () => {
   const member = (id: string) => ({ id, address: id, port: 1, incarnation: '', promote: id === 'd' });
   let attempts = 0;
   const replica = {
-    leadership: { progress: new Map([['d', { match: 10, lastContact: 0 }]]), dataOf: () => undefined },
+    leadership: { progress: new Map([['d', { match: 10, lastContact: 0 }]]), incarnationOf: () => undefined },
     configuration: { members: [member('a'), member('d')], voters: ['a'], oldVoters: null, learners: ['d'] },
     log: { configurationIndex: 5 },
     changeMembership: () => {
@@ -25,7 +25,7 @@ it('a promotion that is refused is tried again at the next look, and not before'
     logTimes: { at: () => 10 },
   } as unknown as AutopilotParts);
   for (let look = 1; look <= 3; look++) {
-    autopilot.look(0);
+    autopilot.poll(0);
     expect(attempts).toBe(look);
   }
 });

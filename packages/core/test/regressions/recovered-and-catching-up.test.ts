@@ -6,8 +6,8 @@ import { after } from '../node/support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';
 
 /**
- * Who joins a cluster that was recovered gets the entries of the time before first. As long as it had only those, it took the
- * others for nodes of another cluster, and they took it for one.
+ * A node that joins a recovered cluster first gets the entries from before the recovery. While it had only those, it
+ * and the other members took each other for nodes of different clusters.
  */
 it('a node that has only what was before a recovery does not object to those that have more', async () => {
   const term = nextEpochTerm(2, 0);

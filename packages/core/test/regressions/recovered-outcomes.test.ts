@@ -6,8 +6,8 @@ import { encodeRequest } from '../../src/log/session-entry.js';
 import { OutcomeJournal } from '../../src/sessions/outcome-journal.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 
-/** After a recovery the log has other entries under the numbers of those that were lost. */
-it('what an entry gave is not taken for that of the entry which has its place after a recovery', async () => {
+/** After a recovery the log has other entries at the indexes of those that were lost. */
+it("an entry's response is not used for the entry that has its index after a recovery", async () => {
   const storage = memoryStorage();
   await storage.open();
   const journal = new OutcomeJournal(storage, true, () => {});

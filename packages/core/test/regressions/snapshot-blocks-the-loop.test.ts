@@ -57,10 +57,10 @@ function synchronousStorage() {
 }
 
 /**
- * With a synchronous driver every chunk was written in the same turn of the event loop: a snapshot of 64 MiB held up
+ * With a synchronous driver every chunk was written in the same turn of the event loop: a snapshot of 64 MiB blocked
  * heartbeats for 2 s and cost a leader its leadership.
  */
-it('lets everybody else have a turn after each few chunks of a snapshot that is written, read or removed', async () => {
+it('yields to the event loop every few chunks of a snapshot that is written, read or removed', async () => {
   const { storage, longest } = synchronousStorage();
   await using cluster = new TestCluster(['a'], { clock: systemClock, snapshotChunkBytes: chunkBytes });
   const node = await cluster.start('a', { storage, stateMachine: new LargeCounter() });

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { placeOf, TestCluster } from '../node/support/cluster.js';
 
 /**
- * Found by the simulator (seed 108): a node was removed, and added again through a leader that did not know yet that it had a
- * successor. For that one nothing was to be done, and so the node was never added.
+ * Found by the simulator (seed 108): a node was removed, and added again through a leader that did not know that it was
+ * deposed. That leader saw nothing to change, so the node was never added.
  */
 it('a leader without followers does not confirm that a node is a member', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);

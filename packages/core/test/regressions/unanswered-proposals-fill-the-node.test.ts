@@ -5,9 +5,9 @@ import { addressOf, TestCluster } from '../node/support/cluster.js';
 
 /**
  * Found by the simulator (seed 30456): what a follower had forwarded got lost without a sign, and the leader stayed the same.
- * The calls timed out, but counted for ever, and the follower refused all others.
+ * The calls timed out, but counted forever, and the follower rejected all others.
  */
-it('a follower takes commands again after as many as it may have were lost on their way', async () => {
+it('a follower takes commands again after as many as it may have were lost in flight', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxPendingProposals: 4 });
   const { nodeId } = await cluster.follower();
   await cluster.node(nodeId).stop();

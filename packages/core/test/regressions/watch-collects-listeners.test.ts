@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type RegistryView, registryDiscovery } from '../../src/discovery/index.js';
 
 /** A library that is given a signal for a call listens to it for as long as the signal lives: here that was the whole watch. */
-it('each look at a registry has a signal of its own', async () => {
+it('each poll of a registry has its own signal', async () => {
   const looks: AbortSignal[] = [];
   const nothing = async (): Promise<void> => {};
   const view = async (signal: AbortSignal): Promise<RegistryView> => {

@@ -46,13 +46,13 @@ describe('a numbered command', () => {
     expect(ask('a', 3, 0)).toBe(1);
   });
 
-  it('is refused when its number belongs to another command', () => {
+  it('is rejected when its number belongs to another command', () => {
     const { ask } = tableWith();
     ask('a', 1, 0);
     expect(ask('a', 1, 0, { command: Buffer.from('other') })).toBe('mismatched');
   });
 
-  it('is never applied behind what the client is done with', () => {
+  it('is never applied at or below the acknowledged sequence number', () => {
     const { ask } = tableWith();
     ask('a', 1, 0);
     ask('a', 5, 0, { acknowledged: 4 });
@@ -81,7 +81,7 @@ describe('a session', () => {
     expect(later('a', 2, 202, { holder: 8 })).toBe('new 3');
   });
 
-  it('that goes on in another client uses no number of a command whose fate is not known', () => {
+  it('that another client resumes reuses no sequence number with an unknown outcome', () => {
     const { ask, table } = tableWith();
     const open = (holder: number) => {
       const request = { id: 'a', sequence: 0, holder, acknowledged: 0, ttlMs, command: Buffer.alloc(0) };
@@ -102,7 +102,7 @@ describe('a session', () => {
     expect(ask('a', 3, 0)).toBe(6);
   });
 
-  it('expires after its time to live without a word, and stays so', () => {
+  it('expires after its time to live without activity, and stays expired', () => {
     const { ask, ended, table } = tableWith();
     ask('a', 1, 0);
     ask('b', 1, 50);
@@ -115,7 +115,7 @@ describe('a session', () => {
     expect(table.size).toBe(1);
   });
 
-  it('lives on with every word, also with a repetition', () => {
+  it('is renewed by every request, including a retry', () => {
     const { ask } = tableWith();
     ask('a', 1, 0);
     expect(ask('a', 1, 90)).toBe(1);
@@ -145,7 +145,7 @@ describe('a session', () => {
     expect(ask('a', 1, 0)).toBe(2);
   });
 
-  it('can be opened again by a holder after it has expired, and by nobody else', () => {
+  it('can be reopened after it has expired, but only by a ClientSession', () => {
     const { ask } = tableWith();
     ask('a', 0, 0, { holder: 7 });
     ask('a', 1, 0, { holder: 7 });
@@ -192,7 +192,7 @@ describe('the table', () => {
     return { table, ended };
   }
 
-  it('makes room by ending those that were silent for longest, and says so', () => {
+  it('evicts the least recently used sessions, and reports it', () => {
     const { table, ended } = filled(200_000, '');
     expect(table.bytes).toBeLessThanOrEqual(64 * 1024 * 1024);
     expect(ended.length).toBeGreaterThan(30_000);
@@ -204,7 +204,7 @@ describe('the table', () => {
     expect(filled(200_000, 'x'.repeat(900)).ended).toEqual(filled(200_000, '').ended);
   });
 
-  it('forgets the oldest answers when they take too much memory, and still knows what was done', () => {
+  it('forgets the oldest responses when they take too much memory, and still knows what was done', () => {
     const { table, ended } = filled(100, 'x'.repeat(1_000_000));
     expect(ended).toEqual([]);
     expect(table.bytes).toBeLessThanOrEqual(65 * 1024 * 1024);

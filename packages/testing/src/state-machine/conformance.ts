@@ -1,4 +1,4 @@
-import { begun, CommandRejected, jsonCodec, type StateMachine } from '@raft/core';
+import { CommandRejected, jsonCodec, type StateMachine, startStream } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import { Rng } from '../simulator/engine/random.js';
 import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
@@ -90,7 +90,7 @@ export function stateMachineConformance<C, R, Q, A>(
     it('captures the state at the call, even if commands are applied while the snapshot is read', async () => {
       const machine = await applied(4);
       const expected = await answersOf(machine, subject);
-      const stream = begun(await machine.snapshot());
+      const stream = startStream(await machine.snapshot());
       for (const [i, command] of commands(5).entries()) await outcome(machine, command, commandsPerCase + i + 1);
       const copy = subject.create();
       await copy.restore(pieces(await collect(stream), 64));

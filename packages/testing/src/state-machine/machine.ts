@@ -1,4 +1,4 @@
-import { type AppliedEntry, begun, CommandRejected, type StateMachine } from '@raft/core';
+import { type AppliedEntry, CommandRejected, type StateMachine, startStream } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import type { Host } from '../simulator/model.js';
 import type { Run, SimulatedMachine } from '../simulator/run.js';
@@ -96,7 +96,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
 
   async snapshot(): Promise<AsyncIterable<Uint8Array>> {
     // Capture the snapshot before anything else, as the contract requires.
-    const stream = begun(await this.inner.snapshot());
+    const stream = startStream(await this.inner.snapshot());
     const { lastIndex: index, chain } = this;
     const header: Header = { index, chain, answers: await answersOf(this.inner, this.subject) };
     return this.stream(Buffer.from(JSON.stringify(header)), stream);

@@ -32,8 +32,8 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
   const last = blocks.at(-1)?.lastIndex ?? prevIndex;
   commitTo(replica, Math.min(message.commit, last));
   const index = Math.max(last, replica.commit);
-  const answer = { type: 'appendResponse', term, round, accepted: true, index, hintIndex: 0, hintTerm: 0 } as const;
-  replica.writes.afterAll(from, answer, index);
+  const response = { type: 'appendResponse', term, round, accepted: true, index, hintIndex: 0, hintTerm: 0 } as const;
+  replica.writes.afterAll(from, response, index);
 }
 
 /** Appends the part of the block that the log lacks. Only conflicting entries are truncated. */

@@ -10,7 +10,7 @@ export function handleAppendResponse(replica: RaftState, from: string, message: 
   progress.lastContact = time.now;
   progress.round = Math.max(progress.round, message.round);
   if (!message.accepted) {
-    refused(replica, progress, message);
+    rejected(replica, progress, message);
     return;
   }
   if (message.index > log.lastIndex) {
@@ -38,7 +38,7 @@ function accepted(progress: Progress, index: number, logStart: number, now: numb
 }
 
 /** Moves `next` back to where the logs can match: at most one step for each conflicting term (§5.3). */
-function refused(replica: RaftState, progress: Progress, { index, hintIndex, hintTerm }: AppendResponse): void {
+function rejected(replica: RaftState, progress: Progress, { index, hintIndex, hintTerm }: AppendResponse): void {
   if (progress.state === 'snapshot' || index <= progress.match) return;
   if (progress.state === 'probe' && index !== progress.next - 1) return;
   const agreed = replica.log.lastAtMost(Math.min(index - 1, hintIndex), hintTerm).index;

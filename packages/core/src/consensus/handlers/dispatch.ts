@@ -8,7 +8,7 @@ import { handleHeartbeatResponse } from './heartbeat-response.js';
 import { handleReadIndexRequest, handleReadIndexResponse } from './read-index.js';
 import { handleSnapshotRequest } from './snapshot-request.js';
 import { handleSnapshotResponse } from './snapshot-response.js';
-import { refuseStale } from './stale-term.js';
+import { rejectStale } from './stale-term.js';
 import { handleTimeoutNow } from './timeout-now.js';
 import { handleVoteRequest, isSticky } from './vote-request.js';
 import { handleVoteResponse } from './vote-response.js';
@@ -23,7 +23,7 @@ export function dispatch(replica: RaftState, from: string, message: ConsensusMes
   if (message.term > replica.term && !takesTerm(replica, from, message)) return;
   if (message.term < replica.term) {
     if (message.type === 'readIndexRequest') handleReadIndexRequest(replica, from, message);
-    else refuseStale(replica, from, message);
+    else rejectStale(replica, from, message);
     return;
   }
   handle(replica, from, message);

@@ -1,5 +1,5 @@
 import type { SnapshotRequest } from '../../contracts/messages.js';
-import { answerSnapshot, hasSnapshotEntries } from '../rules/install-snapshot.js';
+import { hasSnapshotEntries, respondToSnapshot } from '../rules/install-snapshot.js';
 import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';
 
@@ -7,7 +7,7 @@ import type { RaftState } from '../state/raft-state.js';
 export function handleSnapshotRequest(replica: RaftState, from: string, message: SnapshotRequest): void {
   onLeaderMessage(replica, from);
   if (hasSnapshotEntries(replica, message.snapshot)) {
-    answerSnapshot(replica, from, message.snapshot.index, message.snapshot.size, true);
+    respondToSnapshot(replica, from, message.snapshot.index, message.snapshot.size, true);
     return;
   }
   if (replica.installing !== null) return;

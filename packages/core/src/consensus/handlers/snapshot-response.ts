@@ -8,7 +8,7 @@ export function handleSnapshotResponse(replica: RaftState, from: string, message
   if (leadership === null || progress === undefined) return;
   progress.lastContact = time.now;
   progress.snapshotOffset = message.offset;
-  replica.outbox.snapshotAnswers.push({ from, response: message });
+  replica.outbox.snapshotResponses.push({ from, response: message });
   if (!message.installed) return;
   progress.match = Math.max(progress.match, message.snapshotIndex);
   progress.next = Math.max(progress.next, progress.match + 1);

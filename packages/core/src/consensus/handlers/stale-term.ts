@@ -5,7 +5,7 @@ import type { RaftState } from '../state/raft-state.js';
  * Rejects a request from an older term with the current term, so that the sender catches up. That includes a leader
  * whose follower raised its term in an unfinished election. Stale responses are dropped.
  */
-export function refuseStale(replica: RaftState, from: string, message: ConsensusMessage): void {
+export function rejectStale(replica: RaftState, from: string, message: ConsensusMessage): void {
   const { term, writes } = replica;
   switch (message.type) {
     case 'voteRequest':
@@ -24,8 +24,15 @@ export function refuseStale(replica: RaftState, from: string, message: Consensus
       return writes.afterHardState(from, { type: 'heartbeatResponse', term, round: 0, stickinessMs: 0 });
     case 'snapshotRequest': {
       const snapshotIndex = message.snapshot.index;
-      const answer = { type: 'snapshotResponse', term, round: 0, snapshotIndex, offset: 0, installed: false } as const;
-      return writes.afterHardState(from, answer);
+      const response = {
+        type: 'snapshotResponse',
+        term,
+        round: 0,
+        snapshotIndex,
+        offset: 0,
+        installed: false,
+      } as const;
+      return writes.afterHardState(from, response);
     }
     default:
       return;

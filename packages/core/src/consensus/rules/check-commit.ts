@@ -4,7 +4,7 @@ import { quorumContact } from './check-quorum.js';
 import { stepDown } from './roles.js';
 
 /** A stall is reported after one maximum election timeout, and the leader steps down after this many. */
-const patience = 2;
+const stallTimeouts = 2;
 /**
  * The limit doubles after each stall, up to this many times, so that a link too slow for one append does not depose
  * leaders forever.
@@ -21,18 +21,19 @@ export function checkCommit(replica: RaftState, leadership: Leadership): void {
   leadership.commitCheckAt = time.now + options.heartbeatIntervalMs;
   if (commit >= log.lastIndex) replica.commitStalls = 0;
   const mark = progressMark(replica, leadership);
-  const isHeard = time.now - quorumContact(replica, leadership) < options.electionTimeoutMinMs;
+  const hasQuorumContact = time.now - quorumContact(replica, leadership) < options.electionTimeoutMinMs;
   // If the commit waits for the leader's own disk, `checkDisk` decides.
   const waitsForOthers = replica.writes.durableIndex >= Math.max(commit + 1, leadership.firstIndex);
-  if (!waitsForOthers || !isHeard) leadership.stall = null;
+  if (!waitsForOthers || !hasQuorumContact) leadership.stall = null;
   else if (leadership.stall?.mark !== mark) leadership.stall = { mark, since: time.now };
   const sinceMs = stalledForMs(leadership, time.now);
-  if (sinceMs < patience * options.electionTimeoutMaxMs * 2 ** Math.min(replica.commitStalls, maxDoublings)) return;
+  if (sinceMs < stallTimeouts * options.electionTimeoutMaxMs * 2 ** Math.min(replica.commitStalls, maxDoublings))
+    return;
   replica.commitStalls++;
   replica.emit({ type: 'commitStalled', sinceMs, index: commit + 1, peers: laggingVoters(replica, leadership) });
   stepDown(replica, 'it cannot commit');
   // This node has the longest log and would win again, so let the others campaign first.
-  replica.electionDeadline += patience * options.electionTimeoutMaxMs;
+  replica.electionDeadline += stallTimeouts * options.electionTimeoutMaxMs;
 }
 
 /** For how long the leader has had entries to commit without any progress; 0 when it has none. */

@@ -20,14 +20,14 @@ export function campaignTimedOut(replica: RaftState): void {
   replica.emit({ type: 'electionTimeout' });
   // No contact with the leader for a full timeout.
   replica.setLeader(null);
-  if (!mayStand(replica)) return;
+  if (!mayCampaign(replica)) return;
   if (!replica.writes.allDurable) {
     // A candidate's state must be durable first; check again soon.
     replica.electionDeadline = replica.time.now + replica.options.heartbeatIntervalMs;
     return;
   }
   if (replica.options.preVote) askForPreVotes(replica, startedAt);
-  else stand(replica, false, startedAt);
+  else startElection(replica, false, startedAt);
 }
 
 /**
@@ -35,7 +35,7 @@ export function campaignTimedOut(replica: RaftState): void {
  * Exception: if the configuration that removes it is uncommitted, it may be needed to finish that change (thesis
  * 4.2.2).
  */
-export function mayStand(replica: RaftState): boolean {
+export function mayCampaign(replica: RaftState): boolean {
   const { log, commit } = replica;
   if (!log.isWhole || precedesOwnData(replica)) return false;
   if (replica.installing !== null && !isLastResort(replica)) return false;
@@ -69,7 +69,7 @@ function askForPreVotes(replica: RaftState, startedAt: number): void {
  * Campaigns in the next term. The requests and this node's own vote wait until term, vote and log are durable: a
  * candidate that loses entries in a crash must not be elected by votes granted to its longer log.
  */
-export function stand(replica: RaftState, transfer: boolean, startedAt: number): void {
+export function startElection(replica: RaftState, transfer: boolean, startedAt: number): void {
   replica.setLeader(null);
   replica.setHardState(replica.term + 1, replica.id);
   replica.setRole('candidate', transfer ? 'asked by the leader' : 'election timed out');
@@ -101,7 +101,7 @@ export function settleElection(replica: RaftState): void {
     return;
   }
   if (campaign.preVote) {
-    stand(replica, false, campaign.startedAt);
+    startElection(replica, false, campaign.startedAt);
     return;
   }
   let votesReceived = 0;

@@ -4,7 +4,7 @@ import { commitTo } from './commit.js';
 
 /** Asks the sender for the chunk at `offset`. */
 export function snapshotChunkStored(replica: RaftState, from: string, snapshotIndex: number, offset: number): void {
-  answerSnapshot(replica, from, snapshotIndex, offset, false);
+  respondToSnapshot(replica, from, snapshotIndex, offset, false);
 }
 
 /**
@@ -14,7 +14,7 @@ export function snapshotChunkStored(replica: RaftState, from: string, snapshotIn
 export function snapshotInstalled(replica: RaftState, from: string, snapshot: SnapshotMetadata): boolean {
   const { index, size } = snapshot;
   if (hasSnapshotEntries(replica, snapshot)) {
-    answerSnapshot(replica, from, index, size, true);
+    respondToSnapshot(replica, from, index, size, true);
     return false;
   }
   replica.log.reset(snapshot);
@@ -22,7 +22,7 @@ export function snapshotInstalled(replica: RaftState, from: string, snapshot: Sn
   commitTo(replica, index);
   replica.installing = snapshot;
   replica.emit({ type: 'configuration', index: replica.log.configurationIndex });
-  answerSnapshot(replica, from, index, size, true);
+  respondToSnapshot(replica, from, index, size, true);
   return true;
 }
 
@@ -38,7 +38,7 @@ export function hasSnapshotEntries(replica: RaftState, { index, term }: Snapshot
  * Responds only to the current leader. An installation is acknowledged once the snapshot and earlier writes are
  * durable.
  */
-export function answerSnapshot(
+export function respondToSnapshot(
   replica: RaftState,
   to: string,
   snapshotIndex: number,

@@ -11,7 +11,7 @@ import type { RaftState } from '../state/raft-state.js';
 export function extendLease(replica: RaftState, progress: Progress, { round, stickinessMs }: HeartbeatResponse): void {
   const start = replica.leadership!.roundStarts.of(round);
   if (start === undefined) return;
-  progress.answeredRoundAt = Math.max(progress.answeredRoundAt, start);
+  progress.confirmedRoundAt = Math.max(progress.confirmedRoundAt, start);
   const { leaderLeaseTimeoutMs, maxClockDrift } = replica.options;
   const length = Math.min(leaderLeaseTimeoutMs, stickinessMs / (1 + maxClockDrift));
   progress.leaseUntil = Math.max(progress.leaseUntil, start + length);
@@ -45,8 +45,8 @@ export function tasksUntil(replica: RaftState, now: number): number {
   if (leadership === null || commit < leadership.firstIndex) return Number.NEGATIVE_INFINITY;
   const { leaderLeaseTimeoutMs, maxClockDrift } = options;
   if (now < leadership.since + leaderLeaseTimeoutMs * (1 + maxClockDrift)) return Number.NEGATIVE_INFINITY;
-  const answeredAt = quorumValue(configuration, (id) =>
-    id === replica.id ? now : (leadership.progress.get(id)?.answeredRoundAt ?? Number.NEGATIVE_INFINITY),
+  const respondedAt = quorumValue(configuration, (id) =>
+    id === replica.id ? now : (leadership.progress.get(id)?.confirmedRoundAt ?? Number.NEGATIVE_INFINITY),
   );
-  return answeredAt + leaderLeaseTimeoutMs;
+  return respondedAt + leaderLeaseTimeoutMs;
 }

@@ -14,11 +14,11 @@ export interface MembershipTarget {
   readonly learners: readonly string[];
 }
 
-export type MembershipRefusal = 'notLeader' | 'notReady' | 'inProgress' | 'transferring' | 'noVoters' | 'losesQuorum';
+export type MembershipRejection = 'notLeader' | 'notReady' | 'inProgress' | 'transferring' | 'noVoters' | 'losesQuorum';
 
 export type MembershipOutcome =
   | { readonly accepted: true; readonly index: number; readonly term: number }
-  | { readonly accepted: false; readonly reason: MembershipRefusal };
+  | { readonly accepted: false; readonly reason: MembershipRejection };
 
 /**
  * Appends the first entry of a change (thesis 4.3): a joint configuration if the voters change, or directly the new one
@@ -27,25 +27,25 @@ export type MembershipOutcome =
 export function changeMembership(replica: RaftState, target: MembershipTarget): MembershipOutcome {
   const { leadership } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
-  const refusal = refusalOf(replica, leadership, target);
-  if (refusal !== null) return { accepted: false, reason: refusal };
+  const rejection = rejectionOf(replica, leadership, target);
+  if (rejection !== null) return { accepted: false, reason: rejection };
   const current = replica.configuration;
   const next = sameIds(current.voters, target.voters) ? final(current, target) : joint(current, target);
   const index = appendConfiguration(replica, leadership, next);
   return { accepted: true, index, term: replica.term };
 }
 
-export function refusalOf(
+export function rejectionOf(
   replica: RaftState,
   leadership: Leadership,
   target: MembershipTarget,
-): MembershipRefusal | null {
+): MembershipRejection | null {
   // Until an entry of its own term is committed, a leader does not know which change is the latest.
   if (replica.commit < leadership.firstIndex) return 'notReady';
   if (replica.configuration.oldVoters !== null || replica.log.configurationIndex > replica.commit) return 'inProgress';
   // A leader removed by the last change is about to step down; its successor makes the next change.
   if (!replica.isVoter(replica.id)) return 'notLeader';
-  if (leadership.isHandingOver) return 'transferring';
+  if (leadership.isTransferring) return 'transferring';
   if (target.voters.length === 0) return 'noVoters';
   const active = target.voters.filter((id) => isActive(replica, leadership, id)).length;
   return active < majority(target.voters.length) ? 'losesQuorum' : null;

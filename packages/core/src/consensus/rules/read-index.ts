@@ -9,10 +9,10 @@ export function requestRead(replica: RaftState, reader: Reader): void {
   if (leadership !== null) leadership.reads.add(reader);
   else if (reader.from === null && leader !== null)
     replica.send(leader, { type: 'readIndexRequest', term, id: reader.id });
-  else answerRead(replica, reader, null);
+  else respondToRead(replica, reader, null);
 }
 
-export function answerRead(replica: RaftState, reader: Reader, index: number | null): void {
+export function respondToRead(replica: RaftState, reader: Reader, index: number | null): void {
   if (reader.from === null) replica.outbox.reads.push({ id: reader.id, index });
   else {
     const { term } = replica;
@@ -36,11 +36,11 @@ function confirmReads(replica: RaftState, leadership: Leadership): void {
   const roundOf = (id: string): number =>
     id === replica.id ? leadership.round : (leadership.progress.get(id)?.round ?? 0);
   for (const batch of leadership.reads.confirmed(replica.configuration, roundOf)) {
-    for (const reader of batch.readers) answerRead(replica, reader, batch.index);
+    for (const reader of batch.readers) respondToRead(replica, reader, batch.index);
   }
 }
 
 /** Fails all pending reads when leadership ends. */
 export function abandonReads(replica: RaftState): void {
-  for (const reader of replica.leadership?.reads.abandon() ?? []) answerRead(replica, reader, null);
+  for (const reader of replica.leadership?.reads.abandon() ?? []) respondToRead(replica, reader, null);
 }

@@ -14,7 +14,7 @@ export type ProposeOutcome =
 export function propose(replica: RaftState, proposals: readonly Proposal[]): ProposeOutcome {
   const { leadership, options } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
-  if (leadership.isHandingOver) return { accepted: false, reason: 'transferring' };
+  if (leadership.isTransferring) return { accepted: false, reason: 'transferring' };
   const { uncommittedBytes } = leadership;
   if (uncommittedBytes > 0 && uncommittedBytes + sizeOf(proposals) > options.maxUncommittedBytes) {
     return { accepted: false, reason: 'overloaded' };
@@ -95,7 +95,7 @@ export function replicate(replica: RaftState, leadership: Leadership): void {
   const { shared } = leadership;
   for (const [peer, progress] of leadership.progress) {
     if (replica.pausedPeers.size > 0 && replica.pausedPeers.has(peer)) continue;
-    while (sendNext(replica, leadership, peer, progress, shared)) {
+    while (sendNext(replica, leadership, peer, progress)) {
       // Until the follower has everything, or its window is full.
     }
   }
@@ -103,18 +103,13 @@ export function replicate(replica: RaftState, leadership: Leadership): void {
 }
 
 /** Sends one append. False when nothing more can be sent now. */
-function sendNext(
-  replica: RaftState,
-  leadership: Leadership,
-  peer: string,
-  progress: Progress,
-  shared: Map<number, AppendRequest>,
-): boolean {
+function sendNext(replica: RaftState, leadership: Leadership, peer: string, progress: Progress): boolean {
   const { log } = replica;
+  const { shared } = leadership;
   if (progress.state === 'snapshot' || progress.readingFrom > 0 || progress.probing) return false;
   if (progress.next - 1 < log.start.index) return needSnapshot(replica, peer, progress);
   if (progress.asks) return sendAppend(replica, peer, progress, appendRequest(replica, leadership, progress.next, []));
-  if (progress.next > log.lastIndex) return sendCommit(replica, leadership, peer, progress, shared);
+  if (progress.next > log.lastIndex) return sendCommit(replica, leadership, peer, progress);
   const ready = shared.get(progress.next);
   if (ready !== undefined) return sendAppend(replica, peer, progress, ready);
   const blocks = blocksFor(replica, peer, progress);
@@ -128,13 +123,7 @@ function sendNext(
  * With no entries to send, sends an empty append to a follower that is being probed or lacks the latest commit index. A
  * commit index that has just advanced waits one event-loop iteration, because the next entries usually carry it.
  */
-function sendCommit(
-  replica: RaftState,
-  leadership: Leadership,
-  peer: string,
-  progress: Progress,
-  shared: Map<number, AppendRequest>,
-): boolean {
+function sendCommit(replica: RaftState, leadership: Leadership, peer: string, progress: Progress): boolean {
   if (progress.state === 'replicate') {
     if (progress.commitSent >= replica.commit) return false;
     // No delay if the committed change removes this leader.
@@ -143,6 +132,7 @@ function sendCommit(
       return false;
     }
   }
+  const { shared } = leadership;
   const message = shared.get(progress.next) ?? appendRequest(replica, leadership, progress.next, []);
   shared.set(progress.next, message);
   sendAppend(replica, peer, progress, message);

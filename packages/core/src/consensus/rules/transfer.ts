@@ -1,14 +1,14 @@
 import type { Leadership } from '../state/leader-state.js';
 import type { RaftState } from '../state/raft-state.js';
-import { mayStand, stand } from './election.js';
+import { mayCampaign, startElection } from './election.js';
 import { stepDown } from './roles.js';
 
 /** `noneHeard`: there are other voters, but none has had recent contact. */
-export type TransferRefusal = 'notLeader' | 'notVoter' | 'inProgress' | 'noOther' | 'noneHeard';
+export type TransferRejection = 'notLeader' | 'notVoter' | 'inProgress' | 'noOther' | 'noneHeard';
 
 export type TransferOutcome =
   | { readonly accepted: true; readonly target: string }
-  | { readonly accepted: false; readonly reason: TransferRefusal };
+  | { readonly accepted: false; readonly reason: TransferRejection };
 
 /** A second request for the same target joins the transfer in progress. */
 export function beginTransfer(replica: RaftState, wanted: string | null): TransferOutcome {
@@ -56,7 +56,7 @@ export function advanceTransfer(replica: RaftState, leadership: Leadership): voi
   if (!isVoter || replica.time.now >= transfer.deadline) {
     leadership.transfer = null;
     replica.emit({ type: 'transferFailed', target: transfer.target, reason: isVoter ? 'timeout' : 'notVoter' });
-    if (transfer.sent && mayStand(replica)) leadAnew(replica);
+    if (transfer.sent && mayCampaign(replica)) campaignInNewTerm(replica);
     return;
   }
   if (transfer.sent || leadership.progress.get(transfer.target)?.match !== replica.log.lastIndex) return;
@@ -69,15 +69,15 @@ export function advanceTransfer(replica: RaftState, leadership: Leadership): voi
  * The TimeoutNow may merely be delayed, and while it could elect the target this leader has no lease. A new term
  * invalidates it. The election is marked as a transfer, so that stickiness does not block it.
  */
-function leadAnew(replica: RaftState): void {
+function campaignInNewTerm(replica: RaftState): void {
   stepDown(replica, 'leadership transfer failed: campaigning in a new term');
-  stand(replica, true, replica.time.now);
+  startElection(replica, true, replica.time.now);
 }
 
 /** Campaigns after a TimeoutNow, once this node's state is durable. */
 export function campaignIfAsked(replica: RaftState): void {
   if (!replica.askedToCampaign || !replica.writes.allDurable) return;
   replica.askedToCampaign = false;
-  if (replica.role !== 'follower' || !mayStand(replica)) return;
-  stand(replica, true, replica.time.now);
+  if (replica.role !== 'follower' || !mayCampaign(replica)) return;
+  startElection(replica, true, replica.time.now);
 }

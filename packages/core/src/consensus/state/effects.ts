@@ -57,7 +57,7 @@ export interface IncomingChunk {
   readonly request: SnapshotRequest;
 }
 
-export interface SnapshotAnswer {
+export interface ReceivedSnapshotResponse {
   readonly from: string;
   readonly response: SnapshotResponse;
 }
@@ -106,7 +106,7 @@ export interface Effects {
   /** Followers that need the latest snapshot, each reported once per need. */
   readonly snapshotsWanted: readonly string[];
   readonly chunks: readonly IncomingChunk[];
-  readonly snapshotAnswers: readonly SnapshotAnswer[];
+  readonly snapshotResponses: readonly ReceivedSnapshotResponse[];
   readonly events: readonly ReplicaEvent[];
   /** Deferred work should not wait for the next input: drain again in the next event-loop iteration. */
   readonly again: boolean;

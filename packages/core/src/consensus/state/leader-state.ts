@@ -1,7 +1,7 @@
 import type { Member } from '../../contracts/configuration.js';
 import type { AppendRequest } from '../../contracts/messages.js';
 import type { ReplicaOptions } from './options.js';
-import { type PeerIdentity, speakerOf } from './peer-identity.js';
+import { type PeerIdentity, parseBootId } from './peer-identity.js';
 import { InflightWindow, Progress } from './progress.js';
 import { ReadQueue } from './read-queue.js';
 import { RoundStarts } from './round-starts.js';
@@ -71,7 +71,7 @@ export class Leadership {
   }
 
   /** Leadership is being transferred; proposals are not accepted meanwhile. */
-  get isHandingOver(): boolean {
+  get isTransferring(): boolean {
     return this.transfer !== null || this.leavesAt < Number.POSITIVE_INFINITY;
   }
 
@@ -103,7 +103,7 @@ export class Leadership {
       if (follower !== undefined) {
         // Re-added, or readmitted with another incarnation: its old progress is invalid.
         const isBack = this.departures.delete(id);
-        if (isBack || this.hasOtherData(follower)) this.progress.delete(id);
+        if (isBack || this.hasIncarnationMismatch(follower)) this.progress.delete(id);
       } else if (!this.departures.has(id)) {
         this.departures.set(id, { configurationIndex, deadline: now + 5 * this.options.electionTimeoutMaxMs });
       }
@@ -111,8 +111,8 @@ export class Leadership {
     for (const { id } of followers) if (!this.progress.has(id)) this.progress.set(id, this.newProgress(next, now));
   }
 
-  private hasOtherData({ id, incarnation }: Member): boolean {
-    const counted = this.dataOf(id);
+  private hasIncarnationMismatch({ id, incarnation }: Member): boolean {
+    const counted = this.incarnationOf(id);
     return incarnation !== '' && counted !== undefined && counted !== incarnation;
   }
 
@@ -121,7 +121,7 @@ export class Leadership {
     const progress = this.progress.get(id);
     if (progress === undefined || progress.life === life) return;
     // A new incarnation of a removed member is not notified of the removal.
-    if (progress.life !== '' && this.dataOf(id) !== incarnation && this.departures.delete(id)) {
+    if (progress.life !== '' && this.incarnationOf(id) !== incarnation && this.departures.delete(id)) {
       this.progress.delete(id);
       return;
     }
@@ -131,9 +131,9 @@ export class Leadership {
   }
 
   /** The incarnation whose acknowledgements count for this follower; undefined before the first contact. */
-  dataOf(id: string): string | undefined {
+  incarnationOf(id: string): string | undefined {
     const life = this.progress.get(id)?.life ?? '';
-    return life === '' ? undefined : speakerOf(id, life).incarnation;
+    return life === '' ? undefined : parseBootId(id, life).incarnation;
   }
 
   private newProgress(next: number, now: number): Progress {

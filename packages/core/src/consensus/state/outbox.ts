@@ -19,7 +19,7 @@ export class Outbox implements Lists {
   readonly logReads: Lists['logReads'] = [];
   readonly snapshotsWanted: Lists['snapshotsWanted'] = [];
   readonly chunks: Lists['chunks'] = [];
-  readonly snapshotAnswers: Lists['snapshotAnswers'] = [];
+  readonly snapshotResponses: Lists['snapshotResponses'] = [];
   readonly events: Lists['events'] = [];
   /** Work was deferred to the next drain. */
   again = false;
@@ -33,7 +33,7 @@ export class Outbox implements Lists {
       logReads: takeAll(this.logReads),
       snapshotsWanted: takeAll(this.snapshotsWanted),
       chunks: takeAll(this.chunks),
-      snapshotAnswers: takeAll(this.snapshotAnswers),
+      snapshotResponses: takeAll(this.snapshotResponses),
       events: takeAll(this.events),
       write,
       applyTo,

@@ -11,16 +11,16 @@ export interface PeerIdentity {
   readonly life: string;
 }
 
-export function lifeName(incarnation: string, boot: number, run: string): string {
+export function bootId(incarnation: string, boot: number, run: string): string {
   return `${incarnation}.${boot}.${run}`;
 }
 
-export function speakerOf(id: string, life: string): PeerIdentity {
+export function parseBootId(id: string, life: string): PeerIdentity {
   const [incarnation = '', boot] = life.split('.');
   return { id, incarnation, boot: Number(boot ?? 0), life };
 }
 
 /** A transport carries the boot id as an opaque string, in the `incarnation` field of its handshake. */
 export function peerIdentityOf({ id, incarnation: life }: Sender): PeerIdentity {
-  return speakerOf(id, life);
+  return parseBootId(id, life);
 }

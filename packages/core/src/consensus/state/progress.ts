@@ -86,7 +86,7 @@ export class Progress {
   /** Until when the follower has promised not to vote or campaign. */
   leaseUntil = Number.NEGATIVE_INFINITY;
   /** When that round began. */
-  answeredRoundAt = Number.NEGATIVE_INFINITY;
+  confirmedRoundAt = Number.NEGATIVE_INFINITY;
   /** The commit index last sent to the follower in an append. */
   commitSent = 0;
   /** Entries from here on are being read from the disk for this follower; 0 when none are. */

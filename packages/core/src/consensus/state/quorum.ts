@@ -35,15 +35,15 @@ export type ElectionResult = 'won' | 'lost' | 'pending';
 
 function majorityResult(voters: readonly string[], votes: ReadonlyMap<string, boolean>): ElectionResult {
   let granted = 0;
-  let refused = 0;
+  let rejected = 0;
   for (const voter of voters) {
     const vote = votes.get(voter);
     if (vote === true) granted++;
-    else if (vote === false) refused++;
+    else if (vote === false) rejected++;
   }
   const needed = majority(voters.length);
   if (granted >= needed) return 'won';
-  return voters.length - refused < needed ? 'lost' : 'pending';
+  return voters.length - rejected < needed ? 'lost' : 'pending';
 }
 
 /** The election result so far. Votes of non-voters do not count. */

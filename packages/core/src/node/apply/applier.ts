@@ -4,7 +4,7 @@ import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
-import { begun, joinState, splitState } from '../../disk/snapshot-format.js';
+import { joinState, splitState, startStream } from '../../disk/snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
@@ -279,7 +279,7 @@ export class Applier<C, R, Q, A> {
   ): Promise<void> {
     let next: R | Rejection | Promise<R | Rejection> = pending;
     let from = 0;
-    const tell = (): void => {
+    const notify = (): void => {
       this.done(block, entries.slice(from, results.length), results.slice(from));
       from = results.length;
     };
@@ -287,14 +287,14 @@ export class Applier<C, R, Q, A> {
       if (isPromiseLike(next)) {
         this.parts.applied.hold();
         results.push(await next);
-        tell();
+        notify();
       } else results.push(next);
       if (results.length === entries.length) break;
       if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
       if (this.stopped) break;
       next = this.applyEntry(entries[results.length]!);
     }
-    if (from < results.length) tell();
+    if (from < results.length) notify();
   }
 
   /** Delivers the results to callers, and wakes those that wait for the index. */
@@ -389,7 +389,7 @@ export class Applier<C, R, Q, A> {
         const { clusterTime } = this;
         const clients = sessions.pieces();
         const turn = (): Promise<void> => new Promise((resolved) => clock.defer(resolved));
-        const machine = begun(await stateMachine.snapshot());
+        const machine = startStream(await stateMachine.snapshot());
         const close = async (): Promise<unknown> => machine[Symbol.asyncIterator]().return?.();
         resolve({ index, term, clusterTime, stream: joinState(clients, machine, turn, sessions.keepsEvicted), close });
       } catch (error) {

@@ -23,7 +23,7 @@ interface Finding {
   readonly agreed: { readonly value: string | number; readonly ids: readonly string[] } | null;
 }
 
-export interface DivergenceParts {
+export interface ConsistencyCheckParts {
   readonly replica: Replica;
   readonly peerRpc: PeerRpc;
   readonly clock: Clock;
@@ -37,13 +37,13 @@ export interface DivergenceParts {
  * storage is corrupt, or its state machine is not deterministic. Differing results are only logged, because two
  * versions of an application may return different ones.
  */
-export class Divergence {
+export class ConsistencyCheck {
   private comparedAt = Number.NEGATIVE_INFINITY;
   private isAsking = false;
   /** Limits that log line, since versions may return different results for as long as they run side by side. */
   private silentUntil = Number.NEGATIVE_INFINITY;
 
-  constructor(private readonly parts: DivergenceParts) {
+  constructor(private readonly parts: ConsistencyCheckParts) {
     const { peerRpc, stateHashes } = parts;
     peerRpc.on('compare', (_, theirs: StateHash) => {
       const ours = stateHashes.at(theirs.index);
@@ -57,12 +57,12 @@ export class Divergence {
   }
 
   /** This node has computed a state hash. */
-  reached(checkpoint: StateHash): void {
+  reached(stateHash: StateHash): void {
     const { replica, peerRpc, clock } = this.parts;
     const { leader, id } = replica;
     if (leader === null || leader === id || clock.now() - this.comparedAt < restMs) return;
     this.comparedAt = clock.now();
-    peerRpc.ask(leader, 'compare', checkpoint, () => {});
+    peerRpc.ask(leader, 'compare', stateHash, () => {});
   }
 
   /** Collects the hashes of all voters, and sends the majority's value to all members. */

@@ -1,19 +1,23 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
-import { foundedKey } from '../../disk/keys.js';
+import { inheritedEndKey } from '../../disk/keys.js';
 import type { StoredState } from '../../disk/load.js';
-import { readWhole } from '../../disk/record.js';
+import { readRecord } from '../../disk/record.js';
 
 /**
  * After a recovery or restore, the last entry inherited from the old cluster. A persistent state machine may have
  * applied later ones. Undefined at any other start; null if the record is unreadable.
  */
 export function lastBeforeRecovery(storage: Storage): Promise<number | null | undefined> {
-  return readWhole<number>(storage, foundedKey);
+  return readRecord<number>(storage, inheritedEndKey);
 }
 
 /** How much of the state machine's `lastApplied` is valid for this log; 0 if its state must be rebuilt. */
-export function keptOf(kept: number, last: number | null, { snapshot }: Pick<StoredState, 'snapshot'>): number {
+export function validLastApplied(
+  kept: number,
+  last: number | null,
+  { snapshot }: Pick<StoredState, 'snapshot'>,
+): number {
   // The log continues from the snapshot, which replaces the state machine's state.
   if (snapshot !== null) return 0;
   if (last !== null && kept <= last) return kept;

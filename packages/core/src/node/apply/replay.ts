@@ -46,7 +46,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   const sessions = new Sessions(resultCodec, journal, onExpired);
   const { snapshot, log } = state;
   const snapshotIndex = snapshot?.metadata.index ?? 0;
-  if (machineApplied > log.lastIndex && !state.isDamaged) {
+  if (machineApplied > log.lastIndex && !state.isCorrupt) {
     const what = `the state machine has applied ${machineApplied} entries, but the log ends at ${log.lastIndex}`;
     throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: their data do not belong together`);
   }

@@ -28,7 +28,7 @@ export class StateHashes {
 
   constructor(
     private readonly stateMachine: Pick<StateMachine, 'digest'>,
-    private readonly reached: (checkpoint: StateHash) => void,
+    private readonly reached: (stateHash: StateHash) => void,
   ) {}
 
   /** The index of the next hash. A batch of applies must not cross it. */
@@ -60,15 +60,15 @@ export class StateHashes {
   }
 
   private remember({ index, term, type }: LogEntry, result: unknown): void {
-    const checkpoint = {
+    const stateHash = {
       index,
       log: `${term}/${this.checksum}`,
       state: String(this.stateMachine.digest?.() ?? ''),
       result: type === EntryType.normal ? checksumOf(result) : 0,
     };
-    this.recent.set(index, checkpoint);
+    this.recent.set(index, stateHash);
     this.recent.delete(index - spacing * remembered);
-    this.reached(checkpoint);
+    this.reached(stateHash);
   }
 }
 

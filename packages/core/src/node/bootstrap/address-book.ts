@@ -11,7 +11,7 @@ import type { Emitter } from '../loop/emitter.js';
 import { membershipChanges } from '../membership/diff.js';
 import { type DiscoveredPeers, isLoopback, isSamePlace } from './discovered-peers.js';
 
-export interface MembersParts {
+export interface AddressBookParts {
   readonly replica: Replica;
   readonly transport: Transport;
   readonly emitter: Emitter;
@@ -27,15 +27,15 @@ export interface MembersParts {
 }
 
 /** How long an address is tried before the next one, since connecting may take a while. */
-const patienceMs = 3_000;
+const attemptMs = 3_000;
 /** For an address from `peers` or from the peer itself: a member that was only down returns at its stored one. */
-const hintPatienceMs = 1_000;
+const hintAttemptMs = 1_000;
 
 /**
  * Keeps the transport and event listeners up to date about the members. A member that is unreachable at its stored
  * address is tried, in rotation, at the addresses from the registry, from `peers` and from the member itself.
  */
-export class Members {
+export class AddressBook {
   private known = new Map<string, PeerAddress>();
   /** The stored addresses as of the last `syncPeers`. */
   private stored = new Map<string, Place>();
@@ -45,7 +45,7 @@ export class Members {
   private readonly stated = new Map<string, { readonly place: Place; readonly since: number }>();
   private committed: Configuration;
 
-  constructor(private readonly parts: MembersParts) {
+  constructor(private readonly parts: AddressBookParts) {
     this.committed = parts.replica.committedConfiguration;
   }
 
@@ -66,7 +66,7 @@ export class Members {
   }
 
   /** Whether a cluster exists and the node is not a member. */
-  isStranger(id: string): boolean {
+  isNonMember(id: string): boolean {
     const { ids } = this;
     return ids.length > 0 && !ids.includes(id);
   }
@@ -105,7 +105,7 @@ export class Members {
    * A peer reports its address. It is trusted only from the member's own incarnation, and only while the member is
    * unreachable.
    */
-  heardFrom({ id, incarnation }: PeerIdentity, place: Place): void {
+  addressReported({ id, incarnation }: PeerIdentity, place: Place): void {
     const { replica, clock, isReached } = this.parts;
     const dialled = this.known.get(id);
     const member = memberOf(replica.configuration, id);
@@ -132,7 +132,7 @@ export class Members {
     const isTrusted = [this.stored.get(id), discoveredPeers?.find(id)].some(
       (place) => place && isSamePlace(place, { address, port }),
     );
-    this.triedUntil.set(id, clock.now() + (isTrusted ? patienceMs : hintPatienceMs));
+    this.triedUntil.set(id, clock.now() + (isTrusted ? attemptMs : hintAttemptMs));
     this.known.set(id, { id, address, port });
     transport.addPeer({ id, address, port });
   }

@@ -31,21 +31,21 @@ export interface DiscoveredPeersParts {
   /** This node's address; known once its transport listens. */
   address(): Place;
   /** Whether a cluster exists and the node is not a member. */
-  isStranger(id: string): boolean;
+  isNonMember(id: string): boolean;
   /** A node was added, removed or updated. */
   onChange(): void;
 }
 
-type NeighboursOptions = Pick<DiscoveredPeersParts, 'nodeId' | 'clusterId' | 'logger'> & {
+type DiscoveredPeersOptions = Pick<DiscoveredPeersParts, 'nodeId' | 'clusterId' | 'logger'> & {
   readonly discovery?: Discovery;
   readonly transport: Transport;
 };
 
 /** Null without a registry. */
-export function neighboursOf(
-  options: NeighboursOptions,
+export function discoveredPeersOf(
+  options: DiscoveredPeersOptions,
   clock: Clock,
-  members: Pick<DiscoveredPeersParts, 'isStranger' | 'onChange'>,
+  members: Pick<DiscoveredPeersParts, 'isNonMember' | 'onChange'>,
 ): DiscoveredPeers | null {
   const { discovery, transport, nodeId, clusterId, logger } = options;
   if (discovery === undefined) return null;
@@ -68,7 +68,7 @@ export class DiscoveredPeers {
   /** This node's address according to the registry, if the node does not know it itself. */
   place: Place | null = null;
   /** The registry was listed after this node registered, so any node missing from the list will see this one. */
-  hasAnswered = false;
+  hasResponded = false;
   private readonly known = new Map<string, PeerAddress>();
   private readonly ending = new AbortController();
   private timer: Timer | null = null;
@@ -117,8 +117,8 @@ export class DiscoveredPeers {
       await discovery.register({ id: nodeId, ...address(), metadata: { [clusterKey]: clusterId } });
     }
     this.isRegistered = true;
-    if (!this.hasAnswered) for (const node of await discovery.getNodes()) this.apply({ type: 'added', node });
-    this.hasAnswered = true;
+    if (!this.hasResponded) for (const node of await discovery.getNodes()) this.apply({ type: 'added', node });
+    this.hasResponded = true;
     for await (const change of discovery.watch({ signal: this.ending.signal })) {
       this.retryMs = firstRetryMs;
       this.apply(change);
@@ -134,13 +134,13 @@ export class DiscoveredPeers {
   }
 
   private apply({ type, node }: DiscoveryChange): void {
-    const { nodeId, address, logger, isStranger, onChange } = this.parts;
+    const { nodeId, address, logger, isNonMember, onChange } = this.parts;
     if (node.id === nodeId && type !== 'removed' && isLoopback(address())) {
       this.place = { address: node.address, port: node.port };
       return;
     }
     if (this.isForeign(node)) return;
-    if (type === 'added' && !this.known.has(node.id) && isStranger(node.id)) {
+    if (type === 'added' && !this.known.has(node.id) && isNonMember(node.id)) {
       logger.warn({ node: node.id }, 'a non-member is registered; ignored until it requests to join');
     }
     if (type === 'removed') this.known.delete(node.id);

@@ -20,7 +20,7 @@ export const nothingPromised: FormationProposal = Object.freeze({ id: '', member
  * The final promise of a node that requests to join a cluster: it will never bootstrap one. Its id is higher than any
  * other.
  */
-export const foundsNothing: FormationProposal = Object.freeze({ id: 'never', members: [] });
+export const neverBootstraps: FormationProposal = Object.freeze({ id: 'never', members: [] });
 
 const idPattern = /^([0-9a-f]{8})\./;
 

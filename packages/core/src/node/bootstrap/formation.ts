@@ -8,15 +8,15 @@ import type { FormationMessage, FormationProposal } from '../../contracts/messag
 import type { Storage } from '../../contracts/storage.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
 import { formationKey } from '../../disk/keys.js';
-import { encodeRecord, readWhole } from '../../disk/record.js';
+import { encodeRecord, readRecord } from '../../disk/record.js';
 import { isVoter, votersOnly } from '../../log/configuration.js';
 import { makeOrigin } from '../../log/origin.js';
 import {
-  foundsNothing,
   hasAccepted,
   higherId,
   idAfter,
   isLost,
+  neverBootstraps,
   nothingPromised,
   proposerOf,
 } from './formation-ballots.js';
@@ -40,7 +40,7 @@ export interface FormationParts {
    * The initial members that this node would bootstrap with, including itself; empty while too few are known, or none
    * are configured.
    */
-  founders(): readonly PeerAddress[];
+  initialMembers(): readonly PeerAddress[];
   /** Whether the registry and the initial members have responded, so that a proposal can be made. */
   mayPropose(): boolean;
   /** All nodes in the registry. */
@@ -61,7 +61,7 @@ export interface FormationParts {
 }
 
 /** A peer's last reported state. */
-interface Heard {
+interface PeerState {
   readonly incarnation: string;
   /** Whether it would bootstrap with the same members. */
   readonly agrees: boolean;
@@ -84,10 +84,10 @@ export class Formation {
   private readonly acceptances = new Set<string>();
   private highestId = '';
   /** This node bootstrapped its cluster rather than joining it. After a restart, only the proposer knows this. */
-  private hasFounded = false;
+  private hasBootstrapped = false;
   /** A member of an existing cluster that this node could join. */
   existing: string | null = null;
-  private readonly heard = new Map<string, Heard>();
+  private readonly peerStates = new Map<string, PeerState>();
   private readonly deniers = new Set<string>();
   private asked: Configuration | null = null;
   private timer: Timer | null = null;
@@ -99,15 +99,15 @@ export class Formation {
   /** A corrupt record is harmless: the node has a log and no longer needs it, or continues under a new incarnation. */
   async load(): Promise<void> {
     const { storage, nodeId } = this.parts;
-    this.promised = (await readWhole<FormationProposal>(storage, formationKey)) ?? nothingPromised;
-    this.hasFounded = proposerOf(this.promised.members) === nodeId;
+    this.promised = (await readRecord<FormationProposal>(storage, formationKey)) ?? nothingPromised;
+    this.hasBootstrapped = proposerOf(this.promised.members) === nodeId;
   }
 
   /** Starts or resumes the bootstrap, unless the cluster exists or this node waits to be added to one. */
   start(): void {
     const { nodeId, incarnation } = this.parts;
-    this.heard.set(nodeId, { incarnation, agrees: true, intends: [] });
-    if (this.hasFounded && this.forming) this.formed();
+    this.peerStates.set(nodeId, { incarnation, agrees: true, intends: [] });
+    if (this.hasBootstrapped && this.forming) this.formed();
     this.proceed();
     this.tick();
   }
@@ -123,13 +123,13 @@ export class Formation {
     switch (message.phase) {
       case 'query':
         // What is being written may be a proposal that the response would not mention. The query is repeated.
-        return this.writing === null ? this.tell(from.id, 'status') : undefined;
+        return this.writing === null ? this.sendTo(from.id, 'status') : undefined;
       case 'status':
-        return this.heardStatus(from, message);
+        return this.onStatus(from, message);
       case 'propose':
-        return this.heardProposal(from, message);
+        return this.onProposal(from, message);
       case 'commit':
-        return this.heardCommit(message);
+        return this.onCommit(message);
     }
   }
 
@@ -143,11 +143,11 @@ export class Formation {
     if (this.isBound) {
       const { members } = this.promised;
       return members
-        .filter(({ id, incarnation }) => this.heard.get(id)?.incarnation !== incarnation)
+        .filter(({ id, incarnation }) => this.peerStates.get(id)?.incarnation !== incarnation)
         .map(({ id }) => id);
     }
-    const ids = this.founderIds;
-    return ids.length === 0 ? null : ids.filter((id) => this.heard.get(id)?.agrees !== true);
+    const ids = this.initialMemberIds;
+    return ids.length === 0 ? null : ids.filter((id) => this.peerStates.get(id)?.agrees !== true);
   }
 
   /**
@@ -156,10 +156,10 @@ export class Formation {
    */
   get uncleared(): readonly string[] {
     const { discovers, discoveredPeers } = this.parts;
-    const ours = this.founderIds;
+    const ours = this.initialMemberIds;
     if (!discovers || ours.length === 0) return [];
     const isCleared = (id: string): boolean => {
-      const intends = this.heard.get(id)?.intends ?? null;
+      const intends = this.peerStates.get(id)?.intends ?? null;
       return intends !== null && (intends.length === 0 || intends.some((other) => ours.includes(other)));
     };
     const others = discoveredPeers()
@@ -174,39 +174,44 @@ export class Formation {
   }
 
   /** The ids of the members that this node would bootstrap with. */
-  private get founderIds(): readonly string[] {
-    if (this.promised.id === foundsNothing.id) return [];
+  private get initialMemberIds(): readonly string[] {
+    if (this.promised.id === neverBootstraps.id) return [];
     return this.parts
-      .founders()
+      .initialMembers()
       .map(({ id }) => id)
       .sort();
   }
 
   private get forming(): boolean {
-    const { isFormed, discovers, founders } = this.parts;
-    return !this.stopped && !isFormed() && (discovers || founders().length > 0);
+    const { isFormed, discovers, initialMembers } = this.parts;
+    return !this.stopped && !isFormed() && (discovers || initialMembers().length > 0);
   }
 
   /** Repeats unanswered requests until the cluster exists. */
   private tick(): void {
     if (!this.forming) return;
     // A single initial member gets no response that would advance it.
-    if (this.proposed === null && this.founderIds.length === 1) this.proceed();
+    if (this.proposed === null && this.initialMemberIds.length === 1) this.proceed();
     const { parts, proposed, promised } = this;
-    const everybody = [parts.founders(), parts.discoveredPeers(), promised.members, proposed?.members ?? []].flat();
-    for (const id of new Set(everybody.map((node) => node.id))) {
+    const allNodes = [
+      parts.initialMembers(),
+      parts.discoveredPeers(),
+      promised.members,
+      proposed?.members ?? [],
+    ].flat();
+    for (const id of new Set(allNodes.map((node) => node.id))) {
       if (id === parts.nodeId) continue;
       const isAsked = proposed?.members.some((member) => member.id === id) === true && !this.acceptances.has(id);
-      this.tell(id, isAsked ? 'propose' : 'query');
+      this.sendTo(id, isAsked ? 'propose' : 'query');
     }
     this.timer = parts.clock.setTimer(() => this.tick(), parts.options.heartbeatIntervalMs);
   }
 
-  private tell(to: string, phase: Phase): void {
+  private sendTo(to: string, phase: Phase): void {
     const { isFormed, membersNow, transport } = this.parts;
     const formed = isFormed();
     const state = formed ? 'formed' : hasAccepted(this.promised) ? 'accepted' : 'fresh';
-    const peers = formed ? membersNow() : (this.proposed?.members.map(({ id }) => id).sort() ?? this.founderIds);
+    const peers = formed ? membersNow() : (this.proposed?.members.map(({ id }) => id).sort() ?? this.initialMemberIds);
     const proposal = phase === 'propose' ? this.proposed : this.stated(formed);
     transport.send(to, { type: 'formation', phase, state, proposal, peers });
   }
@@ -215,16 +220,16 @@ export class Formation {
   private stated(formed: boolean): FormationProposal | null {
     const { id } = this.promised;
     if (id === nothingPromised.id) return null;
-    return formed && !this.hasFounded ? { id, members: [] } : this.promised;
+    return formed && !this.hasBootstrapped ? { id, members: [] } : this.promised;
   }
 
   /** There is no contact with a leader, perhaps because this node was removed: asks the members. */
   askMembership(configuration: Configuration): void {
     this.asked = configuration;
-    for (const { id } of configuration.members) if (id !== this.parts.nodeId) this.tell(id, 'query');
+    for (const { id } of configuration.members) if (id !== this.parts.nodeId) this.sendTo(id, 'query');
   }
 
-  heardLeader(): void {
+  onLeaderContact(): void {
     this.asked = null;
     this.deniers.clear();
   }
@@ -236,19 +241,19 @@ export class Formation {
     if (this.deniers.size >= majority(this.asked.voters.length)) this.parts.onRemoved();
   }
 
-  private heardStatus(from: PeerIdentity, message: FormationMessage): void {
+  private onStatus(from: PeerIdentity, message: FormationMessage): void {
     const { state, proposal, peers } = message;
     if (state === 'formed') this.countDenial(from, peers);
     if (!this.forming || !this.concerns(from.id)) return;
     this.learn(from, message);
     if (state === 'formed') {
-      const heard = this.heard.get(from.id);
-      if (heard !== undefined) this.heard.set(from.id, { ...heard, intends: null });
+      const peerStates = this.peerStates.get(from.id);
+      if (peerStates !== undefined) this.peerStates.set(from.id, { ...peerStates, intends: null });
       if (proposal !== null && this.isAccepted(proposal)) this.formed();
       // A node that has lost its data, or whose cluster is gone, lists no members to join.
       else if (peers.length > 0) {
         this.existing = from.id;
-        this.heardFormed(from);
+        this.onPeerFormed(from);
       }
       return;
     }
@@ -262,7 +267,7 @@ export class Formation {
 
   private concerns(id: string): boolean {
     const isAmong = (nodes: readonly PeerAddress[]): boolean => nodes.some((node) => node.id === id);
-    return this.parts.discovers || isAmong(this.parts.founders()) || isAmong(this.promised.members);
+    return this.parts.discovers || isAmong(this.parts.initialMembers()) || isAmong(this.promised.members);
   }
 
   /** Checks whether the accepted proposal and this node's own can still succeed. */
@@ -276,9 +281,9 @@ export class Formation {
 
   private compare({ id, incarnation }: PeerIdentity, theirs: readonly string[], intends: readonly string[]): void {
     const { discovers, logger } = this.parts;
-    const ours = this.founderIds;
+    const ours = this.initialMemberIds;
     const agrees = theirs.join() === ours.join();
-    this.heard.set(id, { incarnation, agrees, intends });
+    this.peerStates.set(id, { incarnation, agrees, intends });
     if (agrees || !ours.includes(id)) return;
     const fields = { peer: id, theirs, ours };
     if (discovers) logger.debug(fields, 'a peer discovered different initial members; retrying discovery');
@@ -286,10 +291,10 @@ export class Formation {
   }
 
   /** The peer belongs to an existing cluster. */
-  private heardFormed(from: PeerIdentity): void {
+  private onPeerFormed(from: PeerIdentity): void {
     const { discovers, onFormedWithout } = this.parts;
-    if (!discovers || this.promised.id === foundsNothing.id) onFormedWithout(from.id);
-    else if (!this.isBound && this.writing === null) this.promise(foundsNothing, () => onFormedWithout(from.id));
+    if (!discovers || this.promised.id === neverBootstraps.id) onFormedWithout(from.id);
+    else if (!this.isBound && this.writing === null) this.promise(neverBootstraps, () => onFormedWithout(from.id));
   }
 
   private isAccepted({ id, members }: FormationProposal): boolean {
@@ -313,26 +318,26 @@ export class Formation {
     }
     if (proposed !== null && this.isCurrent(proposed)) return;
     this.proposed = null;
-    const ids = this.founderIds;
-    const isReady = ids[0] === nodeId && !this.isBound && ids.every((id) => this.heard.get(id)?.agrees);
+    const ids = this.initialMemberIds;
+    const isReady = ids[0] === nodeId && !this.isBound && ids.every((id) => this.peerStates.get(id)?.agrees);
     if (isReady && this.uncleared.length === 0 && this.parts.mayPropose()) this.propose();
   }
 
   /** Whether the proposal still matches the initial members and their incarnations. */
   private isCurrent({ members }: FormationProposal): boolean {
-    const isSame = ({ id, incarnation }: Member): boolean => this.heard.get(id)?.incarnation === incarnation;
-    return idsOf(members) === this.founderIds.join() && members.every(isSame);
+    const isSame = ({ id, incarnation }: Member): boolean => this.peerStates.get(id)?.incarnation === incarnation;
+    return idsOf(members) === this.initialMemberIds.join() && members.every(isSame);
   }
 
   private propose(): void {
-    const members: Member[] = this.parts.founders().map(({ id, address, port }) => {
-      return { id, address, port, incarnation: this.heard.get(id)!.incarnation };
+    const members: Member[] = this.parts.initialMembers().map(({ id, address, port }) => {
+      return { id, address, port, incarnation: this.peerStates.get(id)!.incarnation };
     });
     const proposal = { id: this.nextId(), members };
     this.promise({ id: proposal.id, members: [] }, () => {
       this.proposed = proposal;
       this.acceptances.clear();
-      for (const { id } of members) if (id !== this.parts.nodeId) this.tell(id, 'propose');
+      for (const { id } of members) if (id !== this.parts.nodeId) this.sendTo(id, 'propose');
       this.proceed();
     });
   }
@@ -343,11 +348,11 @@ export class Formation {
     return idAfter(higherId(this.highestId, this.promised.id), makeOrigin(incarnation, clock.wallNow()));
   }
 
-  private heardProposal(from: PeerIdentity, message: FormationMessage): void {
+  private onProposal(from: PeerIdentity, message: FormationMessage): void {
     const { proposal } = message;
     if (!this.forming || this.writing !== null || proposal === null) return;
     this.learn(from, message);
-    const answer = (): void => this.tell(from.id, 'status');
+    const answer = (): void => this.sendTo(from.id, 'status');
     const isOpen = !this.isBound && proposal.id > this.promised.id;
     if (isOpen && this.fits(from, proposal)) {
       this.promise(proposal, answer);
@@ -365,10 +370,10 @@ export class Formation {
     const { nodeId, incarnation, discovers, options } = this.parts;
     if (higherId('', id) !== id || proposerOf(members) !== from.id) return false;
     if (members.find((member) => member.id === nodeId)?.incarnation !== incarnation) return false;
-    return discovers ? members.length === options.bootstrapExpect : idsOf(members) === this.founderIds.join();
+    return discovers ? members.length === options.bootstrapExpect : idsOf(members) === this.initialMemberIds.join();
   }
 
-  private heardCommit({ proposal }: FormationMessage): void {
+  private onCommit({ proposal }: FormationMessage): void {
     if (this.forming && this.writing === null && proposal !== null && this.isAccepted(proposal)) this.formed();
   }
 
@@ -392,9 +397,9 @@ export class Formation {
     const { nodeId, onFormed } = this.parts;
     const { id: origin, members } = this.promised;
     this.timer?.cancel();
-    this.hasFounded = true;
+    this.hasBootstrapped = true;
     onFormed(votersOnly(members, origin), proposerOf(members) === nodeId);
-    for (const { id } of members) if (id !== nodeId) this.tell(id, 'commit');
+    for (const { id } of members) if (id !== nodeId) this.sendTo(id, 'commit');
   }
 }
 

@@ -5,7 +5,7 @@ import { byId } from '../../log/configuration.js';
  * The initial members: the configured peers, or else the lowest registered ids once `bootstrapExpect` nodes are
  * registered. Later nodes join.
  */
-export function foundersOf(
+export function initialMembersOf(
   { peers, bootstrapExpect }: { readonly peers: readonly PeerAddress[]; readonly bootstrapExpect?: number },
   registered: () => readonly PeerAddress[],
 ): readonly PeerAddress[] {

@@ -18,7 +18,7 @@ interface JoinRequest extends Place {
 }
 
 /** Empty if the node was added; otherwise the reason. */
-interface JoinAnswer {
+interface JoinResponse {
   readonly refusal: string;
 }
 
@@ -53,7 +53,7 @@ export class Joining {
     if (clock.now() < this.askedAt + 2 * options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
     logger.info({ peer }, 'requesting to join the cluster');
-    peerRpc.ask(peer, 'join', address(), ({ refusal }: JoinAnswer) => {
+    peerRpc.ask(peer, 'join', address(), ({ refusal }: JoinResponse) => {
       if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node; retrying');
     });
   }
@@ -65,7 +65,7 @@ export class Joining {
     const { peerRpc, clock, logger, options } = this.parts;
     if (clock.now() < this.askedAt + options.electionTimeoutMinMs / 2) return;
     this.askedAt = clock.now();
-    peerRpc.ask(peer, 'join', { ...place, source }, ({ refusal }: JoinAnswer) => {
+    peerRpc.ask(peer, 'join', { ...place, source }, ({ refusal }: JoinResponse) => {
       if (refusal !== '') logger.info({ peer, refusal }, 'the restored cluster has not added this node yet');
     });
   }
@@ -93,7 +93,7 @@ export class Joining {
       });
   }
 
-  private async add({ id }: PeerIdentity, { address, port, source }: JoinRequest): Promise<JoinAnswer> {
+  private async add({ id }: PeerIdentity, { address, port, source }: JoinRequest): Promise<JoinResponse> {
     const { replica, leaderRpc, options } = this.parts;
     try {
       if (source === sourceOf(replica.configuration.origin)) this.parts.onRestoredPeer(id);

@@ -11,10 +11,10 @@ import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { LeaderRpc } from '../loop/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
-import { Members } from './address-book.js';
-import { type DiscoveredPeers, isSamePlace, neighboursOf } from './discovered-peers.js';
+import { AddressBook } from './address-book.js';
+import { type DiscoveredPeers, discoveredPeersOf, isSamePlace } from './discovered-peers.js';
 import { Formation } from './formation.js';
-import { foundersOf } from './initial-members.js';
+import { initialMembersOf } from './initial-members.js';
 import { Joining } from './join.js';
 import { OwnAddress } from './own-address.js';
 import { PeerAgreement } from './peer-agreement.js';
@@ -44,7 +44,7 @@ export interface BootstrapperParts {
  */
 export class Bootstrapper {
   readonly formation: Formation;
-  readonly members: Members;
+  readonly members: AddressBook;
   readonly probes: Probes;
   readonly restoredStart: RestoredStart;
   readonly agreement: PeerAgreement;
@@ -57,12 +57,12 @@ export class Bootstrapper {
   constructor(private readonly parts: BootstrapperParts) {
     const { options, replica, clock, admission } = parts;
     const { transport, logger } = options;
-    this.discoveredPeers = neighboursOf(options, clock, {
-      isStranger: (id) => this.members.isStranger(id),
+    this.discoveredPeers = discoveredPeersOf(options, clock, {
+      isNonMember: (id) => this.members.isNonMember(id),
       onChange: () => this.members.syncPeers(),
     });
     const accepted = (): readonly PeerAddress[] => this.formation.accepted;
-    this.members = new Members({ ...parts, transport, logger, accepted, discoveredPeers: this.discoveredPeers });
+    this.members = new AddressBook({ ...parts, transport, logger, accepted, discoveredPeers: this.discoveredPeers });
     // Any member forwards join requests, with or without a registry.
     const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
     this.joining = new Joining({ ...parts, logger, address: advertised });
@@ -73,8 +73,8 @@ export class Bootstrapper {
       address: () => this.ownAddress.current,
       dialled: (id) => this.members.dialled(id),
       held: () => this.restoredStart.report,
-      onAsked: (from, place) => this.members.heardFrom(from, place),
-      onAnswered: (id, report) => this.answered(id, report),
+      onAsked: (from, place) => this.members.addressReported(from, place),
+      onResponse: (id, report) => this.answered(id, report),
     });
     this.probes = probes;
     this.restoredStart = new RestoredStart(parts.held, {
@@ -89,14 +89,14 @@ export class Bootstrapper {
       options,
       probes,
       discovered: () => this.registered,
-      hasOtherData: (id) => this.hasOtherData(id),
+      hasIncarnationMismatch: (id) => this.hasIncarnationMismatch(id),
       onChange: parts.onHealthChanged,
     });
     this.formation = this.makeFormation(advertised);
   }
 
   get waitsForRegistry(): boolean {
-    return this.discoveredPeers?.hasAnswered === false && this.parts.options.peers.length === 0;
+    return this.discoveredPeers?.hasResponded === false && this.parts.options.peers.length === 0;
   }
 
   start(): void {
@@ -132,7 +132,7 @@ export class Bootstrapper {
   }
 
   /** Whether the last node seen under this member's id had another incarnation. */
-  hasOtherData(id: string): boolean {
+  hasIncarnationMismatch(id: string): boolean {
     const expected = this.mismatches.get(id);
     return expected !== undefined && expected === memberOf(this.parts.replica.configuration, id)?.incarnation;
   }
@@ -162,10 +162,10 @@ export class Bootstrapper {
   }
 
   /** If no other initial member dials this node at the address in its own `peers`, uses one that they do dial. */
-  private withReachedAddress(founders: readonly PeerAddress[]): readonly PeerAddress[] {
+  private withReachedAddress(initialMembers: readonly PeerAddress[]): readonly PeerAddress[] {
     const { id: self } = this.parts.replica;
-    const dialled = founders.flatMap(({ id }) => this.probes.of(id).report?.dials ?? []);
-    return founders.map((peer) => {
+    const dialled = initialMembers.flatMap(({ id }) => this.probes.of(id).report?.dials ?? []);
+    return initialMembers.map((peer) => {
       const isKept = peer.id !== self || dialled.length === 0 || dialled.some((place) => isSamePlace(place, peer));
       return isKept ? peer : { id: self, ...dialled[0]! };
     });
@@ -175,15 +175,15 @@ export class Bootstrapper {
     const { options, identity, replica, driver, clock, emitter, admission, onRemoved, onFailure } = this.parts;
     const { transport, storage, logger, discovery, peers, autoJoin } = options;
     const { nodeId, incarnation } = identity;
-    const everybody = (): readonly PeerAddress[] => [{ id: nodeId, ...advertised() }, ...this.registered];
-    const founders = (): readonly PeerAddress[] =>
-      this.waitsForRegistry ? [] : this.withReachedAddress(foundersOf(options, everybody));
+    const allNodes = (): readonly PeerAddress[] => [{ id: nodeId, ...advertised() }, ...this.registered];
+    const initialMembers = (): readonly PeerAddress[] =>
+      this.waitsForRegistry ? [] : this.withReachedAddress(initialMembersOf(options, allNodes));
     return new Formation({
       nodeId,
       incarnation,
       discovers: discovery !== undefined && peers.length === 0,
-      founders,
-      mayPropose: () => founders().every(({ id }) => id === nodeId || this.probes.of(id).isAnswered),
+      initialMembers,
+      mayPropose: () => initialMembers().every(({ id }) => id === nodeId || this.probes.of(id).hasResponded),
       discoveredPeers: () => this.registered,
       storage,
       transport,
@@ -192,7 +192,7 @@ export class Bootstrapper {
       options,
       isFormed: () => replica.log.lastIndex > 0 || !replica.log.isWhole || identity.formerly.length > 0,
       onFormedWithout: (peer) => {
-        admission.spokenTo(peer);
+        admission.onMessageFrom(peer);
         if (autoJoin && this.discoveredPeers !== null) this.joining.ask(peer);
       },
       onFormed: (configuration, proposedHere) => {

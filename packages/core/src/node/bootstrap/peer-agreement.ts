@@ -17,7 +17,7 @@ export interface PeerAgreementParts {
   };
   discovered(): readonly PeerAddress[];
   /** Whether a node with another incarnation runs under this member's id. */
-  hasOtherData(id: string): boolean;
+  hasIncarnationMismatch(id: string): boolean;
   onChange(): void;
 }
 
@@ -76,18 +76,18 @@ export class PeerAgreement {
   }
 
   private ofMembership(peer: string): ClusterWarning | null {
-    const { replica, options, probes, hasOtherData } = this.parts;
+    const { replica, options, probes, hasIncarnationMismatch } = this.parts;
     const member = memberOf(replica.configuration, peer);
     const configured = options.peers.find(({ id }) => id === peer);
     if (member === undefined) {
       if (peer === replica.id) return null;
       const where = configured === undefined ? 'the registry' : 'peers';
-      const isGone = replica.wasRemoved(peer) && !probes.of(peer).isAnswered;
+      const isGone = replica.wasRemoved(peer) && !probes.of(peer).hasResponded;
       const message = `${peer} is listed in ${where}, but is not a member`;
       const nextStep = `run addNode('${peer}'), or remove it from ${where}`;
       return { kind: 'notMember', peer, level: isGone ? 'notice' : 'degraded', message, nextStep };
     }
-    if (hasOtherData(peer)) {
+    if (hasIncarnationMismatch(peer)) {
       const message = `member ${peer} was started with empty or replaced storage`;
       const nextStep = `start it with its original data, or run replaceNode('${peer}')`;
       return { kind: 'otherData', peer, level: 'degraded', message, nextStep };

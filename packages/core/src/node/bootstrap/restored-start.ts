@@ -106,9 +106,9 @@ export class RestoredStart {
     const found = held.kind === 'restored' ? this.againstRestore(peers, held) : this.againstRecovery(peers, held);
     if (found !== null || this.isChosen) return found;
     // Also those that refuse connections: nodes that are started together listen a moment apart.
-    const unheard = peers.filter((id) => !probes.of(id).isAnswered);
-    if (unheard.length === 0 || now - this.since >= options.electionTimeoutMaxMs) return null;
-    return { reason: `is checking whether ${unheard.join(', ')} were ${held.kind} too`, isConflict: false };
+    const unresponsive = peers.filter((id) => !probes.of(id).hasResponded);
+    if (unresponsive.length === 0 || now - this.since >= options.electionTimeoutMaxMs) return null;
+    return { reason: `is checking whether ${unresponsive.join(', ')} were ${held.kind} too`, isConflict: false };
   }
 
   private againstRestore(peers: readonly string[], { source }: HeldStart): Obstacle | null {
@@ -139,7 +139,7 @@ export class RestoredStart {
       };
     }
     const first = peers.find(
-      (id) => id < replica.id && (same.includes(id) || !(probes.of(id).isAnswered || this.isChosen)),
+      (id) => id < replica.id && (same.includes(id) || !(probes.of(id).hasResponded || this.isChosen)),
     );
     if (first === undefined) return null;
     const next = `start ${first}; or, to continue from this node alone, run addNode() here for the other members`;

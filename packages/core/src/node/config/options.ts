@@ -8,7 +8,7 @@ import { type Logger, type LoggerLike, silentLogger, toLogger } from '../../cont
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { Storage } from '../../contracts/storage.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
-import { isAddress } from '../../log/member-checks.js';
+import { isAddress, isNodeId } from '../../log/member-checks.js';
 import { messageOverheadBytes } from '../../log/message-limit.js';
 import { boundedLogger } from '../../util/bounded-logger.js';
 import { systemClock, systemRandom } from '../../util/system-clock.js';
@@ -192,10 +192,6 @@ function definedOnly<T extends object>(options: T): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
 }
 
-function isId(id: unknown): boolean {
-  return typeof id === 'string' && /^[A-Za-z0-9._-]{1,128}$/.test(id);
-}
-
 const mayBeZero: ReadonlySet<string> = new Set<keyof RaftTuning>([
   'leaderStickinessMs',
   'maxClockDrift',
@@ -225,7 +221,7 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
     if (typeof value !== typeof defaultTuning[name]) problems.push(`${name} must be a ${typeof defaultTuning[name]}`);
     else if (typeof value === 'number' && !isSane(name, value)) problems.push(`${name} cannot be ${value}`);
   }
-  if (!isId(options.nodeId)) {
+  if (!isNodeId(options.nodeId)) {
     problems.push(`nodeId '${options.nodeId}' must be 1 to 128 letters, digits, dots, underscores or hyphens`);
   }
   if (typeof options.clusterId !== 'string' || options.clusterId === '') {
@@ -309,7 +305,7 @@ function peerProblems({ nodeId, peers }: { nodeId: string; peers: readonly PeerA
   if (addresses.size !== peers.length) problems.push('two peers have the same address and port');
   if (!ids.has(nodeId)) problems.push(`peers must contain this node, '${nodeId}'`);
   for (const peer of peers) {
-    if (!isId(peer.id)) problems.push(`peer id '${peer.id}' is not valid`);
+    if (!isNodeId(peer.id)) problems.push(`peer id '${peer.id}' is not valid`);
     if (!isAddress(peer.address)) {
       problems.push(`address '${peer.address}' of peer '${peer.id}' must be a host name or an IP address`);
     }

@@ -5,7 +5,7 @@ import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { Emitter } from '../loop/emitter.js';
 import { runProbe } from './run-probe.js';
-import { Verdict, worstOf } from './thresholds.js';
+import { HealthTracker, worstOf } from './thresholds.js';
 
 type Options = Pick<
   RaftTuning,
@@ -25,7 +25,7 @@ const clusterChecks = ['raft-node', 'quorum', 'membership', 'transport', 'disk-s
 export class HealthMonitor {
   private readonly custom = new Map<string, HealthProbe>();
   private builtIn: Readonly<Record<string, HealthProbe>> = {};
-  private readonly verdict = new Verdict();
+  private readonly tracker = new HealthTracker();
   private checks: readonly HealthCheck[] = [];
   private lastCheck: number | null = null;
   private round: Promise<void> | null = null;
@@ -45,7 +45,7 @@ export class HealthMonitor {
 
   /** The results of the last round. */
   get results(): HealthResults {
-    return { status: this.verdict.status, checks: this.checks, lastCheck: this.lastCheck };
+    return { status: this.tracker.status, checks: this.checks, lastCheck: this.lastCheck };
   }
 
   /** Adds a check, replacing one with the same name. Returns a function that removes it. */
@@ -129,10 +129,10 @@ export class HealthMonitor {
   }
 
   private conclude(): void {
-    const { emitter, options, verdict, checks } = this;
-    const before = verdict.status;
-    verdict.round(worstOf(checks.map(({ level }) => level)), options);
-    const { status, successes } = verdict;
+    const { emitter, options, tracker, checks } = this;
+    const before = tracker.status;
+    tracker.round(worstOf(checks.map(({ level }) => level)), options);
+    const { status, successes } = tracker;
     const failed = checks.filter(({ level }) => level !== 'healthy').map(({ name }) => name);
     if (status !== before) this.hasWarned = false;
     if (options.clock.now() >= this.settledAt && status !== 'healthy' && !this.hasWarned) {

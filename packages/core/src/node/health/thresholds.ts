@@ -6,7 +6,7 @@ export interface Thresholds {
 }
 
 /** Derives the status from consecutive rounds, so that a single failure or success does not flip it. */
-export class Verdict {
+export class HealthTracker {
   status: HealthLevel = 'healthy';
   /** Consecutive failed and passed rounds. */
   failures = 0;

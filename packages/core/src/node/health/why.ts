@@ -9,7 +9,7 @@ import type { DiskReserve } from '../limits/disk-reserve.js';
 import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 
-export interface Explained {
+export interface WhyParts {
   readonly nodeId: string;
   readonly state: NodeState;
   readonly failure: RaftError | null;
@@ -21,7 +21,7 @@ interface RunningParts {
   readonly nodeMonitor: Pick<NodeMonitor, 'peers' | 'commitTimes'>;
   readonly bootstrapper: Pick<
     Bootstrapper,
-    'formation' | 'members' | 'probes' | 'agreement' | 'restoredStart' | 'waitsForRegistry' | 'hasOtherData'
+    'formation' | 'members' | 'probes' | 'agreement' | 'restoredStart' | 'waitsForRegistry' | 'hasIncarnationMismatch'
   >;
   readonly disk: Pick<DiskReserve, 'why'>;
   readonly applied: { readonly current: number };
@@ -31,7 +31,7 @@ interface RunningParts {
 type Explanation = (running: RunningParts, now: number) => string | null;
 
 /** Explains why a node is not ready, has no leader or rejects writes, with the next step. Otherwise states its role. */
-export function why({ nodeId, state, failure, runtime }: Explained): string {
+export function why({ nodeId, state, failure, runtime }: WhyParts): string {
   const ended = endOf(state, failure);
   if (ended !== null) return `${nodeId} ${ended}.`;
   if (state === 'starting' || runtime === null) {
@@ -65,7 +65,7 @@ function located({ bootstrapper }: RunningParts, ids: readonly string[], separat
 function missingQuorum(running: RunningParts): string | null {
   const { replica, nodeMonitor, bootstrapper } = running;
   const isThere = (id: string): boolean =>
-    id === replica.id || (nodeMonitor.peers.lossOf(id) === null && !bootstrapper.hasOtherData(id));
+    id === replica.id || (nodeMonitor.peers.lossOf(id) === null && !bootstrapper.hasIncarnationMismatch(id));
   const lack = quorumLack(replica.configuration, isThere);
   if (lack === null) return null;
   const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;

@@ -1,6 +1,6 @@
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
-import { speakerOf } from '../../consensus/state/peer-identity.js';
+import { parseBootId } from '../../consensus/state/peer-identity.js';
 import { majority, quorumValue } from '../../consensus/state/quorum.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Configuration } from '../../contracts/configuration.js';
@@ -12,31 +12,31 @@ import { replaceAdvice } from '../../util/advice.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import {
+  type AdmissionRequest,
   type AdmissionResponse,
-  type Answer,
-  type Application,
+  type AdmissionResult,
   type Electorate,
   electorateOf,
   originOf,
   placeOfConfiguration,
 } from './admission-server.js';
-import type { PresentLife } from './own-boot.js';
+import type { OwnBoot } from './own-boot.js';
 
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */
-const patience = 2;
+const graceRounds = 2;
 
 export interface AdmissionParts {
   readonly replica: Replica;
   readonly peerRpc: PeerRpc;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly life: Pick<PresentLife, 'name' | 'boot' | 'previous' | 'admitted'>;
+  readonly life: Pick<OwnBoot, 'name' | 'boot' | 'previous' | 'admitted'>;
   readonly formerly: readonly string[];
   readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
   readonly retryAfterMs: number;
   /** Writes were synced before they were acknowledged, so no acknowledged entry can be missing. */
   readonly syncWrites: boolean;
-  onRefused(error: RaftError): void;
+  onRejected(error: RaftError): void;
 }
 
 /**
@@ -44,11 +44,11 @@ export interface AdmissionParts {
  * incarnation, is rejected. See docs/internals/identity.md.
  */
 export class Admission {
-  private readonly responses = new Map<string, AdmissionResponse>();
+  private readonly responses = new Map<string, AdmissionResult>();
   /** The voters as each peer reported them, with the peer's term. */
-  private readonly configurations = new Map<string, Electorate & Pick<Answer, 'term' | 'incarnation'>>();
+  private readonly configurations = new Map<string, Electorate & Pick<AdmissionResponse, 'term' | 'incarnation'>>();
   /** Senders that are not known members, or that sent a message before this node was admitted. */
-  private readonly strangers = new Set<string>();
+  private readonly nonMembers = new Set<string>();
   /** When each such sender was last sent an admission request. */
   private readonly askedAt = new Map<string, number>();
   private rounds = 0;
@@ -77,12 +77,12 @@ export class Admission {
    * A message came from a non-member, or before this node was admitted: requests admission from the sender until it
    * responds.
    */
-  spokenTo(id: string): void {
+  onMessageFrom(id: string): void {
     const { clock, retryAfterMs } = this.parts;
     const now = clock.now();
-    const isAnswered = this.strangers.has(id) && this.knows(id);
-    if (isAnswered || now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) < retryAfterMs) return;
-    this.strangers.add(id);
+    const hasResponded = this.nonMembers.has(id) && this.knows(id);
+    if (hasResponded || now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) < retryAfterMs) return;
+    this.nonMembers.add(id);
     this.askedAt.set(id, now);
     this.ask(id);
   }
@@ -108,21 +108,21 @@ export class Admission {
    * raised boot epoch.
    */
   askAgain(): void {
-    for (const id of this.everybody) this.ask(id);
+    for (const id of this.allNodes) this.ask(id);
   }
 
-  private get everybody(): ReadonlySet<string> {
-    return new Set([...this.parts.replica.others(), ...this.strangers]);
+  private get allNodes(): ReadonlySet<string> {
+    return new Set([...this.parts.replica.others(), ...this.nonMembers]);
   }
 
   /** Repeats the admission requests until this node is admitted. */
   private tick(): void {
     if (this.stopped || this.accepted) return;
-    this.look();
+    this.evaluate();
     if (this.accepted) return;
-    const { everybody } = this;
-    if (everybody.size > 0) this.rounds++;
-    for (const id of everybody) this.ask(id);
+    const { allNodes } = this;
+    if (allNodes.size > 0) this.rounds++;
+    for (const id of allNodes) this.ask(id);
     this.timer = this.parts.clock.setTimer(() => this.tick(), this.parts.retryAfterMs);
   }
 
@@ -132,59 +132,59 @@ export class Admission {
     const relay = this.rounds > 1 && !this.granted;
     const term = replica.hasCluster ? replica.term : null;
     const { id: self, configuration, log } = replica;
-    const isMember = memberOf(configuration, self)?.incarnation === speakerOf(self, name).incarnation;
+    const isMember = memberOf(configuration, self)?.incarnation === parseBootId(self, name).incarnation;
     const memberSince = isMember ? placeOfConfiguration(log) : null;
     const data = { id: self, life: name, boot, previous, formerly, capabilities: this.parts.capabilities.stated };
-    const application: Application = { ...data, term, origin: originOf(replica), memberSince, relay };
-    peerRpc.ask(id, 'admit', application, (answer: Answer) => {
+    const request: AdmissionRequest = { ...data, term, origin: originOf(replica), memberSince, relay };
+    peerRpc.ask(id, 'admit', request, (response: AdmissionResponse) => {
       // A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older.
-      if (boot === life.boot) this.answered(id, answer);
+      if (boot === life.boot) this.onResponse(id, response);
     });
   }
 
-  private answered(id: string, answer: Answer): void {
-    const { ruling, others, configuration, incarnation, counted, term } = answer;
+  private onResponse(id: string, response: AdmissionResponse): void {
+    const { ruling, others, configuration, incarnation, counted, term } = response;
     if (this.stopped) return;
-    if (this.granted && answer.leads && this.isAlone && ruling in refusals) {
+    if (this.granted && response.leads && this.isAlone && ruling in rejections) {
       // This node bootstrapped a cluster of its own by mistake, and has no other member that could vouch for it.
-      this.refuse(refusals[ruling as keyof typeof refusals](this.parts.replica.id, [id]));
+      this.reject(rejections[ruling as keyof typeof rejections](this.parts.replica.id, [id]));
       return;
     }
     const { capabilities } = this.parts;
-    const levelInUse = answer.capabilities?.levelInUse ?? 0;
+    const levelInUse = response.capabilities?.levelInUse ?? 0;
     if (ruling === 'unsure' && levelInUse > capabilities.stated.featureLevel) {
-      this.refuse(newerFormat(`the cluster of ${id} uses feature level ${levelInUse}`));
+      this.reject(newerFormat(`the cluster of ${id} uses feature level ${levelInUse}`));
       return;
     }
-    if (ruling === 'accepted') capabilities.learn(id, answer.capabilities);
+    if (ruling === 'accepted') capabilities.learn(id, response.capabilities);
     this.responses.set(id, ruling);
     for (const [other, relayed] of Object.entries(others)) this.responses.set(other, relayed);
     this.configurations.set(id, { ...configuration, term, incarnation });
-    if (!this.granted && this.hasForgotten(counted, term)) this.responses.set(id, 'outdated');
-    this.look();
+    if (!this.granted && this.hasLostEntries(counted, term)) this.responses.set(id, 'outdated');
+    this.evaluate();
   }
 
   /**
    * Whether a leader counted entries that this node lacks. What an older leader counted may have been replaced since.
    */
-  private hasForgotten(counted: number, inTerm: number): boolean {
+  private hasLostEntries(counted: number, inTerm: number): boolean {
     const { replica, syncWrites } = this.parts;
     const end = replica.log.promised ?? { index: replica.log.lastIndex };
     if (counted === 0 || !syncWrites || inTerm < replica.term) return false;
     return inTerm > replica.term || counted > end.index;
   }
 
-  private look(): void {
+  private evaluate(): void {
     const { replica, life, logger } = this.parts;
-    const refusal = this.refusal();
-    if (refusal !== null) {
-      this.refuse(refusal);
+    const rejection = this.rejection();
+    if (rejection !== null) {
+      this.reject(rejection);
       return;
     }
     if (this.accepted) return;
     if (!this.electorates.some((electorate) => this.isAcceptedBy(electorate))) return;
     const silent = replica.others().some((id) => !this.responses.has(id));
-    if (silent && this.rounds <= patience) return;
+    if (silent && this.rounds <= graceRounds) return;
     this.accepted = true;
     this.timer?.cancel();
     life.admitted(() => {
@@ -199,9 +199,9 @@ export class Admission {
     return configuration.voters.every((id) => id === self);
   }
 
-  private refuse(refusal: RaftError): void {
+  private reject(rejection: RaftError): void {
     this.stop();
-    this.parts.onRefused(refusal);
+    this.parts.onRejected(rejection);
   }
 
   /**
@@ -213,18 +213,22 @@ export class Admission {
     const { replica } = this.parts;
     const isOfThisCluster = (id: string, term: number): boolean =>
       this.responses.get(id) !== 'otherCluster' && (!replica.hasCluster || isSameEpoch(term, replica.term));
-    const told = [...this.configurations]
+    const reported = [...this.configurations]
       .filter(([id, { voters, term }]) => isOfThisCluster(id, term) && voters.some((voter) => voter !== replica.id))
       .map(([, electorate]) => electorate);
     const own = electorateOf(replica);
-    const committedIndex = Math.max(...[own, ...told].map((electorate) => electorate.committedIndex));
-    const ofThisNode = told.filter((electorate) => !this.isOfOtherData(electorate));
+    const committedIndex = Math.max(...[own, ...reported].map((electorate) => electorate.committedIndex));
+    const ofThisNode = reported.filter((electorate) => !this.isOfOtherIncarnation(electorate));
     return [own, ...ofThisNode].filter(({ index }) => index >= committedIndex);
   }
 
-  private isOfOtherData({ voters, oldVoters, incarnation }: Electorate & Pick<Answer, 'incarnation'>): boolean {
+  private isOfOtherIncarnation({
+    voters,
+    oldVoters,
+    incarnation,
+  }: Electorate & Pick<AdmissionResponse, 'incarnation'>): boolean {
     const { replica, life } = this.parts;
-    if (incarnation === '' || incarnation === speakerOf(replica.id, life.name).incarnation) return false;
+    if (incarnation === '' || incarnation === parseBootId(replica.id, life.name).incarnation) return false;
     return [...voters, ...(oldVoters ?? [])].includes(replica.id);
   }
 
@@ -239,9 +243,9 @@ export class Admission {
    * may itself be wrong: half of the others can block admission once the rest have had time to respond, and it takes a
    * majority to stop an admitted node.
    */
-  private refusal(): RaftError | null {
+  private rejection(): RaftError | null {
     const { id: self, configuration } = this.parts.replica;
-    const says = (id: string, ruling: AdmissionResponse): boolean => this.responses.get(id) === ruling;
+    const says = (id: string, ruling: AdmissionResult): boolean => this.responses.get(id) === ruling;
     const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
     for (const { voters } of this.granted ? [configuration] : this.configurations.values()) {
@@ -249,11 +253,11 @@ export class Admission {
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
       const others = isAlone ? [...this.responses.keys()] : voters.filter((id) => id !== self);
       const enough = this.granted ? majority(voters.length) : Math.max(1, others.length / 2);
-      const isEarly = this.rounds <= patience && !others.every((id) => this.responses.has(id));
+      const isEarly = this.rounds <= graceRounds && !others.every((id) => this.responses.has(id));
       if (!this.granted && (isEarly || others.some((id) => says(id, 'accepted')))) continue;
       for (const ruling of ['otherData', 'otherCluster'] as const) {
         const against = others.filter((id) => says(id, ruling));
-        if (against.length >= enough) return refusals[ruling](self, against);
+        if (against.length >= enough) return rejections[ruling](self, against);
       }
     }
     return null;
@@ -269,7 +273,7 @@ function outdated(id: string, witness: string): RaftError {
   );
 }
 
-const refusals = { otherData, otherCluster };
+const rejections = { otherData, otherCluster };
 
 function otherCluster(id: string, witnesses: readonly string[]): RaftError {
   const what = `the data of node '${id}' belong to another cluster, or date from before this one was recovered or restored`;

@@ -1,7 +1,7 @@
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
-import { type PeerIdentity, speakerOf } from '../../consensus/state/peer-identity.js';
+import { type PeerIdentity, parseBootId } from '../../consensus/state/peer-identity.js';
 import type { Configuration } from '../../contracts/configuration.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { Boot } from '../../disk/identity.js';
@@ -14,7 +14,7 @@ import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { KnownBoots } from './known-boots.js';
 
 /** A starting node's request to be admitted in this boot. */
-export interface Application {
+export interface AdmissionRequest {
   readonly id: string;
   readonly life: string;
   /** The requester's term; null if it has no log, and so belongs to no cluster yet. */
@@ -42,7 +42,7 @@ export interface Application {
  * - `forgotten`: the member lost its hard state and has a new incarnation; the leader readmits it as a learner.
  * - `unsure`: the responder cannot tell, because it is not admitted yet or has not caught up.
  */
-export type AdmissionResponse = 'accepted' | 'outdated' | 'otherData' | 'otherCluster' | 'forgotten' | 'unsure';
+export type AdmissionResult = 'accepted' | 'outdated' | 'otherData' | 'otherCluster' | 'forgotten' | 'unsure';
 
 /** The voters, as far as a node knows. */
 export interface Electorate extends Pick<Configuration, 'voters' | 'oldVoters'> {
@@ -56,11 +56,11 @@ export function electorateOf({ configuration, log, committedConfigurationIndex }
   return { voters, oldVoters, index: log.configurationIndex, committedIndex: committedConfigurationIndex };
 }
 
-export interface Answer {
+export interface AdmissionResponse {
   readonly life: string;
-  readonly ruling: AdmissionResponse;
+  readonly ruling: AdmissionResult;
   /** The responses of the peers that the request was relayed to. */
-  readonly others: Readonly<Record<string, AdmissionResponse>>;
+  readonly others: Readonly<Record<string, AdmissionResult>>;
   readonly configuration: Electorate;
   /** The requester's incarnation in this configuration; empty if it has none. */
   readonly incarnation: string;
@@ -74,11 +74,11 @@ export interface Answer {
 
 export interface AdmissionServerParts {
   readonly replica: Replica;
-  readonly registry: KnownBoots;
+  readonly knownBoots: KnownBoots;
   readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
   readonly logger: Logger;
-  onForgotten(id: string, incarnation: string): void;
+  onHardStateLost(id: string, incarnation: string): void;
   /** A node with another incarnation has started under the id of the member with this incarnation. */
   onMismatch(id: string, expected: string): void;
 }
@@ -86,25 +86,25 @@ export interface AdmissionServerParts {
 /** Responds to admission requests. */
 export class AdmissionServer {
   /** The responses to relayed requests, by boot id and boot epoch. */
-  private readonly relayed = new Map<string, Record<string, AdmissionResponse>>();
+  private readonly relayed = new Map<string, Record<string, AdmissionResult>>();
 
   private lastTooOld = '';
 
   constructor(private readonly parts: AdmissionServerParts) {
-    parts.peerRpc.on('admit', (_, application: Application) => this.rule(application));
+    parts.peerRpc.on('admit', (_, request: AdmissionRequest) => this.handle(request));
   }
 
-  private async rule(application: Application): Promise<Answer> {
-    const { id, life } = application;
+  private async handle(request: AdmissionRequest): Promise<AdmissionResponse> {
+    const { id, life } = request;
     const { term, leadership } = this.parts.replica;
     const leads = leadership !== null;
-    const applicant = speakerOf(id, life);
-    const counted = this.countedFor(applicant);
-    if (application.relay) this.relay(application);
-    const ruling = await this.rulingOn(applicant, application);
-    const others = this.relayed.get(stateOf(application)) ?? {};
+    const requester = parseBootId(id, life);
+    const counted = this.countedFor(requester);
+    if (request.relay) this.relay(request);
+    const ruling = await this.decide(requester, request);
+    const others = this.relayed.get(stateOf(request)) ?? {};
     const configuration = electorateOf(this.parts.replica);
-    const incarnation = this.parts.registry.dataOf(id);
+    const incarnation = this.parts.knownBoots.incarnationOf(id);
     return {
       life,
       ruling,
@@ -118,25 +118,25 @@ export class AdmissionServer {
     };
   }
 
-  private async rulingOn(applicant: PeerIdentity, application: Application): Promise<AdmissionResponse> {
-    const { formerly, boot, previous } = application;
-    const { registry, replica, capabilities } = this.parts;
+  private async decide(requester: PeerIdentity, request: AdmissionRequest): Promise<AdmissionResult> {
+    const { formerly, boot, previous } = request;
+    const { knownBoots, replica, capabilities } = this.parts;
     // A node without a cluster knows no members: two wiped nodes must not vouch for each other.
     if (precedesOwnData(replica) || replica.configuration.voters.length === 0) return 'unsure';
-    const objection = this.onCluster(application) ?? this.onData(applicant, application) ?? this.onOrigin(application);
+    const objection = this.onCluster(request) ?? this.onData(requester, request) ?? this.onOrigin(request);
     if (objection !== null) return objection;
-    if (registry.knowsLater(applicant, boot, previous)) return 'outdated';
-    if (!capabilities.suffices(application.capabilities)) return this.tooOld(applicant);
-    capabilities.learn(applicant.id, application.capabilities);
-    const expected = registry.dataOf(applicant.id);
+    if (knownBoots.knowsLater(requester, boot, previous)) return 'outdated';
+    if (!capabilities.suffices(request.capabilities)) return this.tooOld(requester);
+    capabilities.learn(requester.id, request.capabilities);
+    const expected = knownBoots.incarnationOf(requester.id);
     // The incarnation expected until now is retired, whether or not the requester knows of it.
-    const over = expected === '' || expected === applicant.incarnation ? formerly : [...formerly, expected];
-    await registry.accept(applicant, boot, over);
+    const over = expected === '' || expected === requester.incarnation ? formerly : [...formerly, expected];
+    await knownBoots.accept(requester, boot, over);
     return 'accepted';
   }
 
   /** The first release has no response for this case, so the requester waits and the reason is logged here. */
-  private tooOld({ id, life }: PeerIdentity): AdmissionResponse {
+  private tooOld({ id, life }: PeerIdentity): AdmissionResult {
     const { logger, capabilities } = this.parts;
     const fields = { peer: id, featureLevel: capabilities.stated.levelInUse };
     if (this.lastTooOld !== life) logger.error(fields, 'a node does not support the feature level in use: upgrade it');
@@ -145,16 +145,19 @@ export class AdmissionServer {
   }
 
   /** Checks the cluster epoch: the requester may predate a recovery, or follow one that this node does not know of. */
-  private onCluster({ term }: Application): AdmissionResponse | null {
+  private onCluster({ term }: AdmissionRequest): AdmissionResult | null {
     const { replica } = this.parts;
     if (term === null || !replica.hasCluster || isSameEpoch(term, replica.term)) return null;
     return term < replica.term ? 'otherCluster' : 'unsure';
   }
 
   /** Checks the incarnation against the configuration. */
-  private onData({ id, incarnation }: PeerIdentity, { formerly, memberSince }: Application): AdmissionResponse | null {
-    const { registry, replica, onForgotten } = this.parts;
-    const expected = registry.dataOf(id);
+  private onData(
+    { id, incarnation }: PeerIdentity,
+    { formerly, memberSince }: AdmissionRequest,
+  ): AdmissionResult | null {
+    const { knownBoots, replica, onHardStateLost } = this.parts;
+    const expected = knownBoots.incarnationOf(id);
     if (expected === '' || expected === incarnation) return null;
     // A node that lost part of its log lost the later configurations too.
     if (!replica.admitted || !replica.log.isWhole) return 'unsure';
@@ -166,12 +169,12 @@ export class AdmissionServer {
       this.parts.onMismatch(id, expected);
       return 'otherData';
     }
-    if (replica.leadership !== null) onForgotten(id, incarnation);
+    if (replica.leadership !== null) onHardStateLost(id, incarnation);
     return 'forgotten';
   }
 
   /** Checks the cluster UUID, which distinguishes clusters with the same id. Only members are rejected for it. */
-  private onOrigin({ id, origin }: Application): AdmissionResponse | null {
+  private onOrigin({ id, origin }: AdmissionRequest): AdmissionResult | null {
     const { replica } = this.parts;
     const ours = originOf(replica);
     if (origin === '' || ours === '' || origin === ours) return null;
@@ -181,12 +184,12 @@ export class AdmissionServer {
   private countedFor({ id, incarnation, life }: PeerIdentity): number {
     const progress = this.parts.replica.leadership?.progress.get(id);
     if (progress === undefined || progress.life === life) return 0;
-    return speakerOf(id, progress.life).incarnation === incarnation ? progress.match : 0;
+    return parseBootId(id, progress.life).incarnation === incarnation ? progress.match : 0;
   }
 
-  private relay(application: Application): void {
-    const { id } = application;
-    const state = stateOf(application);
+  private relay(request: AdmissionRequest): void {
+    const { id } = request;
+    const state = stateOf(request);
     const { replica, peerRpc } = this.parts;
     let responses = this.relayed.get(state);
     if (responses === undefined) {
@@ -199,7 +202,7 @@ export class AdmissionServer {
     // Includes peers that already accepted: they may have learned of a change since.
     for (const peer of replica.others()) {
       if (peer === id) continue;
-      peerRpc.ask(peer, 'admit', { ...application, relay: false }, ({ ruling }: Answer) => {
+      peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
         heard[peer] = ruling;
       });
     }
@@ -207,7 +210,7 @@ export class AdmissionServer {
 }
 
 /** A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older. */
-function stateOf({ life, boot }: Application): string {
+function stateOf({ life, boot }: AdmissionRequest): string {
   return `${life} ${boot}`;
 }
 

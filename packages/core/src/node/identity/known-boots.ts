@@ -1,11 +1,11 @@
 import type { Replica } from '../../consensus/replica.js';
-import { type PeerIdentity, peerIdentityOf, speakerOf } from '../../consensus/state/peer-identity.js';
+import { type PeerIdentity, parseBootId, peerIdentityOf } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { BatchOp, KeyValue, Storage } from '../../contracts/storage.js';
 import type { Sender } from '../../contracts/transport.js';
 import type { Boot } from '../../disk/identity.js';
 import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';
-import { decodeRecord, isDamage, setRecord } from '../../disk/record.js';
+import { decodeRecord, isCorruption, setRecord } from '../../disk/record.js';
 import { memberOf } from '../../log/configuration.js';
 
 /** The stored record of a peer: its last admitted boot, and the highest boot epoch that it has reported. */
@@ -24,7 +24,7 @@ interface Known {
 }
 
 /** How many non-members are remembered, latest first. Initial members and joining nodes start as non-members. */
-const maxStrangers = 100;
+const maxNonMembers = 100;
 
 export interface KnownBootsParts {
   readonly storage: Storage;
@@ -46,7 +46,7 @@ export class KnownBoots {
   async load(): Promise<void> {
     for (const { key, value } of await this.records()) {
       const known = decodeRecord<PeerRecord>(value);
-      if (known !== null) this.remember(speakerOf(peerId(key), known.life), known, Promise.resolve());
+      if (known !== null) this.remember(parseBootId(peerId(key), known.life), known, Promise.resolve());
     }
   }
 
@@ -55,7 +55,7 @@ export class KnownBoots {
     try {
       return await this.parts.storage.getRange(peersStart, peersEnd);
     } catch (error) {
-      if (isDamage(error)) return [];
+      if (isCorruption(error)) return [];
       throw error;
     }
   }
@@ -66,12 +66,12 @@ export class KnownBoots {
   }
 
   /** Identifies a sender; null if its message is from an earlier boot. */
-  hear(sender: Sender): PeerIdentity | null {
+  identify(sender: Sender): PeerIdentity | null {
     const known = this.known.get(sender.id);
     if (known?.peerIdentity.life === sender.incarnation) return known.peerIdentity;
     const peerIdentity = peerIdentityOf(sender);
     // Consensus rejects and reports the incarnation mismatch.
-    const expected = this.dataOf(peerIdentity.id);
+    const expected = this.incarnationOf(peerIdentity.id);
     if (expected !== '' && expected !== peerIdentity.incarnation) return peerIdentity;
     // A configuration from before the readmission still lists the retired incarnation.
     if (known?.formerly.includes(peerIdentity.incarnation)) return null;
@@ -82,7 +82,7 @@ export class KnownBoots {
   }
 
   /** The member's incarnation in the configuration; empty if there is none. */
-  dataOf(id: string): string {
+  incarnationOf(id: string): string {
     return memberOf(this.parts.replica.configuration, id)?.incarnation ?? '';
   }
 
@@ -116,14 +116,14 @@ export class KnownBoots {
   /** The non-members to evict for a new one. The table is bounded because a peer can use any number of ids. */
   private expendable(newcomer: string): string[] {
     const { configuration } = this.parts.replica;
-    if (this.known.has(newcomer) || this.known.size < maxStrangers) return [];
-    const strangers = [...this.known.keys()].filter((id) => memberOf(configuration, id) === undefined);
-    return strangers.slice(0, Math.max(0, strangers.length + 1 - maxStrangers));
+    if (this.known.has(newcomer) || this.known.size < maxNonMembers) return [];
+    const nonMembers = [...this.known.keys()].filter((id) => memberOf(configuration, id) === undefined);
+    return nonMembers.slice(0, Math.max(0, nonMembers.length + 1 - maxNonMembers));
   }
 
   private write(id: string, record: PeerRecord, forgotten: readonly string[]): Promise<void> {
-    for (const stranger of forgotten) this.known.delete(stranger);
-    const ops: BatchOp[] = forgotten.map((stranger) => ({ type: 'delete', key: peerKey(stranger) }));
+    for (const nonMember of forgotten) this.known.delete(nonMember);
+    const ops: BatchOp[] = forgotten.map((nonMember) => ({ type: 'delete', key: peerKey(nonMember) }));
     const written = this.parts.storage.batch([...ops, setRecord(peerKey(id), record)], { sync: true });
     written.catch((error: unknown) => {
       if (!this.stopped) this.parts.onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED'));

@@ -3,7 +3,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
 import { type Boot, type Identity, writeIdentity } from '../../disk/identity.js';
 
-export interface PresentLifeParts {
+export interface OwnBootParts {
   readonly storage: Storage;
   readonly clock: Clock;
   readonly renewalMs: number;
@@ -13,12 +13,12 @@ export interface PresentLifeParts {
 }
 
 /** This node's current boot, as stored. Its boot epoch is raised periodically. */
-export class PresentLife {
+export class OwnBoot {
   private writing: Promise<void> = Promise.resolve();
 
   constructor(
     private identity: Identity & { readonly life: Boot },
-    private readonly parts: PresentLifeParts,
+    private readonly parts: OwnBootParts,
   ) {}
 
   get name(): string {

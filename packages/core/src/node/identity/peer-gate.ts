@@ -15,7 +15,7 @@ import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Admission } from './admission-client.js';
 import { AdmissionServer } from './admission-server.js';
 import { KnownBoots } from './known-boots.js';
-import { PresentLife } from './own-boot.js';
+import { OwnBoot } from './own-boot.js';
 
 export interface PeerGateParts {
   readonly options: RaftTuning & { readonly storage: Storage; readonly logger: Logger };
@@ -25,19 +25,19 @@ export interface PeerGateParts {
   readonly clock: Clock;
   readonly capabilities: Capabilities;
   /** On the leader: a member has lost its hard state, and continues as `incarnation`. */
-  onForgotten(id: string, incarnation: string): void;
+  onHardStateLost(id: string, incarnation: string): void;
   onMismatch(id: string, expected: string): void;
   onFailure(error: RaftError): void;
 }
 
-const leadersWords: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartbeatRequest', 'snapshotRequest']);
+const leaderMessages: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartbeatRequest', 'snapshotRequest']);
 
 /**
  * Whether a message has irreversible effects if it comes from another cluster: a leader's entries, or a term of another
  * cluster epoch.
  */
 function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
-  return leadersWords.has(type) || !isSameEpoch(term, replica.term);
+  return leaderMessages.has(type) || !isSameEpoch(term, replica.term);
 }
 
 /**
@@ -45,26 +45,26 @@ function mayBind(replica: Replica, { type, term }: ConsensusMessage): boolean {
  * docs/internals/identity.md.
  */
 export class PeerGate {
-  readonly registry: KnownBoots;
+  readonly knownBoots: KnownBoots;
   readonly admission: Admission;
-  private readonly life: PresentLife;
+  private readonly life: OwnBoot;
 
   constructor(private readonly parts: PeerGateParts) {
-    const { options, identity, replica, peerRpc, clock, capabilities, onForgotten, onFailure } = parts;
+    const { options, identity, replica, peerRpc, clock, capabilities, onHardStateLost, onFailure } = parts;
     const { storage, logger, heartbeatIntervalMs, identityRenewalMs, syncWrites } = options;
     replica.admitted = false;
-    this.registry = new KnownBoots({ storage, replica, onFailure });
+    this.knownBoots = new KnownBoots({ storage, replica, onFailure });
     new AdmissionServer({
       replica,
-      registry: this.registry,
+      knownBoots: this.knownBoots,
       peerRpc,
       capabilities,
       logger,
-      onForgotten,
+      onHardStateLost,
       onMismatch: parts.onMismatch,
     });
     const onRaised = (): void => this.admission.askAgain();
-    this.life = new PresentLife(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
+    this.life = new OwnBoot(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
     this.admission = new Admission({
       replica,
       peerRpc,
@@ -75,7 +75,7 @@ export class PeerGate {
       formerly: identity.formerly,
       retryAfterMs: heartbeatIntervalMs,
       syncWrites,
-      onRefused: onFailure,
+      onRejected: onFailure,
     });
   }
 
@@ -91,20 +91,20 @@ export class PeerGate {
 
   async stop(): Promise<void> {
     this.admission.stop();
-    await Promise.all([this.life.stop(), this.registry.stop()]);
+    await Promise.all([this.life.stop(), this.knownBoots.stop()]);
   }
 
   /** The sender's identity if the message may go to consensus; null if it must be dropped. */
-  hear(from: Sender, message: ConsensusMessage): PeerIdentity | null {
+  identify(from: Sender, message: ConsensusMessage): PeerIdentity | null {
     const { replica } = this.parts;
-    const peerIdentity = this.registry.hear(from);
-    const isStranger = memberOf(replica.configuration, from.id) === undefined;
-    if (!this.admission.granted || isStranger) this.admission.spokenTo(from.id);
-    if (isStranger && this.admission.isForeign(from.id)) return null;
+    const peerIdentity = this.knownBoots.identify(from);
+    const isNonMember = memberOf(replica.configuration, from.id) === undefined;
+    if (!this.admission.granted || isNonMember) this.admission.onMessageFrom(from.id);
+    if (isNonMember && this.admission.isForeign(from.id)) return null;
     // A leader that removes itself stays leader outside the configuration until it has transferred leadership (thesis
     // 4.2.2).
     const isFollowed = from.id === replica.leader && message.term === replica.term;
-    if (isStranger && !isFollowed && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
+    if (isNonMember && !isFollowed && mayBind(replica, message) && !this.admission.knows(from.id)) return null;
     return this.admission.granted && !replica.repairing ? peerIdentity : null;
   }
 }

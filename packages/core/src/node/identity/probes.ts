@@ -21,7 +21,7 @@ export interface Probe {
   /** The latest response; null before the first, after messages were lost, and from the first release, which gives none. */
   readonly report: PeerReport | null;
   /** It has responded, and no message to it was lost since. */
-  readonly isAnswered: boolean;
+  readonly hasResponded: boolean;
   /** Why messages to it are lost; null while they arrive, as far as it is known. */
   readonly loss: string | null;
 }
@@ -38,10 +38,10 @@ export interface ProbesParts {
   held(): PeerReport['held'];
   /** A peer is up, and reports its address. */
   onAsked(from: PeerIdentity, address: Place): void;
-  onAnswered(id: string, report: PeerReport | null): void;
+  onResponse(id: string, report: PeerReport | null): void;
 }
 
-const unknown: Probe = Object.freeze({ report: null, isAnswered: false, loss: null });
+const unknown: Probe = Object.freeze({ report: null, hasResponded: false, loss: null });
 /** In minimum election timeouts. */
 const refreshEvery = 10;
 
@@ -82,8 +82,8 @@ export class Probes {
     for (const id of this.askedAt.keys()) if (!ids.includes(id)) this.forget(id);
     const isStarting = !replica.hasCluster || held() !== null;
     for (const id of ids) {
-      const { isAnswered, report } = this.of(id);
-      const isSettled = isAnswered && (report === null || report.origin === originOf(replica));
+      const { hasResponded, report } = this.of(id);
+      const isSettled = hasResponded && (report === null || report.origin === originOf(replica));
       const everyMs = isStarting ? 0 : (isSettled ? refreshEvery : 1) * options.electionTimeoutMinMs;
       if (now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) >= everyMs) this.ask(id);
     }
@@ -91,10 +91,10 @@ export class Probes {
 
   /** Asks now. `then` runs when the response has arrived. */
   ask(id: string, then?: () => void): void {
-    const { peerRpc, clock, address, onAnswered } = this.parts;
+    const { peerRpc, clock, address, onResponse } = this.parts;
     const answered = (report: PeerReport | null): void => {
-      this.probes.set(id, { report, isAnswered: true, loss: null });
-      onAnswered(id, report);
+      this.probes.set(id, { report, hasResponded: true, loss: null });
+      onResponse(id, report);
       then?.();
     };
     this.askedAt.set(id, clock.now());

@@ -58,7 +58,12 @@ export class LeaderService {
     this.autopilot = new Autopilot(parts);
     this.transfers = new Transfers(parts);
     this.membership = new Membership({ ...parts, autopilot: this.autopilot, newMembers: new NewMembers(parts) });
-    this.tasks = new LeadershipTasks({ replica, clock, logger: options.logger, onThrow: () => this.handOver() });
+    this.tasks = new LeadershipTasks({
+      replica,
+      clock,
+      logger: options.logger,
+      onThrow: () => this.transferLeadership(),
+    });
     const methods = leaderMethods(this.membership, this.transfers, (_, timeoutMs) => this.barrier(timeoutMs));
     const spans = new Spans(options.observers, emitter);
     this.calls = new LeaderRpc({ ...parts, transport: options.transport, methods: spans.around(methods) });
@@ -91,12 +96,12 @@ export class LeaderService {
   }
 
   /** A member has lost its hard state, and continues as `incarnation`. */
-  replaceData(id: string, incarnation: string): void {
-    this.membership.replaceData(id, incarnation, this.parts.options.electionTimeoutMaxMs);
+  readmit(id: string, incarnation: string): void {
+    this.membership.readmit(id, incarnation, this.parts.options.electionTimeoutMaxMs);
   }
 
   /** A task of `onLeadership` has failed here. */
-  private handOver(): void {
+  private transferLeadership(): void {
     const { driver, replica, options } = this.parts;
     this.transfers
       .transfer(null, options.electionTimeoutMaxMs)

@@ -2,7 +2,7 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Storage } from '../../contracts/storage.js';
 import { stickinessKey } from '../../disk/keys.js';
-import { encodeRecord, readWhole } from '../../disk/record.js';
+import { encodeRecord, readRecord } from '../../disk/record.js';
 
 export interface PromisedStickinessParts {
   readonly replica: Replica;
@@ -13,7 +13,7 @@ export interface PromisedStickinessParts {
 
 /** The stickiness that an earlier boot may have promised; 0 if there is none or it is unreadable. */
 export async function loadPromisedStickiness(storage: Storage): Promise<number> {
-  return (await readWhole<number>(storage, stickinessKey)) ?? 0;
+  return (await readRecord<number>(storage, stickinessKey)) ?? 0;
 }
 
 /**

@@ -57,7 +57,7 @@ export class LeadershipTasks {
   add(task: LeadershipTask): () => void {
     this.tasks.add(task);
     if (this.running !== null) this.run(task, this.running);
-    else this.look();
+    else this.poll();
     return () => this.remove(task);
   }
 
@@ -67,7 +67,7 @@ export class LeadershipTasks {
   }
 
   /** Called after every flush: starts the tasks when the lease begins, and aborts them when it ends. */
-  look(): void {
+  poll(): void {
     if (this.tasks.size === 0 && this.running === null) return;
     const { replica, clock } = this.parts;
     const now = clock.now();
@@ -96,7 +96,7 @@ export class LeadershipTasks {
 
   private begin(since: number): void {
     this.running = { term: this.parts.replica.term, since, controller: new AbortController() };
-    this.watchLease();
+    this.armLeaseTimer();
     for (const task of this.tasks) this.run(task, this.running);
   }
 
@@ -107,14 +107,14 @@ export class LeadershipTasks {
     this.running = null;
   }
 
-  private watchLease(): void {
+  private armLeaseTimer(): void {
     const { replica, clock } = this.parts;
     const remaining = Math.max(0, replica.tasksUntil(clock.now()) - clock.now());
     // The lease of a single-node cluster never ends, so cap the delay and check again.
     this.timer = clock.setTimer(
       () => {
         if (clock.now() >= replica.tasksUntil(clock.now())) this.end();
-        else this.watchLease();
+        else this.armLeaseTimer();
       },
       Math.min(remaining, replica.options.electionTimeoutMinMs),
     );

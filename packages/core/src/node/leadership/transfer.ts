@@ -1,6 +1,6 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import type { TransferOutcome, TransferRefusal } from '../../consensus/rules/transfer.js';
+import type { TransferOutcome, TransferRejection } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
@@ -39,7 +39,7 @@ export class Transfers {
       outcome = replica.transferLeadership(target, driver.time());
     });
     if (outcome === undefined) throw this.parts.notLeader();
-    if (!outcome.accepted) throw this.refusal(outcome.reason, target);
+    if (!outcome.accepted) throw this.rejection(outcome.reason, target);
     const wanted = outcome.target;
     if (wanted === replica.id) return { leader: wanted, term: replica.term };
     const { leadership } = replica;
@@ -64,7 +64,7 @@ export class Transfers {
     return { leader: wanted, term: replica.term };
   }
 
-  private refusal(reason: TransferRefusal, target: string | null): RaftError {
+  private rejection(reason: TransferRejection, target: string | null): RaftError {
     switch (reason) {
       case 'notLeader':
         return this.parts.notLeader();

@@ -3,7 +3,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
 import type { Transport } from '../../contracts/transport.js';
 import { capabilitiesKey } from '../../disk/keys.js';
-import { encodeRecord, readWhole } from '../../disk/record.js';
+import { encodeRecord, readRecord } from '../../disk/record.js';
 import type { MemberCapabilities, StatedCapabilities, StoredCapabilities } from '../../log/feature-level.js';
 import { FeatureLevel, supportedLevel } from '../../log/feature-level.js';
 import type { MessageLimit } from '../../log/message-limit.js';
@@ -40,7 +40,7 @@ export class Capabilities {
 
   /** A corrupt record counts as none: the members state all of it again. */
   async load(): Promise<void> {
-    const stored = await readWhole<StoredCapabilities>(this.parts.options.storage, capabilitiesKey);
+    const stored = await readRecord<StoredCapabilities>(this.parts.options.storage, capabilitiesKey);
     this.levelInUse = stored?.levelInUse ?? FeatureLevel.initial;
     this.members = new Map(stored?.members);
     this.refresh();

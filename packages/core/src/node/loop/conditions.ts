@@ -2,7 +2,7 @@ import type { CallOptions } from '../../api/types.js';
 import { RaftError } from '../../contracts/errors.js';
 import { Call, type Calls } from './pending-calls.js';
 
-class Watch extends Call<void> {
+class Condition extends Call<void> {
   constructor(
     /** True when the condition holds; throws if it never can. */
     readonly check: () => boolean,
@@ -24,28 +24,29 @@ class Watch extends Call<void> {
 
 /** Callers that wait for a condition on the consensus state. The conditions are checked after every flush. */
 export class Conditions {
-  private waiting: Watch[] = [];
+  private waiting: Condition[] = [];
 
   constructor(private readonly calls: Calls) {}
 
   until(check: () => boolean, late: () => RaftError, timeoutMs: number, options?: CallOptions): Promise<void> {
     return new Promise((resolve, reject) => {
-      const watch = new Watch(check, late, resolve, reject);
-      if (this.calls.open(watch, timeoutMs, options?.signal) && !this.settle(watch)) this.waiting.push(watch);
+      const condition = new Condition(check, late, resolve, reject);
+      if (this.calls.open(condition, timeoutMs, options?.signal) && !this.settle(condition))
+        this.waiting.push(condition);
     });
   }
 
-  look(): void {
+  poll(): void {
     if (this.waiting.length === 0) return;
-    this.waiting = this.waiting.filter((watch) => !(watch.settled || this.settle(watch)));
+    this.waiting = this.waiting.filter((condition) => !(condition.settled || this.settle(condition)));
   }
 
-  private settle(watch: Watch): boolean {
+  private settle(condition: Condition): boolean {
     try {
-      if (!watch.check()) return false;
-      this.calls.resolve(watch, undefined);
+      if (!condition.check()) return false;
+      this.calls.resolve(condition, undefined);
     } catch (error) {
-      this.calls.reject(watch, RaftError.from(error));
+      this.calls.reject(condition, RaftError.from(error));
     }
     return true;
   }

@@ -29,7 +29,7 @@ interface RequestBody {
 }
 
 /** Messages to the leader were lost, possibly including the request or its response. */
-class Unanswered extends Error {}
+class NoResponse extends Error {}
 
 class LeaderCall extends Call<unknown> {
   isAsked = false;
@@ -114,9 +114,9 @@ export class LeaderRpc {
       const leader = await this.leader(remaining, options).catch((error: unknown) => giveUp(attempts, error));
       const { term } = replica;
       try {
-        return await this.ask(leader, method, args, remaining, repeatable, options);
+        return await this.ask(attempts, leader, args, remaining);
       } catch (error) {
-        if (error instanceof Unanswered) attempts.mayBeDone = true;
+        if (error instanceof NoResponse) attempts.mayBeDone = true;
         else await this.untilNext(attempts, leader, term, error);
       }
     }
@@ -130,7 +130,7 @@ export class LeaderRpc {
     const again =
       left <= 0
         ? Promise.reject(error)
-        : mayBeDone && isChangeUnderWay(error)
+        : mayBeDone && isChangeInProgress(error)
           ? this.pause(left, options, error)
           : this.mayRepeat(error, repeatable)
             ? this.laterLeader(leader, term, left, options, error)
@@ -196,18 +196,16 @@ export class LeaderRpc {
     if (doubtful.length === 0) return;
     for (const call of doubtful) call.isDoubtful = true;
     this.parts.clock.setTimer(() => {
-      for (const call of doubtful) this.parts.calls.reject(call, new Unanswered());
+      for (const call of doubtful) this.parts.calls.reject(call, new NoResponse());
     }, this.parts.options.electionTimeoutMinMs);
   }
 
   /** One attempt, on this node or on a remote leader. */
   private ask(
+    { method, repeatable, options }: Attempts,
     leader: string,
-    method: string,
     args: unknown,
     timeoutMs: number,
-    repeatable: boolean,
-    options?: CallOptions,
   ): Promise<unknown> {
     const { replica, calls, methods, transport, ids } = this.parts;
     const { term } = replica;
@@ -278,7 +276,7 @@ export class LeaderRpc {
 }
 
 /** Another configuration change is in progress. After an earlier attempt, it may be this very change. */
-function isChangeUnderWay(error: unknown): boolean {
+function isChangeInProgress(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'RAFT_CONFIG_CHANGE_IN_PROGRESS';
 }
 

@@ -29,7 +29,7 @@ export class Memory {
   }
 
   /** Samples the size of the transport's queues. Called periodically. */
-  look(): void {
+  poll(): void {
     this.toSend = 0;
     for (const { queuedBytes } of this.parts.transport.stats?.().peers ?? []) this.toSend += queuedBytes;
   }

@@ -2,9 +2,9 @@ import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
 import type { Logger } from '../../contracts/logger.js';
 
 /** The observer methods that return nothing: all except `spanBegan`. */
-type Told = Exclude<keyof Observer, 'spanBegan'>;
+type Notification = Exclude<keyof Observer, 'spanBegan'>;
 
-const told: readonly Told[] = [
+const notifications: readonly Notification[] = [
   'happened',
   'written',
   'appendSent',
@@ -44,13 +44,13 @@ export class Observers {
       return;
     }
     const combined: Observer = {};
-    for (const name of told) {
+    for (const name of notifications) {
       const wanting = all.filter((observer) => observer[name] !== undefined);
       // The casts are safe: the method name determines the argument's type.
-      const tell = (what: never): void => {
+      const notify = (what: never): void => {
         for (const observer of wanting) this.guard(name, () => (observer[name] as (what: never) => void)(what));
       };
-      if (wanting.length > 0) Object.assign(combined, { [name]: tell });
+      if (wanting.length > 0) Object.assign(combined, { [name]: notify });
     }
     if (all.some(({ spanBegan }) => spanBegan !== undefined)) combined.spanBegan = (span) => this.begin(span);
     this.current = combined;

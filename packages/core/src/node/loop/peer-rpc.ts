@@ -7,9 +7,9 @@ import type { RequestIds } from './request-ids.js';
 /** Handles a peer's request. Arguments and responses are plain data. */
 type Method = (from: PeerIdentity, args: never) => unknown;
 
-interface Question {
+interface PendingRequest {
   readonly peer: string;
-  readonly answered: (answer: never) => void;
+  readonly answered: (handler: never) => void;
   readonly failed: (() => void) | undefined;
 }
 
@@ -22,7 +22,7 @@ const remembered = 1_000;
  */
 export class PeerRpc {
   private readonly methods = new Map<string, Method>();
-  private readonly questions = new Map<number, Question>();
+  private readonly requests = new Map<number, PendingRequest>();
 
   constructor(
     private readonly transport: Pick<Transport, 'send'>,
@@ -30,32 +30,32 @@ export class PeerRpc {
   ) {}
 
   /** Registers the handler for `method`. */
-  on<Args>(method: string, answer: (from: PeerIdentity, args: Args) => unknown): void {
-    this.methods.set(method, answer);
+  on<Args>(method: string, handler: (from: PeerIdentity, args: Args) => unknown): void {
+    this.methods.set(method, handler);
   }
 
   /** `failed` is called if the peer responds with an error, as a release does that lacks the method. */
-  ask<Answer>(
+  ask<Result>(
     peer: string,
     method: string,
     args: unknown,
-    answered: (answer: Answer) => void,
+    answered: (handler: Result) => void,
     failed?: () => void,
   ): void {
     const id = this.ids.next();
-    this.questions.set(id, { peer, answered, failed });
-    if (this.questions.size > remembered) this.questions.delete(this.questions.keys().next().value!);
+    this.requests.set(id, { peer, answered, failed });
+    if (this.requests.size > remembered) this.requests.delete(this.requests.keys().next().value!);
     this.transport.send(peer, { type: 'callRequest', id, method, body: JSON.stringify(args) });
   }
 
   /** Returns false if the method has no handler here. */
   serve(from: PeerIdentity, { id, method, body }: CallRequest): boolean {
-    const answer = this.methods.get(method);
-    if (answer === undefined) return false;
+    const handler = this.methods.get(method);
+    if (handler === undefined) return false;
     const send = (result: string, error: string): void =>
       this.transport.send(from.id, { type: 'callResponse', id, body: result, error });
     Promise.resolve()
-      .then(() => answer(from, JSON.parse(body) as never))
+      .then(() => handler(from, JSON.parse(body) as never))
       .then(
         (value) => send(JSON.stringify(value ?? null), ''),
         (error: unknown) => send('', JSON.stringify(RaftError.from(error))),
@@ -65,12 +65,12 @@ export class PeerRpc {
 
   /** Returns false if the response matches no pending request. A malformed response is ignored. */
   answered(from: string, { id, body, error }: CallResponse): boolean {
-    const question = this.questions.get(id);
-    if (question === undefined || question.peer !== from) return false;
-    this.questions.delete(id);
+    const request = this.requests.get(id);
+    if (request === undefined || request.peer !== from) return false;
+    this.requests.delete(id);
     try {
-      if (error !== '') question.failed?.();
-      else question.answered(JSON.parse(body) as never);
+      if (error !== '') request.failed?.();
+      else request.answered(JSON.parse(body) as never);
     } catch {
       // The caller treats it as a lost response.
     }

@@ -36,13 +36,13 @@ export class Autopilot {
   constructor(private readonly parts: AutopilotParts) {}
 
   /** Called periodically. */
-  look(now: number): void {
+  poll(now: number): void {
     const { replica, options } = this.parts;
     if (replica.leadership === null) {
       this.healthySince.clear();
       return;
     }
-    this.watchLearners(replica.configuration, now);
+    this.trackLearners(replica.configuration, now);
     const { members, learners } = replica.configuration;
     const ready = members.find(
       ({ id, promote }) => promote === true && learners.includes(id) && this.isStable(id, now),
@@ -62,7 +62,7 @@ export class Autopilot {
     this.expedited.add(id);
   }
 
-  private watchLearners({ learners }: Configuration, now: number): void {
+  private trackLearners({ learners }: Configuration, now: number): void {
     for (const id of this.expedited) if (this.parts.replica.isVoter(id)) this.expedited.delete(id);
     const healthy = learners.filter((id) => this.hasCaughtUp(id, now));
     this.healthySince = new Map(healthy.map((id) => [id, this.healthySince.get(id) ?? now]));

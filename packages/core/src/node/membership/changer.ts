@@ -1,6 +1,6 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import { type MembershipRefusal, refusalOf } from '../../consensus/rules/membership.js';
+import { type MembershipRejection, rejectionOf } from '../../consensus/rules/membership.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
@@ -14,8 +14,8 @@ import {
   planAdd,
   planDemote,
   planPromote,
+  planReadmit,
   planRemove,
-  planReplaceData,
   planReset,
   planUpdate,
 } from './changes.js';
@@ -212,9 +212,9 @@ export class Membership {
   /**
    * Readmits a member that has lost its hard state. It repeats its admission request, so a failed change is retried.
    */
-  replaceData(id: string, incarnation: string, timeoutMs: number): void {
+  readmit(id: string, incarnation: string, timeoutMs: number): void {
     if (!this.isSettled()) return;
-    this.change(planReplaceData(id, incarnation), timeoutMs).catch(() => {});
+    this.change(planReadmit(id, incarnation), timeoutMs).catch(() => {});
   }
 
   /** No change is in progress. */
@@ -232,24 +232,24 @@ export class Membership {
       const message = `the configuration has index ${actual}, not ${expected}: read it again and retry the change`;
       throw new RaftError('RAFT_CONFIG_MISMATCH', message, { details: { expected, actual } });
     }
-    if (!this.isSettled()) throw refusal('inProgress');
+    if (!this.isSettled()) throw rejection('inProgress');
     const target = plan(replica.configuration);
     if (target === null) {
-      await this.stillLeads(timeoutMs, options);
+      await this.confirmLeadership(timeoutMs, options);
       return { index: actual };
     }
     checkConfigurationSize(replica.configuration, target, this.parts.capabilities.limit);
     const isDry = options?.dryRun === true;
-    let refused: MembershipRefusal | null = isDry ? refusalOf(replica, replica.leadership!, target) : null;
-    if (isDry && refused === null) return { index: actual };
+    let rejected: MembershipRejection | null = isDry ? rejectionOf(replica, replica.leadership!, target) : null;
+    if (isDry && rejected === null) return { index: actual };
     let index = 0;
     if (!isDry)
       driver.input(() => {
         const outcome = replica.changeMembership(target, driver.time());
         if (outcome.accepted) index = outcome.index;
-        else refused = outcome.reason;
+        else rejected = outcome.reason;
       });
-    if (refused !== null) throw refused === 'notLeader' ? this.parts.notLeader() : refusal(refused);
+    if (rejected !== null) throw rejected === 'notLeader' ? this.parts.notLeader() : rejection(rejected);
     // The caller may shut a removed node down at once, so a removed leader must have stepped down by then.
     const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);
     await this.until(
@@ -265,7 +265,7 @@ export class Membership {
   }
 
   /** "Nothing to change" holds only if no newer leader exists. */
-  private async stillLeads(timeoutMs: number, options?: CallOptions): Promise<void> {
+  private async confirmLeadership(timeoutMs: number, options?: CallOptions): Promise<void> {
     const { replica, confirmLeader } = this.parts;
     const { leadership } = replica;
     await confirmLeader(timeoutMs, options);
@@ -293,13 +293,13 @@ export class Membership {
     const { replica, conditions } = this.parts;
     if (replica.leadership === null) return Promise.reject(this.parts.notLeader());
     const { leadership } = replica;
-    const look = (): boolean => {
+    const poll = (): boolean => {
       if (replica.leadership === leadership) return check();
       // A leader that removes itself steps down when the change commits, which is a success.
       if (replica.wasRemoved(replica.id) && check()) return true;
       throw leadershipLost();
     };
-    return conditions.until(look, late, timeoutMs, options);
+    return conditions.until(poll, late, timeoutMs, options);
   }
 }
 
@@ -309,7 +309,7 @@ function leadershipLost(): RaftError {
   );
 }
 
-function refusal(reason: Exclude<MembershipRefusal, 'notLeader'>): RaftError {
+function rejection(reason: Exclude<MembershipRejection, 'notLeader'>): RaftError {
   switch (reason) {
     case 'notReady':
     case 'inProgress':

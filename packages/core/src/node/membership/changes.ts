@@ -49,7 +49,7 @@ export function planRemove(ids: readonly string[]): Plan {
 }
 
 /** Promotion pins the incarnation that has caught up: no other storage under this id counts as the member. */
-export function planPromote(ids: readonly string[], leadership: Pick<Leadership, 'dataOf'> | null): Plan {
+export function planPromote(ids: readonly string[], leadership: Pick<Leadership, 'incarnationOf'> | null): Plan {
   return (configuration) => {
     for (const id of ids) requireMember(configuration, id);
     const { members, voters, learners } = configuration;
@@ -64,7 +64,7 @@ export function planPromote(ids: readonly string[], leadership: Pick<Leadership,
 }
 
 /** The member continues with a new incarnation, as a learner. A former voter is promoted once it has caught up. */
-export function planReplaceData(id: string, incarnation: string): Plan {
+export function planReadmit(id: string, incarnation: string): Plan {
   return (configuration) => {
     const { incarnation: former } = requireMember(configuration, id);
     if (former === incarnation) return null;
@@ -85,7 +85,7 @@ export function planReset(id: string, place: Partial<Pick<NewMember, 'address' |
     const { address = before.address, port = before.port } = place;
     checkMember({ id, address, port });
     if (address !== before.address) checkDialable(id, address);
-    const target = planReplaceData(id, '')(configuration) ?? configuration;
+    const target = planReadmit(id, '')(configuration) ?? configuration;
     const isSame = target === configuration && address === before.address && port === before.port;
     if (isSame) return null;
     const { members, voters, learners } = target;
@@ -151,8 +151,8 @@ function newMember({ id, address, port, learner = false, metadata }: NewMember):
   return metadata === undefined ? member : { ...member, metadata };
 }
 
-function promoted({ promote: _, ...member }: Member, leadership: Pick<Leadership, 'dataOf'> | null): Member {
-  return { ...member, incarnation: leadership?.dataOf(member.id) ?? member.incarnation };
+function promoted({ promote: _, ...member }: Member, leadership: Pick<Leadership, 'incarnationOf'> | null): Member {
+  return { ...member, incarnation: leadership?.incarnationOf(member.id) ?? member.incarnation };
 }
 
 function requireMember(configuration: Configuration, id: string): Member {

@@ -8,7 +8,7 @@ import type { Probe, Probes } from '../identity/probes.js';
 export interface NewMembersParts {
   readonly replica: Replica;
   readonly clock: Clock;
-  peers(): { readonly probes: Pick<Probes, 'of' | 'ask'>; hasOtherData(id: string): boolean };
+  peers(): { readonly probes: Pick<Probes, 'of' | 'ask'>; hasIncarnationMismatch(id: string): boolean };
 }
 
 /** Diagnoses, on the leader, why a node that is being added does not catch up. */
@@ -26,7 +26,7 @@ export class NewMembers {
         resolve();
       });
     });
-    if (!peers().hasOtherData(id)) return;
+    if (!peers().hasIncarnationMismatch(id)) return;
     const what = `node '${id}' is a member already, but was started with empty or replaced storage`;
     const next = `Start it with its original data, or reset the member with replaceNode('${id}')`;
     throw new RaftError('RAFT_IDENTITY_CONFLICT', `${what}. ${next}`, { details: { nodeId: id }, fatal: false });
@@ -59,7 +59,7 @@ export class NewMembers {
     const progress = replica.leadership?.progress.get(id);
     const isRecent =
       progress !== undefined && clock.now() - progress.lastContact < replica.options.electionTimeoutMaxMs;
-    return peers().probes.of(id).isAnswered || (isRecent && progress.life !== '');
+    return peers().probes.of(id).hasResponded || (isRecent && progress.life !== '');
   }
 
   private isForeign({ report }: Probe): boolean {

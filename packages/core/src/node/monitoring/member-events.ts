@@ -4,7 +4,7 @@ import type { Logger } from '../../contracts/logger.js';
 import type { Emitter } from '../loop/emitter.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
 
-export interface MemberWatchParts {
+export interface MemberEventsParts {
   readonly replica: Replica;
   readonly emitter: Emitter;
   readonly logger: Logger;
@@ -12,29 +12,29 @@ export interface MemberWatchParts {
 }
 
 /** Emits events when members fail or recover, and when the quorum is lost or regained. */
-export class MemberWatch {
+export class MemberEvents {
   private readonly failed = new Set<string>();
   private hadQuorum = false;
   private quorumSeenAt = Number.NEGATIVE_INFINITY;
 
-  constructor(private readonly parts: MemberWatchParts) {}
+  constructor(private readonly parts: MemberEventsParts) {}
 
-  look(now: number): void {
-    this.lookAtQuorum(now);
-    if (this.parts.replica.leadership !== null) this.lookAtMembers(now);
+  poll(now: number): void {
+    this.checkQuorum(now);
+    if (this.parts.replica.leadership !== null) this.checkMembers(now);
   }
 
   /**
    * A leader knows which members are unresponsive. Other nodes only notice a missing leader, as in every election, so
    * they first wait for an election to finish.
    */
-  private lookAtQuorum(now: number): void {
+  private checkQuorum(now: number): void {
     const { replica, emitter, logger, quorumStatus } = this.parts;
     const has = hasQuorum(replica, now);
     if (has) this.quorumSeenAt = now;
     if (has === this.hadQuorum) return;
-    const patienceMs = replica.leadership === null ? replica.options.electionTimeoutMaxMs : 0;
-    if (!has && now - this.quorumSeenAt < patienceMs) return;
+    const graceMs = replica.leadership === null ? replica.options.electionTimeoutMaxMs : 0;
+    if (!has && now - this.quorumSeenAt < graceMs) return;
     this.hadQuorum = has;
     const status = quorumStatus();
     if (has) emitter.emit('cluster.quorum.achieved', status);
@@ -44,7 +44,7 @@ export class MemberWatch {
     }
   }
 
-  private lookAtMembers(now: number): void {
+  private checkMembers(now: number): void {
     const { replica, emitter, logger } = this.parts;
     for (const id of replica.others()) {
       const status = statusOf(replica, id, now);

@@ -11,7 +11,7 @@ import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
-import { MemberWatch } from './member-events.js';
+import { MemberEvents } from './member-events.js';
 import { type Introduction, Peers } from './peer-monitor.js';
 import { Stalls } from './stalls.js';
 import { Ticker } from './ticker.js';
@@ -54,7 +54,7 @@ export class NodeMonitor {
   readonly logTimes = new IndexTimes();
   readonly commitTimes = new IndexTimes();
   private readonly rates: Rates;
-  private readonly memberWatch: MemberWatch;
+  private readonly memberEvents: MemberEvents;
   private readonly ticker: Ticker;
   private readonly startedAt: number;
   private rotatedAt: number;
@@ -68,7 +68,7 @@ export class NodeMonitor {
     this.rotatedAt = clock.now();
     this.rates = new Rates(this.sample(), options);
     this.stalls = new Stalls({ replica, emitter, logger });
-    this.memberWatch = new MemberWatch({ replica, emitter, logger, quorumStatus });
+    this.memberEvents = new MemberEvents({ replica, emitter, logger, quorumStatus });
     this.peers = new Peers({
       clock,
       peerRpc,
@@ -82,7 +82,7 @@ export class NodeMonitor {
     this.ticker = new Ticker(
       clock,
       () => options.heartbeatIntervalMs,
-      (now, lateMs) => this.beat(now, lateMs),
+      (now, lateMs) => this.tick(now, lateMs),
     );
   }
 
@@ -104,18 +104,18 @@ export class NodeMonitor {
     this.ticker.stop();
   }
 
-  private beat(now: number, lateMs: number): void {
+  private tick(now: number, lateMs: number): void {
     const { replica } = this.parts;
     if (now - this.rotatedAt >= this.parts.options.statsPeriodMs) this.rotate(now);
     this.loopDelay.record(Math.max(0, lateMs));
-    this.rates.look(this.sample());
-    this.logTimes.look(replica.log.lastIndex, now);
-    this.commitTimes.look(replica.commit, now);
-    this.memory.look();
-    this.stalls.look(now, lateMs);
+    this.rates.poll(this.sample());
+    this.logTimes.poll(replica.log.lastIndex, now);
+    this.commitTimes.poll(replica.commit, now);
+    this.memory.poll();
+    this.stalls.poll(now, lateMs);
     // After a pause of this node, a lack of contact says nothing about the peers.
-    if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberWatch.look(now);
-    this.peers.look(now);
+    if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberEvents.poll(now);
+    this.peers.poll(now);
     this.parts.onTick(now);
   }
 

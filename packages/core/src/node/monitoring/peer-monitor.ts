@@ -24,7 +24,7 @@ interface Peer {
   /** Why messages to it are lost, and since when; null while they arrive. */
   lost: { readonly reason: string; readonly since: number } | null;
   askedAt: number;
-  answeredAt: number;
+  respondedAt: number;
   readonly skew: ClockSkew;
 }
 
@@ -57,7 +57,7 @@ export class Peers {
   /** It has responded, and no message to it was lost since. */
   isReached(id: string): boolean {
     const peer = this.peers.get(id);
-    return peer !== undefined && peer.lost === null && peer.answeredAt > Number.NEGATIVE_INFINITY;
+    return peer !== undefined && peer.lost === null && peer.respondedAt > Number.NEGATIVE_INFINITY;
   }
 
   /** Why messages to the member are lost, and since when; null if no loss is known. */
@@ -67,7 +67,7 @@ export class Peers {
 
   skewOf(id: string): ClockSkew | null {
     const peer = this.peers.get(id);
-    return peer === undefined || peer.answeredAt === Number.NEGATIVE_INFINITY ? null : peer.skew;
+    return peer === undefined || peer.respondedAt === Number.NEGATIVE_INFINITY ? null : peer.skew;
   }
 
   reachable(id: string): void {
@@ -80,12 +80,12 @@ export class Peers {
   }
 
   /** Polls the members that have not responded recently, and those to which messages were lost. */
-  look(now: number): void {
+  poll(now: number): void {
     const members = this.parts.members();
     for (const id of this.peers.keys()) if (!members.includes(id)) this.peers.delete(id);
     for (const id of members) {
       const peer = this.of(id);
-      const isFresh = peer.lost === null && now - peer.answeredAt < refreshEveryMs;
+      const isFresh = peer.lost === null && now - peer.respondedAt < refreshEveryMs;
       if (!isFresh && now - peer.askedAt >= askEveryMs) this.ask(id, peer, now);
     }
   }
@@ -105,9 +105,9 @@ export class Peers {
     peer.askedAt = askedAt;
     peerRpc.ask(id, 'introduce', self(), (introduction: Introduction) => {
       this.introduced(id, introduction);
-      peer.answeredAt = clock.now();
+      peer.respondedAt = clock.now();
       peer.lost = null;
-      peer.skew.compare(introduction, self(), peer.answeredAt - askedAt);
+      peer.skew.compare(introduction, self(), peer.respondedAt - askedAt);
     });
   }
 
@@ -119,7 +119,7 @@ export class Peers {
         introduction: null,
         lost: null,
         askedAt: never,
-        answeredAt: never,
+        respondedAt: never,
         skew: new ClockSkew(),
       };
       this.peers.set(id, peer);

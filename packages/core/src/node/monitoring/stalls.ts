@@ -10,14 +10,14 @@ export interface StallsParts {
 
 /** Reports each event-loop stall or storage stall once, whether consensus or the ticker notices it first. */
 export class Stalls {
-  private loopToldAt = Number.NEGATIVE_INFINITY;
+  private loopReportedAt = Number.NEGATIVE_INFINITY;
   /** The start time of the write last reported as stalled. */
-  private toldWrite = 0;
+  private reportedWrite = 0;
 
   constructor(private readonly parts: StallsParts) {}
 
   /** Called periodically. On a leader, consensus notices first. */
-  look(now: number, lateMs: number): void {
+  poll(now: number, lateMs: number): void {
     const { writes, options } = this.parts.replica;
     if (lateMs >= options.loopStallTimeoutMs) this.loop(now, lateMs);
     const sinceMs = now - writes.writingSince;
@@ -25,9 +25,9 @@ export class Stalls {
   }
 
   loop(now: number, blockedMs: number): void {
-    const isTold = now - blockedMs < this.loopToldAt;
-    this.loopToldAt = now;
-    if (isTold) return;
+    const isReported = now - blockedMs < this.loopReportedAt;
+    this.loopReportedAt = now;
+    if (isReported) return;
     this.parts.logger.error(
       { blockedMs },
       'the event loop was blocked: synchronous code ran for too long, or the process was paused',
@@ -37,8 +37,8 @@ export class Stalls {
 
   storage(sinceMs: number): void {
     const { writingSince } = this.parts.replica.writes;
-    if (writingSince === this.toldWrite) return;
-    this.toldWrite = writingSince;
+    if (writingSince === this.reportedWrite) return;
+    this.reportedWrite = writingSince;
     this.parts.logger.error({ sinceMs }, 'a storage write is stalled');
     this.parts.emitter.emit('storage.stalled', { sinceMs });
   }

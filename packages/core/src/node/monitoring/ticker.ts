@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../contracts/clock.js';
 
 /** `lateMs`: the event-loop delay of this tick. */
-export type Beat = (now: number, lateMs: number) => void;
+export type Tick = (now: number, lateMs: number) => void;
 
 /** One timer for all periodic checks. */
 export class Ticker {
@@ -11,7 +11,7 @@ export class Ticker {
     private readonly clock: Clock,
     /** Milliseconds; read before every tick. */
     private readonly interval: () => number,
-    private readonly beat: Beat,
+    private readonly tick: Tick,
   ) {}
 
   start(): void {
@@ -19,7 +19,7 @@ export class Ticker {
     this.timer = this.clock.setTimer(() => {
       const now = this.clock.now();
       this.start();
-      this.beat(now, now - due);
+      this.tick(now, now - due);
     }, this.interval());
   }
 

@@ -50,7 +50,7 @@ export class ReadIndexes {
   private readonly asked = new Map<number, Asked>();
   private askedLeader: string | null = null;
   /** The last response time; raised when a response is missing. */
-  private answerMs = 0;
+  private responseMs = 0;
   private retryArmed = false;
 
   constructor(
@@ -91,7 +91,7 @@ export class ReadIndexes {
       this.putBack(asked);
       return;
     }
-    this.answerMs = this.clock.now() - asked.askedAt;
+    this.responseMs = this.clock.now() - asked.askedAt;
     this.confirmed(index, asked.askedAt);
     for (const waiter of asked.waiters) if (!waiter.settled) waiter.reached(index);
   }
@@ -122,13 +122,13 @@ export class ReadIndexes {
   private retryLater(): void {
     if (this.retryArmed) return;
     const { heartbeatIntervalMs, electionTimeoutMaxMs } = this.options;
-    const retryAfterMs = 2 * Math.max(heartbeatIntervalMs, Math.min(this.answerMs, electionTimeoutMaxMs));
+    const retryAfterMs = 2 * Math.max(heartbeatIntervalMs, Math.min(this.responseMs, electionTimeoutMaxMs));
     this.retryArmed = true;
     this.clock.setTimer(() => {
       this.retryArmed = false;
       // Without a leader, the waiters end by their deadlines; drop those that have.
       this.waiting = this.waiting.filter(({ settled }) => !settled);
-      if (this.askAgain(this.clock.now() - retryAfterMs)) this.answerMs = retryAfterMs;
+      if (this.askAgain(this.clock.now() - retryAfterMs)) this.responseMs = retryAfterMs;
       if (this.waiting.length > 0) this.wake();
       else if (this.asked.size > 0) this.retryLater();
     }, retryAfterMs);

@@ -13,7 +13,7 @@ import type { ReadIndexes } from './read-index.js';
 const defaultStalenessMs = 5_000;
 
 /** The target of a read: the state machine, or a stub for callers that read the state directly. */
-export interface Answering<Q, A> {
+export interface Queryable<Q, A> {
   query(query: Q): A | Promise<A>;
 }
 
@@ -48,7 +48,7 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
   constructor(
     private readonly consistencies: Consistencies,
     readonly query: Q,
-    readonly machine: Answering<Q, A>,
+    readonly machine: Queryable<Q, A>,
     readonly options: ReadOptions,
     resolve: (result: ReadResult<A>) => void,
     reject: (error: unknown) => void,
@@ -140,7 +140,7 @@ export class Consistencies {
     try {
       const value = call.machine.query(call.query);
       if (!isPromiseLike(value)) this.answered(call, value, index);
-      else this.awaitAnswer(call, value, index);
+      else this.awaitQuery(call, value, index);
     } catch (error) {
       calls.reject(call, error);
     }
@@ -150,7 +150,7 @@ export class Consistencies {
    * Nothing is applied while the query runs. One that outlives its read gets an election timeout more: its result is
    * discarded, and a query that hangs must not stop the node.
    */
-  private awaitAnswer<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
+  private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
     const { applied, calls, clock } = this.source;
     const endQuery = applied.beginQuery();
     let grace: Timer | null = null;
@@ -223,7 +223,7 @@ export class Consistencies {
     const { consistency, maxStalenessMs = defaultStalenessMs } = options;
     if (consistency !== 'bounded' || stage === 'answer') return cause;
     const message = `this node could not confirm in time that its state is at most ${maxStalenessMs} ms old`;
-    return new RaftError('RAFT_STALE_READ', `${message}; try another node, or raise maxStalenessMs`, { cause });
+    return new RaftError('RAFT_STALE_READ', `${message}; try another node, or allow more staleness`, { cause });
   }
 }
 

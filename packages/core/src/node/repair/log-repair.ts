@@ -3,10 +3,10 @@ import type { EntryBlock } from '../../contracts/entry-block.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { Storage } from '../../contracts/storage.js';
 import { type DurableLog, rewriteOps } from '../../disk/durable-log.js';
-import { isDamage, lostEntry } from '../../disk/record.js';
+import { isCorruption, lostEntry } from '../../disk/record.js';
 import { type EntryRange, inspectLog } from '../../disk/verify-log.js';
 import type { LogPosition } from '../../log/terms.js';
-import { cutAt, type NoEntries, type OthersEntries } from './peer-fetch.js';
+import { cutAt, type NoEntries, type PeerFetch } from './peer-fetch.js';
 
 export interface LogRepairParts {
   readonly replica: Replica;
@@ -26,7 +26,7 @@ export class LogRepair {
 
   constructor(
     private readonly parts: LogRepairParts,
-    private readonly others: OthersEntries,
+    private readonly others: PeerFetch,
   ) {}
 
   /** Like `DurableLog.read`. */
@@ -37,7 +37,7 @@ export class LogRepair {
         const blocks = await durable.read(from, maxEntries, maxBytes);
         if (blocks.length > 0 || !this.shouldHold(from)) return blocks;
       } catch (error) {
-        if (!isDamage(error)) throw error;
+        if (!isCorruption(error)) throw error;
       }
       const damaged = await this.inspectFrom(from);
       // A snapshot has replaced the entries.
@@ -55,8 +55,8 @@ export class LogRepair {
   }
 
   /** Rewrites the first corrupt record from this entry on. Does nothing if it is intact or compactable. */
-  makeGood(from: number): Promise<void> {
-    const work = this.working.then(() => this.makeGoodNow(from));
+  repair(from: number): Promise<void> {
+    const work = this.working.then(() => this.repairNow(from));
     this.working = work.catch(() => {});
     return work;
   }
@@ -84,7 +84,7 @@ export class LogRepair {
     for (let next = from; next <= end; ) {
       const { next: after, damaged } = await inspectLog(options.storage, next, end);
       if (damaged !== null) {
-        await this.makeGood(damaged.first);
+        await this.repair(damaged.first);
         return damaged.first;
       }
       next = after;
@@ -92,7 +92,7 @@ export class LogRepair {
     return null;
   }
 
-  private async makeGoodNow(from: number): Promise<void> {
+  private async repairNow(from: number): Promise<void> {
     const { replica, options } = this.parts;
     const { log, writes, compactableTo } = replica;
     replica.repairing = true;

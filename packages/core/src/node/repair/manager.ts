@@ -10,9 +10,9 @@ import type { Driver } from '../loop/driver.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import { LogRepair } from './log-repair.js';
-import { OthersEntries } from './peer-fetch.js';
+import { PeerFetch } from './peer-fetch.js';
 import { Scrubber } from './scrubber.js';
-import { LostEntries } from './tail-repair.js';
+import { TailRepair } from './tail-repair.js';
 
 export interface RepairManagerParts {
   readonly options: {
@@ -41,14 +41,14 @@ export class RepairManager {
   /** The log reader, which repairs as it reads. */
   readonly log: LogRepair;
   private readonly scrubber: Scrubber;
-  private readonly lost: LostEntries;
+  private readonly lost: TailRepair;
   private stopped = false;
-  private goOn = (): void => {};
+  private resume = (): void => {};
 
   constructor(private readonly parts: RepairManagerParts) {
-    const others = new OthersEntries(parts);
+    const others = new PeerFetch(parts);
     this.log = new LogRepair({ ...parts, cover: (index) => this.cover(index) }, others);
-    this.lost = new LostEntries(parts, others);
+    this.lost = new TailRepair(parts, others);
     this.scrubber = new Scrubber({ ...parts, log: this.log });
   }
 
@@ -59,7 +59,7 @@ export class RepairManager {
 
   async stop(): Promise<void> {
     this.stopped = true;
-    this.goOn();
+    this.resume();
     this.lost.stop();
     await Promise.all([this.scrubber.stop(), this.log.stop()]);
   }
@@ -68,8 +68,8 @@ export class RepairManager {
   private afterFailure(error: unknown): Promise<number> {
     if (this.stopped || !(error instanceof RaftError) || error.code !== 'RAFT_SNAPSHOT_FAILED') throw error;
     return new Promise((resolve) => {
-      this.goOn = () => resolve(0);
-      this.parts.clock.setTimer(this.goOn, retryAfterMs);
+      this.resume = () => resolve(0);
+      this.parts.clock.setTimer(this.resume, retryAfterMs);
     });
   }
 

@@ -7,10 +7,10 @@ import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 
 /** Maximum bytes of entries per response; a larger block is sent alone. */
-const answerBytes = 256 * 1024;
+const responseBytes = 256 * 1024;
 
 /** Requests the entries between two positions. A log that has the second has the same entries before it (§5.3). */
-interface Question {
+interface FetchRequest {
   readonly after: LogPosition;
   readonly upTo: LogPosition;
 }
@@ -18,7 +18,7 @@ interface Question {
 /** `unanswered`: no peer responded. `missing`: no responding peer has them. */
 export type NoEntries = 'unanswered' | 'missing';
 
-export interface OthersEntriesParts {
+export interface PeerFetchParts {
   readonly replica: Replica;
   readonly durable: DurableLog;
   readonly peerRpc: PeerRpc;
@@ -29,9 +29,9 @@ export interface OthersEntriesParts {
 }
 
 /** Fetches lost entries from peers, and serves their requests. Needs no leader. */
-export class OthersEntries {
-  constructor(private readonly parts: OthersEntriesParts) {
-    parts.peerRpc.on('entries', (_, question: Question) => this.answer(question));
+export class PeerFetch {
+  constructor(private readonly parts: PeerFetchParts) {
+    parts.peerRpc.on('entries', (_, request: FetchRequest) => this.respond(request));
   }
 
   /** The first entries after `after`, at least one, from a log that contains `upTo`. */
@@ -42,8 +42,8 @@ export class OthersEntries {
       let why: NoEntries = peers.length > 0 ? 'unanswered' : 'missing';
       const timer = clock.setTimer(() => resolve(why), options.electionTimeoutMinMs);
       for (const peer of peers) {
-        peerRpc.ask(peer, 'entries', { after, upTo }, (answer: readonly string[]) => {
-          const blocks = answer.map((text) => EntryBlock.decode(Buffer.from(text, 'base64')));
+        peerRpc.ask(peer, 'entries', { after, upTo }, (respond: readonly string[]) => {
+          const blocks = respond.map((text) => EntryBlock.decode(Buffer.from(text, 'base64')));
           why = 'missing';
           if (blocks[0]?.firstIndex !== after.index + 1) return;
           timer.cancel();
@@ -53,7 +53,7 @@ export class OthersEntries {
     });
   }
 
-  private async answer({ after, upTo }: Question): Promise<readonly string[]> {
+  private async respond({ after, upTo }: FetchRequest): Promise<readonly string[]> {
     const { log } = this.parts.replica;
     const isHere = (): boolean => log.matches(after.index, after.term) && log.matches(upTo.index, upTo.term);
     if (!isHere()) return [];
@@ -62,7 +62,7 @@ export class OthersEntries {
     const read = await this.parts.durable.read(
       after.index + 1,
       upTo.index - after.index,
-      Math.min(answerBytes, maxBytes),
+      Math.min(responseBytes, maxBytes),
     );
     if ((read[0]?.byteLength ?? 0) > maxBytes) return [];
     const blocks = cutAt(read, upTo.index);

@@ -67,7 +67,7 @@ export class Scrubber {
     this.entry = Math.max(this.entry, replica.log.firstIndex);
     if (this.entry <= this.end) {
       const { next, bytes, damaged } = await inspectLog(options.storage, this.entry, this.end);
-      if (damaged !== null) await log.makeGood(damaged.first);
+      if (damaged !== null) await log.repair(damaged.first);
       this.entry = next;
       return pauseFor(bytes);
     }

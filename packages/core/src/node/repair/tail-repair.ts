@@ -1,9 +1,9 @@
 import type { Replica } from '../../consensus/replica.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Driver } from '../loop/driver.js';
-import type { OthersEntries } from './peer-fetch.js';
+import type { PeerFetch } from './peer-fetch.js';
 
-export interface LostEntriesParts {
+export interface TailRepairParts {
   readonly replica: Replica;
   readonly driver: Pick<Driver, 'input'>;
   readonly clock: Clock;
@@ -15,13 +15,13 @@ export interface LostEntriesParts {
  * A node with an incomplete log does not vote. If no leader can be elected without it, it fetches the lost entries from
  * any member whose log has its last acknowledged entry.
  */
-export class LostEntries {
+export class TailRepair {
   private timer: Timer | null = null;
   private stopped = false;
 
   constructor(
-    private readonly parts: LostEntriesParts,
-    private readonly others: OthersEntries,
+    private readonly parts: TailRepairParts,
+    private readonly others: PeerFetch,
   ) {}
 
   start(): void {

@@ -5,7 +5,7 @@ import { NotLeaderError, RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
-import { Divergence } from '../apply/consistency-check.js';
+import { ConsistencyCheck } from '../apply/consistency-check.js';
 import { StateHashes } from '../apply/state-hashes.js';
 import { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
@@ -154,8 +154,8 @@ function createState<C, R, Q, A>(
   const { sessions } = recovered;
   const repairing = { ...below, snapshots: (): Snapshots => snapshots };
   const repairManager = new RepairManager(repairing);
-  const stateHashes = new StateHashes(stateMachine, (checkpoint) => divergence.reached(checkpoint));
-  const divergence = new Divergence({ ...repairing, stateHashes });
+  const stateHashes = new StateHashes(stateMachine, (stateHash) => consistencyCheck.reached(stateHash));
+  const consistencyCheck = new ConsistencyCheck({ ...repairing, stateHashes });
   const applier: Applier<C, R, Q, A> = new Applier({
     ...below,
     stateMachine,
@@ -175,7 +175,7 @@ function createState<C, R, Q, A>(
     ...below,
     identity,
     onMismatch: (id, expected) => later().bootstrapper.mismatch(id, expected),
-    onForgotten: (id, data) => later().leaderService.replaceData(id, data),
+    onHardStateLost: (id, data) => later().leaderService.readmit(id, data),
   });
   const snapshots: Snapshots = new Snapshots({
     ...below,
@@ -210,7 +210,7 @@ function createCluster<C, R, Q, A>(
     applyLatency: below.proposalMetrics.latency,
     applied: () => ({ applied: applier.appliedCommands, failed: applier.rejectedCommands }),
     onTick: (now) => {
-      leaderService.autopilot.look(now);
+      leaderService.autopilot.poll(now);
       bootstrapper.poll(now);
       below.disk.poll(now);
       below.snapshots.considerAgain(below.applied.current);

@@ -47,8 +47,8 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   carryOut(effects: Effects): void {
     const { replica, repairManager, driver } = this.parts;
     this.parts.instrumentation.carriedOut(effects);
-    this.parts.conditions.look();
-    this.parts.leaderService.tasks.look();
+    this.parts.conditions.poll();
+    this.parts.leaderService.tasks.poll();
     this.committedTo(replica.commit);
     if (replica.installing === null) this.parts.applier.applyTo(effects.applyTo);
     for (const { id, index } of effects.reads) this.parts.reads.answered(id, index);

@@ -1,11 +1,11 @@
 import { RaftError } from '../../contracts/errors.js';
 import { DurableLog } from '../../disk/durable-log.js';
 import type { Boot, Identity } from '../../disk/identity.js';
-import { foundedKey } from '../../disk/keys.js';
+import { inheritedEndKey } from '../../disk/keys.js';
 import type { StoredState } from '../../disk/load.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
-import { keptOf, lastBeforeRecovery } from '../apply/last-applied.js';
+import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
 import { type RecoveredState, recoverState } from '../apply/replay.js';
 import type { ResolvedOptions } from '../config/options.js';
 import { loadPromisedStickiness } from '../leadership/lease-promise.js';
@@ -45,7 +45,7 @@ export async function load<C, R, Q, A>(
   const { identity, state } = await openData(options, reading);
   const hasPeers = options.peers.length > 1 || options.discovery !== undefined;
   const start = await holdStart(state, { storage, durable, hasPeers });
-  const machineApplied = last === undefined || kept === 0 ? kept : keptOf(kept, last, state);
+  const machineApplied = last === undefined || kept === 0 ? kept : validLastApplied(kept, last, state);
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
   const recovered = await recoverState({
     options,
@@ -57,7 +57,7 @@ export async function load<C, R, Q, A>(
     onFailure: (error) => onFailed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
   });
   // From now on the state machine's `lastApplied` is trusted again.
-  if (last !== undefined) await storage.delete(foundedKey, { sync: true });
+  if (last !== undefined) await storage.delete(inheritedEndKey, { sync: true });
   const promisedStickinessMs = await loadPromisedStickiness(storage);
   return { identity, durable, store, ...start, recovered, promisedStickinessMs };
 }

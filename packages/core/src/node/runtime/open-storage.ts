@@ -2,7 +2,7 @@ import type { Random } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { BatchOp, Storage } from '../../contracts/storage.js';
 import type { PeerAddress } from '../../contracts/transport.js';
-import { type Boot, checkIdentity, drawName, type Identity, nextLife, writeIdentity } from '../../disk/identity.js';
+import { type Boot, checkIdentity, drawName, type Identity, nextBoot, writeIdentity } from '../../disk/identity.js';
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
 import { corruptRecord, setRecord } from '../../disk/record.js';
@@ -39,7 +39,7 @@ export async function openData(
     );
   }
   const known = forgot || state.identity === null ? newIdentity(state, options) : state.identity;
-  const identity = nextLife(known, options.random);
+  const identity = nextBoot(known, options.random);
   await writeIdentity(storage, identity, opsFor(state));
   // The new incarnation is durable, so the store need not remember the loss any longer.
   if (parts.lostWrites) await storage.acceptLoss?.();

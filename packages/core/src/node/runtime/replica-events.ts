@@ -123,7 +123,7 @@ export class ReplicaEvents {
 
   private leaderChanged({ leader, term }: Extract<ReplicaEvent, { readonly type: 'leader' }>): void {
     const { replica, emitter, logger, proposals, leaderService, bootstrapper } = this.parts;
-    if (leader !== null) bootstrapper.formation.heardLeader();
+    if (leader !== null) bootstrapper.formation.onLeaderContact();
     proposals.leaderChanged(leader, term);
     leaderService.calls.leaderChanged();
     if (leader !== null) bootstrapper.leaderKnown();

@@ -42,7 +42,7 @@ function receive<C, R, Q, A>(parts: Parts<C, R, Q, A>, from: Sender, message: Me
       return;
     default: {
       if (parts.bootstrapper.restoredStart.ignores(from.id)) return;
-      const peerIdentity = parts.peerGate.hear(from, message);
+      const peerIdentity = parts.peerGate.identify(from, message);
       if (peerIdentity !== null) parts.driver.receive(peerIdentity, message satisfies ConsensusMessage);
     }
   }

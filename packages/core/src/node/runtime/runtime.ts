@@ -25,7 +25,7 @@ export async function loadRuntime<C, R, Q, A>(
   const parts = assemble(owner, await load(owner.options, owner.emitter, lostWrites, owner.onFailed));
   try {
     await parts.bootstrapper.formation.load();
-    await parts.peerGate.registry.load();
+    await parts.peerGate.knownBoots.load();
     await parts.capabilities.load();
     return runtimeOf(parts);
   } catch (error) {

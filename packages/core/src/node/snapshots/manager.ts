@@ -5,7 +5,7 @@ import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
-import { isDamage } from '../../disk/record.js';
+import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
 import type { Capabilities } from '../limits/capabilities.js';
@@ -81,7 +81,7 @@ export class Snapshots {
       logger,
       options,
       onFailed: (peer) => driver.input(() => replica.snapshotFailed(peer, driver.time())),
-      onDamaged: (peer) => this.renew(() => driver.input(() => replica.snapshotFailed(peer, driver.time()))),
+      onCorrupt: (peer) => this.renew(() => driver.input(() => replica.snapshotFailed(peer, driver.time()))),
       onFailure,
     });
     this.receiver = new SnapshotReceiver({
@@ -114,8 +114,8 @@ export class Snapshots {
   }
 
   /** Executes the snapshot effects of a drain. */
-  carryOut({ snapshotAnswers, snapshotsWanted, chunks }: Effects): void {
-    for (const { from, response } of snapshotAnswers) this.sender.answered(from, response);
+  carryOut({ snapshotResponses, snapshotsWanted, chunks }: Effects): void {
+    for (const { from, response } of snapshotResponses) this.sender.answered(from, response);
     for (const peer of snapshotsWanted) this.sender.start(peer, this.latest!);
     for (const chunk of chunks) this.receiver.receive(chunk);
     this.receiver.committed(this.parts.replica.commit);
@@ -144,7 +144,7 @@ export class Snapshots {
     try {
       return (await this.parts.store.readFrom(snapshot, offset)).length;
     } catch (error) {
-      if (!isDamage(error)) throw error;
+      if (!isCorruption(error)) throw error;
       this.renew();
       return 0;
     } finally {
@@ -234,13 +234,13 @@ export class Snapshots {
     if (options.compactionIntervalMs === 0) return;
     clock.setTimer(() => {
       const index = replica.log.snapshot?.index ?? 0;
-      driver.input(() => replica.compact(this.unwanted(index)));
+      driver.input(() => replica.compact(this.compactableIndex(index)));
       this.compactLater(options.compactionIntervalMs);
     }, delayMs);
   }
 
   /** How far the log may be compacted with a snapshot at `index`. */
-  private unwanted(index: number): number {
+  private compactableIndex(index: number): number {
     const { options, clock, replica } = this.parts;
     if (options.compactionIntervalMs === 0) return 0;
     return compactionTarget(replica, index, options, clock.now() - options.electionTimeoutMaxMs);
@@ -272,7 +272,7 @@ export class Snapshots {
     this.renewed();
     this.lastAt = clock.now();
     this.total++;
-    driver.input(() => replica.snapshotTaken(metadata, this.unwanted(metadata.index)));
+    driver.input(() => replica.snapshotTaken(metadata, this.compactableIndex(metadata.index)));
     const { index, term, size: bytes } = metadata;
     emitter.emit('snapshot.completed', { index, term, bytes, durationMs });
   }

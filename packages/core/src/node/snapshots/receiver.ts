@@ -91,7 +91,7 @@ export class SnapshotReceiver {
     }
     logger.warn(
       { peer: from, index: snapshot.index },
-      'a received snapshot does not match its checksum; restarting the transfer',
+      'a received snapshot does not match its checksum; requesting it again',
     );
     await store.remove(staging.key, snapshot.size);
     onStored(from, snapshot.index, 0);

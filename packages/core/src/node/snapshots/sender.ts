@@ -3,7 +3,7 @@ import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
-import { isDamage } from '../../disk/record.js';
+import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import { configurationBytes } from '../../log/member-checks.js';
 import type { Capabilities } from '../limits/capabilities.js';
@@ -17,7 +17,7 @@ const maxAttempts = 5;
 /** The rest of a chunk's header: numbers, and the ids of removed members. */
 const headerOverheadBytes = 16 * 1024;
 
-interface Transfer {
+interface SnapshotSend {
   readonly peer: string;
   readonly snapshot: StoredSnapshot;
   readonly term: number;
@@ -30,8 +30,8 @@ interface Transfer {
    */
   ahead: number;
   /** The interval between the last two responses, and the time of the last. */
-  answerMs: number;
-  answeredAt: number;
+  responseMs: number;
+  respondedAt: number;
   timer: Timer | null;
   pumping: boolean;
   /** The earliest time for the next chunk under the rate limit. */
@@ -54,7 +54,7 @@ export interface SnapshotSenderParts {
   /** The send was abandoned; consensus decides what follows. */
   onFailed(peer: string): void;
   /** The snapshot is corrupt, and the peer must wait for a new one. */
-  onDamaged(peer: string): void;
+  onCorrupt(peer: string): void;
   onFailure(error: unknown): void;
 }
 
@@ -63,14 +63,14 @@ export interface SnapshotSenderParts {
  * so an interrupted send resumes there.
  */
 export class SnapshotSender {
-  private readonly transfers = new Map<string, Transfer>();
+  private readonly sends = new Map<string, SnapshotSend>();
 
   constructor(private readonly parts: SnapshotSenderParts) {}
 
   start(peer: string, snapshot: StoredSnapshot): void {
     this.end(peer);
     const { term } = this.parts.replica;
-    const transfer: Transfer = {
+    const send: SnapshotSend = {
       peer,
       snapshot,
       term,
@@ -78,111 +78,111 @@ export class SnapshotSender {
       sent: 0,
       attempts: 0,
       ahead: chunksAhead,
-      answerMs: 0,
-      answeredAt: this.parts.clock.now(),
+      responseMs: 0,
+      respondedAt: this.parts.clock.now(),
       timer: null,
       pumping: false,
       paidAt: 0,
     };
-    this.transfers.set(peer, transfer);
+    this.sends.set(peer, send);
     this.parts.readers.add(snapshot);
     this.parts.logger.info({ peer, index: snapshot.metadata.index }, 'sending a snapshot');
-    this.expectAnswer(transfer);
-    this.pump(transfer);
+    this.expectResponse(send);
+    this.pump(send);
   }
 
   answered(peer: string, { snapshotIndex, offset, installed }: SnapshotResponse): void {
-    const transfer = this.transfers.get(peer);
-    if (transfer === undefined || transfer.snapshot.metadata.index !== snapshotIndex) return;
+    const send = this.sends.get(peer);
+    if (send === undefined || send.snapshot.metadata.index !== snapshotIndex) return;
     if (installed) {
       this.end(peer);
       return;
     }
-    if (offset > transfer.snapshot.metadata.size) return;
+    if (offset > send.snapshot.metadata.size) return;
     const now = this.parts.clock.now();
-    transfer.answerMs = now - transfer.answeredAt;
-    transfer.answeredAt = now;
-    transfer.attempts = 0;
-    transfer.ahead = chunksAhead;
-    if (offset < transfer.acknowledged || offset > transfer.sent) transfer.sent = offset;
-    transfer.acknowledged = offset;
-    this.expectAnswer(transfer);
-    this.pump(transfer);
+    send.responseMs = now - send.respondedAt;
+    send.respondedAt = now;
+    send.attempts = 0;
+    send.ahead = chunksAhead;
+    if (offset < send.acknowledged || offset > send.sent) send.sent = offset;
+    send.acknowledged = offset;
+    this.expectResponse(send);
+    this.pump(send);
   }
 
   /** Ends all sends when leadership ends. */
   stopAll(): void {
-    for (const peer of [...this.transfers.keys()]) this.end(peer);
+    for (const peer of [...this.sends.keys()]) this.end(peer);
   }
 
   private end(peer: string): void {
-    const transfer = this.transfers.get(peer);
-    if (transfer === undefined) return;
-    transfer.timer?.cancel();
-    this.transfers.delete(peer);
-    this.parts.readers.leave(transfer.snapshot);
+    const send = this.sends.get(peer);
+    if (send === undefined) return;
+    send.timer?.cancel();
+    this.sends.delete(peer);
+    this.parts.readers.leave(send.snapshot);
   }
 
   /** Arms the response timeout, extended by any rate-limit pause. */
-  private expectAnswer(transfer: Transfer): void {
+  private expectResponse(send: SnapshotSend): void {
     const { clock, options } = this.parts;
-    const silentMs = Math.max(0, transfer.paidAt - clock.now());
+    const silentMs = Math.max(0, send.paidAt - clock.now());
     // A slow link needs longer per chunk. The allowance is capped, so that a peer that was down resumes promptly.
-    const slowMs = 2 * Math.min(transfer.answerMs, 2 * options.electionTimeoutMaxMs);
-    transfer.timer?.cancel();
-    transfer.timer = clock.setTimer(
+    const slowMs = 2 * Math.min(send.responseMs, 2 * options.electionTimeoutMaxMs);
+    send.timer?.cancel();
+    send.timer = clock.setTimer(
       () => {
-        if (++transfer.attempts >= maxAttempts) {
-          this.end(transfer.peer);
-          this.parts.onFailed(transfer.peer);
+        if (++send.attempts >= maxAttempts) {
+          this.end(send.peer);
+          this.parts.onFailed(send.peer);
           return;
         }
-        transfer.sent = transfer.acknowledged;
-        transfer.ahead = 1;
-        this.expectAnswer(transfer);
-        this.pump(transfer);
+        send.sent = send.acknowledged;
+        send.ahead = 1;
+        this.expectResponse(send);
+        this.pump(send);
       },
       silentMs + slowMs + options.electionTimeoutMaxMs,
     );
   }
 
-  private pump(transfer: Transfer): void {
-    if (transfer.pumping) return;
-    transfer.pumping = true;
-    this.sendChunks(transfer)
+  private pump(send: SnapshotSend): void {
+    if (send.pumping) return;
+    send.pumping = true;
+    this.sendChunks(send)
       .catch((error: unknown) => {
         // After a send has ended, its snapshot may be removed during a read. That is not a failure.
-        if (this.transfers.get(transfer.peer) !== transfer) return;
-        if (!isDamage(error)) {
+        if (this.sends.get(send.peer) !== send) return;
+        if (!isCorruption(error)) {
           this.parts.onFailure(error);
           return;
         }
-        this.end(transfer.peer);
-        this.parts.onDamaged(transfer.peer);
+        this.end(send.peer);
+        this.parts.onCorrupt(send.peer);
       })
       .finally(() => {
-        transfer.pumping = false;
+        send.pumping = false;
       });
   }
 
-  private async sendChunks(transfer: Transfer): Promise<void> {
+  private async sendChunks(send: SnapshotSend): Promise<void> {
     const { replica, store, transport } = this.parts;
-    const { metadata } = transfer.snapshot;
-    let { ahead } = transfer;
-    while (ahead > 0 && (transfer.sent < metadata.size || metadata.size === 0)) {
-      await this.untilPaid(transfer);
-      const offset = transfer.sent;
+    const { metadata } = send.snapshot;
+    let { ahead } = send;
+    while (ahead > 0 && (send.sent < metadata.size || metadata.size === 0)) {
+      await this.untilPaid(send);
+      const offset = send.sent;
       // The snapshot may have been taken with larger chunks than are wanted now.
-      const chunk = metadata.size === 0 ? new Uint8Array(0) : await store.readFrom(transfer.snapshot, offset);
+      const chunk = metadata.size === 0 ? new Uint8Array(0) : await store.readFrom(send.snapshot, offset);
       const data = chunk.subarray(0, this.chunkBytes(metadata));
       const { leadership, term } = replica;
-      if (this.transfers.get(transfer.peer) !== transfer || leadership === null || term !== transfer.term) return;
-      if (transfer.sent !== offset) continue;
+      if (this.sends.get(send.peer) !== send || leadership === null || term !== send.term) return;
+      if (send.sent !== offset) continue;
       const { round } = leadership;
-      transport.send(transfer.peer, { type: 'snapshotRequest', term, round, snapshot: metadata, offset, data });
-      transfer.sent += data.length;
-      this.charge(transfer, data.length);
-      ahead = transfer.ahead - Math.ceil((transfer.sent - transfer.acknowledged) / Math.max(1, data.length));
+      transport.send(send.peer, { type: 'snapshotRequest', term, round, snapshot: metadata, offset, data });
+      send.sent += data.length;
+      this.charge(send, data.length);
+      ahead = send.ahead - Math.ceil((send.sent - send.acknowledged) / Math.max(1, data.length));
       if (metadata.size === 0) return;
     }
   }
@@ -194,13 +194,13 @@ export class SnapshotSender {
     return Math.max(1, Math.min(options.snapshotChunkBytes, room));
   }
 
-  private charge(transfer: Transfer, bytes: number): void {
+  private charge(send: SnapshotSend, bytes: number): void {
     const { snapshotBytesPerSecond } = this.parts.options;
     if (snapshotBytesPerSecond === 0) return;
-    transfer.paidAt = Math.max(transfer.paidAt, this.parts.clock.now()) + (1_000 * bytes) / snapshotBytesPerSecond;
+    send.paidAt = Math.max(send.paidAt, this.parts.clock.now()) + (1_000 * bytes) / snapshotBytesPerSecond;
   }
 
-  private async untilPaid({ paidAt }: Transfer): Promise<void> {
+  private async untilPaid({ paidAt }: SnapshotSend): Promise<void> {
     const { clock } = this.parts;
     const waitMs = paidAt - clock.now();
     if (waitMs > 0) await new Promise<void>((resolve) => clock.setTimer(resolve, waitMs));

@@ -12,7 +12,7 @@ const maxMarks = 256;
 export class IndexTimes {
   private marks: Mark[] = [];
 
-  look(index: number, now: number): void {
+  poll(index: number, now: number): void {
     const last = this.marks.at(-1)?.index ?? 0;
     if (index === last) return;
     // The index decreased because the log was replaced, so earlier marks are invalid.

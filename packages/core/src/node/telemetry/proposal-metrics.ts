@@ -3,7 +3,7 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Observers } from '../loop/observers.js';
 import { Histogram } from './histogram.js';
-import type { Handover, TracedEntries } from './traced-entries.js';
+import type { ForwardedBatch, TracedEntries } from './traced-entries.js';
 
 /** Reports the outcomes of this node's calls of `apply`, in batches. */
 export class ProposalMetrics {
@@ -25,7 +25,7 @@ export class ProposalMetrics {
   /** The leader has appended forwarded commands: sent at `sentAt`, acknowledged now. */
   forwarded(
     calls: readonly { readonly trace: string }[],
-    { sentAt, ...handover }: Omit<Handover, 'durationMs'> & { readonly sentAt: number },
+    { sentAt, ...handover }: Omit<ForwardedBatch, 'durationMs'> & { readonly sentAt: number },
   ): void {
     if (!calls.some(({ trace }) => trace !== '')) return;
     this.traced.forwarded(calls, { ...handover, durationMs: this.clock.now() - sentAt });
@@ -40,11 +40,11 @@ export class ProposalMetrics {
   failed(error: unknown): void {
     if (this.observers.current?.callsFailed === undefined) return;
     const reason = error instanceof RaftError ? error.code : 'aborted';
-    if (this.failures.size === 0) this.clock.defer(() => this.tellFailures());
+    if (this.failures.size === 0) this.clock.defer(() => this.reportFailures());
     this.failures.set(reason, (this.failures.get(reason) ?? 0) + 1);
   }
 
-  private tellFailures(): void {
+  private reportFailures(): void {
     const { failures } = this;
     this.failures = new Map();
     for (const [reason, commands] of failures) this.observers.current?.callsFailed?.({ reason, commands });

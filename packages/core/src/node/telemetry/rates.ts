@@ -20,7 +20,7 @@ export class Rates {
     this.samples = [first];
   }
 
-  look(now: Sample): void {
+  poll(now: Sample): void {
     if (now.at - this.samples.at(-1)!.at < sampleEveryMs) return;
     this.samples.push(now);
     const keptFromMs = now.at - Math.max(errorWindowMs, this.options.statsPeriodMs);

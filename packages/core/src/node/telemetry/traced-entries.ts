@@ -18,7 +18,7 @@ type Timing = Pick<TracedStep, 'step' | 'peer' | 'durationMs'>;
 type Traced = Pick<LogEntry, 'index' | 'term' | 'trace'>;
 
 /** Commands that were forwarded to the leader and appended. */
-export interface Handover {
+export interface ForwardedBatch {
   readonly leader: string;
   readonly firstIndex: number;
   readonly term: number;
@@ -47,20 +47,23 @@ export class TracedEntries {
   }
 
   /** The leader has appended these forwarded commands from `firstIndex` on. */
-  forwarded(commands: readonly { readonly trace: string }[], { leader, firstIndex, term, durationMs }: Handover): void {
+  forwarded(
+    commands: readonly { readonly trace: string }[],
+    { leader, firstIndex, term, durationMs }: ForwardedBatch,
+  ): void {
     const entries = commands.map(({ trace }, i) => ({ index: firstIndex + i, term, trace }));
-    this.tell(entries, { step: 'forward', peer: leader, durationMs });
+    this.notify(entries, { step: 'forward', peer: leader, durationMs });
   }
 
   appending(blocks: readonly EntryBlock[], durationMs: number): void {
     if (!blocks.some(({ traced }) => traced)) return;
     const entries = blocks.flatMap((block) => tracedOf(block, block.firstIndex, block.lastIndex));
-    this.tell(entries, { step: 'append', peer: null, durationMs });
+    this.notify(entries, { step: 'append', peer: null, durationMs });
   }
 
   replicated(peer: string, from: number, to: number, durationMs: number): void {
     if (from > this.newest) return;
-    this.tell(this.between(from, to).flat(), { step: 'replicate', peer, durationMs });
+    this.notify(this.between(from, to).flat(), { step: 'replicate', peer, durationMs });
   }
 
   committed(from: number, to: number): void {
@@ -68,16 +71,16 @@ export class TracedEntries {
     const wallNow = this.parts.clock.wallNow();
     for (const entries of this.between(from, to)) {
       const durationMs = Math.max(0, wallNow - (entries[0]?.wallTime ?? wallNow));
-      this.tell(entries, { step: 'commit', peer: null, durationMs });
+      this.notify(entries, { step: 'commit', peer: null, durationMs });
     }
   }
 
   applied(block: EntryBlock, from: number, to: number, durationMs: number): void {
     if (!block.traced) return;
-    this.tell(tracedOf(block, from, to), { step: 'apply', peer: null, durationMs });
+    this.notify(tracedOf(block, from, to), { step: 'apply', peer: null, durationMs });
   }
 
-  private tell(entries: readonly Traced[], timing: Timing): void {
+  private notify(entries: readonly Traced[], timing: Timing): void {
     const { observers, logger, clock } = this.parts;
     const startedAt = clock.wallNow() - timing.durationMs;
     const steps: TracedStep[] = [];

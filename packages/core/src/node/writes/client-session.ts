@@ -26,7 +26,7 @@ export class ClientSession<C, R> {
   private window: Window | null = null;
   private opening: Promise<void> | null = null;
   /** Why it could not be opened. */
-  private refusal: unknown = null;
+  private rejection: unknown = null;
   /** Commands that wait for it to open. */
   private waiting = 0;
   private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
@@ -78,10 +78,10 @@ export class ClientSession<C, R> {
   /** All commands issued before the session is open share one open request, each with its own deadline. */
   private opened(timeoutMs: number, options: ApplyOptions): Promise<void> {
     const { conditions, driver } = this.calls.parts.running();
-    if (this.opening === null) this.refusal = null;
+    if (this.opening === null) this.rejection = null;
     const isOpen = (): boolean => {
       if (this.window !== null) return true;
-      if (this.refusal !== null) throw this.refusal;
+      if (this.rejection !== null) throw this.rejection;
       this.opening ??= this.open().then(driver.wake);
       return false;
     };
@@ -93,7 +93,7 @@ export class ClientSession<C, R> {
     try {
       this.window = new Window(await this.calls.open(this.id, this.holder));
     } catch (error) {
-      if (!isLate(error)) this.refusal = error;
+      if (!isLate(error)) this.rejection = error;
     }
     this.opening = null;
   }

@@ -48,7 +48,7 @@ export class ProposalQueue<R> {
   }
 
   /** This node is not the leader: rejects the calls that may not be forwarded. */
-  refuseLocal(notLeader: () => RaftError): void {
+  rejectLocal(notLeader: () => RaftError): void {
     for (; this.sorted < this.waiting.length; this.sorted++) {
       const call = this.waiting[this.sorted]!;
       if (!call.mayForward) this.calls.reject(call, notLeader());

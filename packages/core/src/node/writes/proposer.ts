@@ -69,7 +69,7 @@ export class Proposals<R> {
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
   /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
-  private underWay = 0;
+  private inFlight = 0;
   /** When settled calls are next dropped. */
   private sweepAt = 0;
 
@@ -101,9 +101,9 @@ export class Proposals<R> {
   }
 
   add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number): void {
-    const refusal = this.refusal(call);
-    if (refusal !== null) {
-      this.calls.reject(call, overloaded(refusal, this.limits.heartbeatIntervalMs));
+    const rejection = this.rejection(call);
+    if (rejection !== null) {
+      this.calls.reject(call, overloaded(rejection, this.limits.heartbeatIntervalMs));
       return;
     }
     const noRoom = this.disk.admit(call.bytes);
@@ -117,7 +117,7 @@ export class Proposals<R> {
   }
 
   /** Why there is no room for another call; null when there is. */
-  private refusal(call: ApplyCall<R>): string | null {
+  private rejection(call: ApplyCall<R>): string | null {
     if (this.isFull) return `${this.limits.maxPendingProposals} commands of this node are pending`;
     return this.memory.admits(call.bytes) ? null : memoryIsShort;
   }
@@ -125,11 +125,11 @@ export class Proposals<R> {
   /** Whether `maxPendingProposals` is reached. */
   private get isFull(): boolean {
     const { maxPendingProposals } = this.limits;
-    if (this.queue.all.length + this.underWay < maxPendingProposals) return false;
+    if (this.queue.all.length + this.inFlight < maxPendingProposals) return false;
     this.sweep();
-    this.underWay = 0;
-    for (const { calls } of this.taken) this.underWay += calls.length;
-    return this.queue.all.length + this.underWay >= maxPendingProposals;
+    this.inFlight = 0;
+    for (const { calls } of this.taken) this.inFlight += calls.length;
+    return this.queue.all.length + this.inFlight >= maxPendingProposals;
   }
 
   /** Drops the calls that have timed out, at any stage. */
@@ -152,7 +152,7 @@ export class Proposals<R> {
       return;
     }
     const { id: nodeId, leader } = replica;
-    this.queue.refuseLocal(() => {
+    this.queue.rejectLocal(() => {
       const address = leader === null ? null : leaderAddress(leader);
       return leaderElsewhere({ nodeId, leaderId: leader, leaderAddress: address });
     });
@@ -167,7 +167,7 @@ export class Proposals<R> {
     // An empty batch triggers nothing, so the calls behind it would be stuck.
     do calls = this.receivable(this.queue.take(term, leads));
     while (calls.length === 0 && this.queue.all.length > 0);
-    this.underWay += calls.length;
+    this.inFlight += calls.length;
     return calls;
   }
 
@@ -187,7 +187,7 @@ export class Proposals<R> {
       return;
     }
     if (!outcome.accepted) {
-      this.refuse(calls, overloaded('too many bytes are not committed yet', this.limits.heartbeatIntervalMs));
+      this.rejectBatch(calls, overloaded('too many bytes are not committed yet', this.limits.heartbeatIntervalMs));
       return;
     }
     this.track(outcome.firstIndex, outcome.term, calls);
@@ -246,19 +246,21 @@ export class Proposals<R> {
       if (term < currentTerm) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < currentTerm));
       return;
     }
-    const refusal = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
-    if (refusal.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, refusal, calls);
-    else if (refusal.code !== 'RAFT_NOT_LEADER') this.refuse(calls, refusal);
+    const rejection = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
+    if (rejection.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, rejection, calls);
+    else if (rejection.code !== 'RAFT_NOT_LEADER') this.rejectBatch(calls, rejection);
     // A former leader's rejection is no reason to back off from the current one.
     else this.requeue(calls, forwarded.term < currentTerm ? 0 : this.limits.heartbeatIntervalMs);
   }
 
   /** The leader has a lower command size limit than this node. The commands that fit are resent. */
-  private limited(leader: string, refusal: RaftError, calls: readonly ApplyCall<R>[]): void {
-    const maxCommandBytes = Number(refusal.details.maxCommandBytes);
-    const ofMember = refusal.details.member !== undefined;
+  private limited(leader: string, rejection: RaftError, calls: readonly ApplyCall<R>[]): void {
+    const maxCommandBytes = Number(rejection.details.maxCommandBytes);
+    const ofMember = rejection.details.member !== undefined;
     this.requeue(
-      this.fitting(calls, maxCommandBytes, (bytes) => (ofMember ? refusal : tooLarge(bytes, maxCommandBytes, leader))),
+      this.fitting(calls, maxCommandBytes, (bytes) =>
+        ofMember ? rejection : tooLarge(bytes, maxCommandBytes, leader),
+      ),
     );
   }
 
@@ -271,8 +273,8 @@ export class Proposals<R> {
     return calls.filter((call) => {
       const bytes = commandBytes(call);
       if (call.settled || bytes <= maxBytes) return !call.settled;
-      const refusal = errorOf(bytes);
-      this.calls.reject(call, call.uncertain ? unsettled(LeadershipLostError, refusal.message) : refusal);
+      const rejection = errorOf(bytes);
+      this.calls.reject(call, call.uncertain ? unsettled(LeadershipLostError, rejection.message) : rejection);
       return false;
     });
   }
@@ -281,8 +283,8 @@ export class Proposals<R> {
    * The leader rejected them. A command that an earlier attempt may have appended is retried instead of reported as not
    * applied.
    */
-  private refuse(calls: readonly ApplyCall<R>[], refusal: RaftError): void {
-    for (const call of calls) if (!call.uncertain) this.calls.reject(call, refusal);
+  private rejectBatch(calls: readonly ApplyCall<R>[], rejection: RaftError): void {
+    for (const call of calls) if (!call.uncertain) this.calls.reject(call, rejection);
     if (calls.some((call) => call.uncertain)) this.requeue(calls);
   }
 

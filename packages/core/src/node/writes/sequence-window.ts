@@ -22,8 +22,8 @@ export class Window {
 
   /** No command up to this sequence number will be retried. */
   get acknowledged(): number {
-    for (const [sequence, isUnderWay] of this.open) {
-      if (isUnderWay || sequence >= this.next - maxUncertain) return sequence - 1;
+    for (const [sequence, isPending] of this.open) {
+      if (isPending || sequence >= this.next - maxUncertain) return sequence - 1;
       this.open.delete(sequence);
     }
     return this.next - 1;

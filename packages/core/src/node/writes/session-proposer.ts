@@ -3,7 +3,7 @@ import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
-import { answerOf } from '../../sessions/responses.js';
+import { responseOf } from '../../sessions/responses.js';
 import { type DeduplicationResult, openingNumbers } from '../../sessions/session-table.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { sharesMemory } from '../config/codecs.js';
@@ -27,19 +27,19 @@ class WrittenCall extends Call<void> {
   }
 
   override timeoutError(): RaftError {
-    return this.notKept('the deadline passed');
+    return this.notPersisted('the deadline passed');
   }
 
   override abortError(reason: unknown): RaftError {
-    return this.notKept('the call was aborted', reason);
+    return this.notPersisted('the call was aborted', reason);
   }
 
   override stopError(why: RaftError): RaftError {
-    return new RaftError(why.code, notKept(why.message), { cause: why, indeterminate: true });
+    return new RaftError(why.code, notPersisted(why.message), { cause: why, indeterminate: true });
   }
 
-  private notKept(what: string, cause?: unknown): RaftError {
-    return new TimeoutError(notKept(`${what} before the response was persisted`), { cause, indeterminate: true });
+  private notPersisted(what: string, cause?: unknown): RaftError {
+    return new TimeoutError(notPersisted(`${what} before the response was persisted`), { cause, indeterminate: true });
   }
 }
 
@@ -105,24 +105,24 @@ export class SessionCalls<C, R> {
   async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
     const encoded = encodeCommand(command, this.parts.options);
     const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
-    const { verdict, uncertain } = await this.propose(numbered, data, options);
+    const { decision, uncertain } = await this.propose(numbered, data, options);
     // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
     const mayBeDone = uncertain || numbered.holder === 0;
-    return answerOf(verdict, { ...numbered, mayBeDone }, this.parts.options.resultCodec);
+    return responseOf(decision, { ...numbered, mayBeDone }, this.parts.options.resultCodec);
   }
 
   /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
   async open(id: string, holder: number): Promise<number> {
-    const { verdict } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, {});
-    if (verdict.type !== 'opened') throw RaftError.internal(`opening a session returned '${verdict.type}'`);
-    return verdict.next;
+    const { decision } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, {});
+    if (decision.type !== 'opened') throw RaftError.internal(`opening a session returned '${decision.type}'`);
+    return decision.next;
   }
 
   private async propose(
     numbered: Numbered,
     command: Uint8Array,
     options: ApplyOptions,
-  ): Promise<{ readonly verdict: DeduplicationResult; readonly uncertain: boolean }> {
+  ): Promise<{ readonly decision: DeduplicationResult; readonly uncertain: boolean }> {
     const { running, knowsLeader } = this.parts;
     const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
     const runtime = running();
@@ -133,16 +133,16 @@ export class SessionCalls<C, R> {
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
     const data = encodeRequest({ ...numbered, ttlMs, command, keepsEvicted });
     let call: ApplyCall<DeduplicationResult>;
-    const { value: verdict } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
+    const { value: decision } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
       call.type = EntryType.session;
       // Entries of this type resolve with a `DeduplicationResult`; see `Applier`.
       runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs);
     });
-    if (verdict.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
+    if (decision.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
     const { written } = runtime.sessions;
     if (written !== undefined) await this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal);
-    return { verdict, uncertain: call!.uncertain };
+    return { decision, uncertain: call!.uncertain };
   }
 
   private untilWritten(calls: Calls, written: Promise<void>, leftMs: number, signal?: AbortSignal): Promise<void> {
@@ -154,7 +154,7 @@ export class SessionCalls<C, R> {
         (error: unknown) => {
           // The command is committed and applied; only its cached response is at stake.
           const { code, message } = RaftError.from(error, 'RAFT_STORAGE_FAILED');
-          calls.reject(call, new RaftError(code, notKept(message), { cause: error, indeterminate: true }));
+          calls.reject(call, new RaftError(code, notPersisted(message), { cause: error, indeterminate: true }));
         },
       );
     });
@@ -168,7 +168,7 @@ function tableIsFull(ttlMs: number, indeterminate: boolean): RaftError {
   return new RaftError('RAFT_OVERLOADED', `${what}. ${next}`, { details: { retryAfterMs: ttlMs / 20 }, indeterminate });
 }
 
-function notKept(why: string): string {
+function notPersisted(why: string): string {
   return `${why}; the command was applied nevertheless`;
 }
 

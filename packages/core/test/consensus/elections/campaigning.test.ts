@@ -34,7 +34,7 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo, 1)).toBe(true);
   });
 
-  it('no-campaign-while: installing a snapshot, unless nobody else has led for ten timeouts', () => {
+  it('no-campaign-while: installing a snapshot, unless there has been no leader for ten timeouts', () => {
     const solo = new Solo();
     const snapshot = snapshotAt(5, 1);
     solo.answer('b', { type: 'snapshotRequest', term: 1, round: 0, snapshot, offset: 0, data: Buffer.from('[]') });
@@ -61,7 +61,7 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo, 1)).toBe(true);
   });
 
-  it('no-campaign-while: looks again soon after its disk was too slow', () => {
+  it('no-campaign-while: retries soon after its disk was too slow', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     solo.timeOut();
@@ -83,7 +83,7 @@ describe('no-campaign-while', () => {
   });
 
   it('no-campaign-while: no configuration is known', () => {
-    const cluster = new Cluster({ voters, strangers: ['x'] });
+    const cluster = new Cluster({ voters, nonMembers: ['x'] });
     cluster.advance(50_000);
     expect(cluster.network.count({ from: 'x' })).toBe(0);
     expect(cluster.node('x').term).toBe(0);
@@ -129,7 +129,7 @@ describe('single-voter', () => {
   });
 });
 
-describe('members without a vote, and strangers', () => {
+describe('learners and non-members', () => {
   it('higher-term non-voter joins quietly: one election at most, and every voter keeps its data', () => {
     const cluster = new Cluster({ voters, learners: ['l'], logs: { l: [] }, terms: { l: 9 } });
     cluster.isolate('l');
@@ -146,8 +146,8 @@ describe('members without a vote, and strangers', () => {
     for (const node of cluster.up) expect(node.applied).toEqual(['x', 'y']);
   });
 
-  it('higher-term non-voter joins quietly: its vote requests are disregarded while a leader is heard', () => {
-    const cluster = new Cluster({ voters, strangers: ['x'] });
+  it('higher-term non-voter joins quietly: its vote requests are ignored during contact with a leader', () => {
+    const cluster = new Cluster({ voters, nonMembers: ['x'] });
     cluster.elect('a');
     for (let term = 5; term < 50; term++) {
       for (const id of voters) cluster.inject('x', id, voteRequest({ term, lastIndex: 99, lastTerm: 99 }));
@@ -194,7 +194,7 @@ describe('members without a vote, and strangers', () => {
     expect(solo.answer('stranger', voteRequest())).toMatchObject([{ message: { granted: true } }]);
   });
 
-  it('a request that the leader asked for is answered under stickiness too', () => {
+  it('a vote request of a leadership transfer is answered despite stickiness', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ term: 1 }));
     expect(solo.answer('c', voteRequest({ transfer: true }))).toMatchObject([{ message: { granted: true } }]);

@@ -8,7 +8,7 @@ function leaders(cluster: Cluster): string[] {
 }
 
 describe.each([true, false])('contention with pre-vote %s', (preVote) => {
-  it('dueling-candidates: of two that stand at once at most one wins, and soon one does', () => {
+  it('dueling-candidates: of two simultaneous candidates at most one wins, and soon one does', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const cluster = new Cluster({ voters: ['a', 'b', 'c', 'd'], options: { preVote }, seed });
       cluster.network.cut('a', 'd');
@@ -23,7 +23,7 @@ describe.each([true, false])('contention with pre-vote %s', (preVote) => {
     }
   });
 
-  it('dueling-candidates: two that cannot hear each other need the same third', () => {
+  it('dueling-candidates: two that cannot reach each other compete for the same third vote', () => {
     const cluster = new Cluster({ voters, options: { preVote } });
     cluster.network.cut('a', 'c');
     cluster.campaign('a');
@@ -114,7 +114,7 @@ describe('timeouts', () => {
     expect(Math.max(...tenths)).toBeLessThan(140);
   });
 
-  it('randomised-timeouts: every attempt draws anew, also of a candidate', () => {
+  it('randomised-timeouts: every attempt draws a new one, also as a candidate', () => {
     const solo = new Solo({ options: { preVote: false } });
     const timeouts = new Set<number>();
     for (let i = 0; i < 50; i++) {

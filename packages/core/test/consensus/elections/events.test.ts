@@ -38,7 +38,7 @@ describe('what an election reports', () => {
     expect(solo.now - since).toBeGreaterThanOrEqual(1_000);
   });
 
-  it('the loser: that the election failed, by refusals or by time', () => {
+  it('the loser: that the election failed, by rejections or by time', () => {
     const refused = new Solo({ options: { preVote: false } });
     refused.timeOut();
     refused.sync();
@@ -53,20 +53,20 @@ describe('what an election reports', () => {
     expect(eventsOf(unheard, () => unheard.timeOut())).toContainEqual({ type: 'electionFailed', term: 2 });
   });
 
-  it('a follower: its leader once, however often it is heard', () => {
+  it('a follower: its leader once, however many messages it sends', () => {
     const solo = new Solo();
     expect(eventsOf(solo, () => solo.receive('b', heartbeat()))).toEqual([{ type: 'leader', leader: 'b', term: 2 }]);
     expect(eventsOf(solo, () => solo.receive('b', heartbeat()))).toEqual([]);
   });
 
-  it('a learner is called one', () => {
+  it('a learner reports the role learner', () => {
     const cluster = new Cluster({ voters: ['a'], learners: ['l'] });
     cluster.elect('a');
     expect(cluster.node('l').replica.publicRole).toBe('learner');
     expect(cluster.node('a').replica.publicRole).toBe('leader');
   });
 
-  it('a leader that is told to step down: why', () => {
+  it('a leader that is told to step down: the reason', () => {
     const solo = new Solo();
     solo.lead('b');
     const events = eventsOf(solo, () => solo.give((replica, time) => replica.stepDown('the disk hangs', time)));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
 import { EntryType } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import { byId, encodeConfiguration } from '../../../src/log/configuration.js';
@@ -14,7 +14,7 @@ import {
   voteResponse,
 } from '../harness/index.js';
 
-/** A node whose configuration names the data of `b`, and not yet that of `c`. */
+/** A node whose configuration has the incarnation of `b`, and not yet that of `c`. */
 function knowing(): Solo {
   const members = [member('a'), member('b', 'first'), member('c')].sort(byId);
   const configuration = { members, voters: ['a', 'b', 'c'], oldVoters: null, learners: [] };
@@ -22,13 +22,13 @@ function knowing(): Solo {
 }
 
 function receiveFrom(solo: Solo, id: string, incarnation: string, message: ConsensusMessage): readonly Sent[] {
-  const sent = solo.give((replica, time) => replica.receive(speakerOf(id, incarnation), message, time));
+  const sent = solo.give((replica, time) => replica.receive(parseBootId(id, incarnation), message, time));
   const { events } = solo.last;
   return [...sent, ...solo.syncAll(), ...events.map((event) => ({ to: 'event', message: event }) as unknown as Sent)];
 }
 
-describe('a member with other data than this node knows', () => {
-  it('has no say while there is a leader', () => {
+describe('a member with an incarnation mismatch', () => {
+  it('is ignored while there is a leader', () => {
     for (const message of [voteRequest({ term: 5 }), voteRequest({ term: 5, preVote: true })]) {
       const solo = knowing();
       solo.receive('c', heartbeat());
@@ -39,12 +39,12 @@ describe('a member with other data than this node knows', () => {
     }
   });
 
-  it('is answered where nobody leads, because it may have been added again since', () => {
+  it('gets a response while there is no leader, because it may have been re-added', () => {
     const heard = receiveFrom(knowing(), 'b', 'second', voteRequest());
     expect(heard).toMatchObject([{ to: 'b', message: { granted: true } }]);
   });
 
-  it('is followed when it leads: others have elected it', () => {
+  it('is followed as leader, because others have elected it', () => {
     for (const message of [heartbeat(), appendRequest()]) {
       const solo = knowing();
       receiveFrom(solo, 'b', 'second', message);
@@ -61,7 +61,7 @@ describe('a member with other data than this node knows', () => {
     expect(solo.replica.role).toBe('candidate');
   });
 
-  it('is told apart only where the data is known', () => {
+  it('is detected only if the incarnation is known', () => {
     for (const [id, incarnation] of [
       ['b', 'first'],
       ['c', 'any'],

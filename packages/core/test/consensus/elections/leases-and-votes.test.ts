@@ -12,11 +12,11 @@ import {
   voteResponse,
 } from '../harness/index.js';
 
-describe('what a node has promised a leader', () => {
-  it('binds its vote also in a term that it has heard of from somebody else', () => {
+describe('the stickiness promised to a leader', () => {
+  it('blocks a vote also in a term learned from a third node', () => {
     const solo = new Solo({ voters: ['a', 'b', 'c', 'd', 'e'] });
     solo.answer('b', heartbeat());
-    // A refusal tells it of a newer term, in which it has no vote and no leader yet.
+    // A rejection tells it of a newer term, in which it has no vote and no leader yet.
     solo.answer('d', voteResponse({ term: 3, granted: false }));
     expect(solo.replica).toMatchObject({ term: 3, vote: null, leader: null });
     const ask = voteRequest({ term: 3 });
@@ -25,7 +25,7 @@ describe('what a node has promised a leader', () => {
     expect(solo.answer('c', ask)[0]?.message).toMatchObject({ granted: true });
   });
 
-  it('binds it after a restart too', () => {
+  it('blocks a vote after a restart too', () => {
     const solo = new Solo({ term: 2 });
     solo.answer('b', heartbeat());
     solo.restart();
@@ -40,23 +40,23 @@ describe('a lease', () => {
   it.each([
     ['as long as the leader wants', 10_000, defaultOptions.leaderLeaseTimeoutMs],
     ['as long as the follower promises, less the drift of 1 %', 808, 800],
-  ])('lasts from when its round began, however late the answer is, %s', (_, stickinessMs, lengthMs) => {
+  ])('starts with its round, however late the response is, %s', (_, stickinessMs, lengthMs) => {
     const solo = new Solo();
     solo.lead('b');
     const { term, log } = solo.replica;
     solo.receive('b', appendResponse({ term, index: log.lastIndex }));
     solo.now = solo.replica.deadline;
-    const begun = solo.now;
+    const startedAt = solo.now;
     solo.tick();
     const { round } = solo.replica.leadership!;
     solo.now += 500;
     solo.receive('b', { type: 'heartbeatResponse', term, round, stickinessMs });
-    expect(solo.replica.leaseUntil).toBeCloseTo(begun + lengthMs);
+    expect(solo.replica.leaseUntil).toBeCloseTo(startedAt + lengthMs);
   });
 });
 
 describe('a transfer', () => {
-  it('waits until its target has the whole log', () => {
+  it('waits until its target has the complete log', () => {
     const solo = new Solo();
     solo.lead('b');
     const { term, log } = solo.replica;
@@ -85,7 +85,7 @@ describe('a transfer that has failed', () => {
   });
 });
 
-describe('a node that may not stand for election', () => {
+describe('a node that may not campaign', () => {
   it('forgets a leader that has been silent for an election timeout', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 9, term: 1 };
@@ -98,7 +98,7 @@ describe('a node that may not stand for election', () => {
 });
 
 describe('a node that is compacting its log', () => {
-  it('stands for election, and counts its own vote, before it is done', () => {
+  it('campaigns, and counts its own vote, before compaction is done', () => {
     const solo = new Solo({ log: Array.from({ length: 20_000 }, () => 1), options: { preVote: false } });
     solo.give((replica) => replica.snapshotTaken(snapshotAt(19_000, 1), 19_000));
     expect(solo.disk.pending?.compactTo).not.toBeNull();
@@ -112,8 +112,8 @@ describe('a node that is compacting its log', () => {
   });
 });
 
-describe('a damaged log', () => {
-  it('takes back entries only behind the very end for which they were asked', () => {
+describe('a corrupt log', () => {
+  it('restores entries only after the log end for which they were requested', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 4, term: 1 };
     const lost = [commandsAt(3, 1, 2)];

@@ -13,7 +13,7 @@ describe('a node outside its latest, not yet committed configuration may campaig
     expect(solo.replica.campaign).not.toBeNull();
   });
 
-  it('needs a majority of them, its own vote apart', () => {
+  it('needs a majority of them, not counting its own vote', () => {
     const solo = new Solo({ log, options: { preVote: false } });
     solo.timeOut();
     solo.sync();
@@ -23,7 +23,7 @@ describe('a node outside its latest, not yet committed configuration may campaig
     expect(solo.replica.role).toBe('leader');
   });
 
-  it('commits by their acknowledgements, its own disk apart', () => {
+  it('commits by their acknowledgements, not counting its own disk', () => {
     const cluster = new Cluster({ ...before, logs: { a: log, b: log, c: log } });
     const restore = cluster.network.drop({ from: 'c', type: 'appendResponse' });
     const a = cluster.elect('a');

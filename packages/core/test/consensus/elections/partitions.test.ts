@@ -4,7 +4,7 @@ import { Cluster, defaultOptions, type SimNode } from '../harness/index.js';
 const five = ['a', 'b', 'c', 'd', 'e'];
 const timeout = defaultOptions.electionTimeoutMaxMs;
 
-/** Only the given pairs hear each other. */
+/** Only the given pairs can reach each other. */
 function connectOnly(cluster: Cluster, links: readonly (readonly [string, string])[]): void {
   for (const a of five) for (const b of five) if (a < b) cluster.network.cut(a, b);
   for (const [a, b] of links) cluster.network.join(a, b);
@@ -75,7 +75,7 @@ describe.each(Object.entries(topologies))('partial-connectivity: %s', (_name, { 
 });
 
 describe('one-way-isolation', () => {
-  it('one-way-isolation: a leader that is heard and hears nobody gives way', () => {
+  it('one-way-isolation: a leader that sends but receives nothing is replaced', () => {
     const cluster = new Cluster({ voters: ['a', 'b', 'c'] });
     cluster.elect('a');
     for (const id of ['b', 'c']) cluster.network.cutOneWay(id, 'a');
@@ -89,7 +89,7 @@ describe('one-way-isolation', () => {
     expect(cluster.node('a').term).toBeLessThanOrEqual(3);
   });
 
-  it('one-way-isolation: a leader that hears and is heard by nobody gives way', () => {
+  it('one-way-isolation: a leader that receives but cannot send is replaced', () => {
     const cluster = new Cluster({ voters: ['a', 'b', 'c'] });
     cluster.elect('a');
     for (const id of ['b', 'c']) cluster.network.cutOneWay('a', id);
@@ -105,21 +105,24 @@ describe('one-way-isolation', () => {
     expect(cluster.node('a').applied).toEqual(['x']);
   });
 
-  it.each(['hears nobody', 'is heard by nobody'])('one-way-isolation: a follower that %s disturbs nobody', (way) => {
-    const cluster = new Cluster({ voters: ['a', 'b', 'c'] });
-    cluster.elect('a');
-    for (const id of ['a', 'b']) {
-      if (way === 'hears nobody') cluster.network.cutOneWay(id, 'c');
-      else cluster.network.cutOneWay('c', id);
-    }
-    cluster.advance(100_000);
-    expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
-    cluster.propose('x');
-    cluster.network.heal();
-    cluster.advance(5_000);
-    expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
-    expect(cluster.node('c').applied).toEqual(['x']);
-  });
+  it.each(['hears nobody', 'is heard by nobody'])(
+    'one-way-isolation: a follower that %s disrupts no other node',
+    (way) => {
+      const cluster = new Cluster({ voters: ['a', 'b', 'c'] });
+      cluster.elect('a');
+      for (const id of ['a', 'b']) {
+        if (way === 'hears nobody') cluster.network.cutOneWay(id, 'c');
+        else cluster.network.cutOneWay('c', id);
+      }
+      cluster.advance(100_000);
+      expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
+      cluster.propose('x');
+      cluster.network.heal();
+      cluster.advance(5_000);
+      expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
+      expect(cluster.node('c').applied).toEqual(['x']);
+    },
+  );
 });
 
 describe('quorum', () => {
@@ -163,7 +166,7 @@ describe('quorum', () => {
     expect(a.events).toContainEqual({ type: 'truncated', from: 3, to: 3 });
   });
 
-  it('quorum-loss step-down: a leader that was held up finds out before it does anything else', () => {
+  it('quorum-loss step-down: a leader that was paused notices before it does anything else', () => {
     const { cluster, a } = leading();
     cluster.isolate('a');
     cluster.elect('b');
@@ -189,7 +192,7 @@ describe('quorum', () => {
     expect(timesElected(cluster)).toBe(1);
   });
 
-  it('quorum-active: stays leader with slow answers', () => {
+  it('quorum-active: stays leader with slow responses', () => {
     const { cluster } = leading();
     cluster.network.latency = () => 400;
     cluster.advance(100 * timeout);

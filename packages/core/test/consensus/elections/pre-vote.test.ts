@@ -47,7 +47,7 @@ describe('pre-vote', () => {
     expect(cluster.node('c').term).toBe(2);
   });
 
-  it('prevote-rejected: a majority of refusals ends the attempt before its timeout', () => {
+  it('prevote-rejected: a majority of rejections ends the attempt before its timeout', () => {
     const solo = new Solo();
     solo.timeOut();
     solo.receive('b', voteResponse({ preVote: true, granted: false, term: 1 }));
@@ -85,7 +85,7 @@ describe('pre-vote', () => {
     for (const node of cluster.up) expect(node.applied).toEqual(['x', 'y', 'z']);
   });
 
-  it('stuck-candidate-freed: its requests alone, ignored while the leader is heard, disturb nobody', () => {
+  it('stuck-candidate-freed: its requests are ignored during leader contact, and disrupt nothing', () => {
     const cluster = ledBy('a', false);
     cluster.network.drop({ to: 'c' });
     cluster.network.drop({ from: 'c', type: ['appendResponse', 'heartbeatResponse'] });
@@ -132,14 +132,14 @@ describe('pre-vote', () => {
     expect(cluster.node('c').applied).toContain('x');
   });
 
-  it('smaller-term-node-completes-election: the smaller term is taken over from the refusal', () => {
+  it('smaller-term-node-completes-election: the higher term is adopted from the rejection', () => {
     const solo = new Solo({ term: 1 });
     solo.timeOut();
     solo.receive('b', voteResponse({ preVote: true, granted: false, term: 3 }));
     expect(solo.replica).toMatchObject({ term: 3, role: 'follower', campaign: null });
   });
 
-  it('asks again after a timeout when the answers were lost', () => {
+  it('asks again after a timeout when the responses were lost', () => {
     const cluster = new Cluster({ voters });
     const restore = cluster.network.drop({ type: 'voteResponse' });
     cluster.advance(10_000);

@@ -12,7 +12,7 @@ import {
 
 const learnerCluster = { voters: ['b', 'c', 'd'], learners: ['a'] };
 
-/** A node in each role, whose last leader has been silent for so long that it may listen to others. */
+/** A node in each role, whose stickiness to its last leader has expired. */
 const roles: Readonly<Record<string, () => Solo>> = {
   follower: () => new Solo(),
   learner: () => new Solo(learnerCluster),
@@ -55,26 +55,23 @@ function messagesOf(term: number): ConsensusMessage[] {
 const leaderMessages = ['appendRequest', 'heartbeatRequest', 'snapshotRequest'];
 
 describe.each(Object.entries(roles))('term-update-any-role: %s', (_role, make) => {
-  it.each(messagesOf(9).map((message) => ({ message, type: message.type })))(
-    'takes over the term of a $type',
-    (row) => {
-      const solo = make();
-      solo.receive('c', row.message);
-      solo.syncAll();
-      const leader = leaderMessages.includes(row.type) ? 'c' : null;
-      expect(solo.replica).toMatchObject({ term: 9, role: 'follower', leader, leadership: null, campaign: null });
-      expect(solo.disk.records.hardState.term).toBe(9);
-    },
-  );
+  it.each(messagesOf(9).map((message) => ({ message, type: message.type })))('adopts the term of a $type', (row) => {
+    const solo = make();
+    solo.receive('c', row.message);
+    solo.syncAll();
+    const leader = leaderMessages.includes(row.type) ? 'c' : null;
+    expect(solo.replica).toMatchObject({ term: 9, role: 'follower', leader, leadership: null, campaign: null });
+    expect(solo.disk.records.hardState.term).toBe(9);
+  });
 
-  it('takes over the term of a timeoutNowRequest', () => {
+  it('adopts the term of a timeoutNowRequest', () => {
     const solo = make();
     solo.receive('c', { type: 'timeoutNowRequest', term: 9 });
     expect(solo.replica.term).toBeGreaterThanOrEqual(9);
     expect(solo.replica.leadership).toBeNull();
   });
 
-  it('takes over no term from a pre-vote, asked for or granted', () => {
+  it('adopts no term from a pre-vote, requested or granted', () => {
     const solo = make();
     const { term } = solo.replica;
     solo.receive('c', voteRequest({ term: 9, preVote: true, lastIndex: 9, lastTerm: 9 }));
@@ -111,7 +108,7 @@ describe('stale-term-ignored: with the current term in the reply', () => {
     expect(solo.replica).toMatchObject({ term: 8, role: 'follower' });
   });
 
-  it('tells a leader of an older term that it leads no more', () => {
+  it('tells a leader of an older term that it is deposed', () => {
     const solo = new Solo();
     solo.lead('b');
     const [answer] = aged().answer('a', heartbeat({ term: solo.replica.term }));
@@ -119,7 +116,7 @@ describe('stale-term-ignored: with the current term in the reply', () => {
     expect(solo.replica).toMatchObject({ term: 8, role: 'follower', leader: null });
   });
 
-  it('refuses the votes and entries of an older term', () => {
+  it('rejects the votes and entries of an older term', () => {
     const solo = aged();
     expect(solo.answer('b', voteRequest({ term: 3, lastIndex: 9, lastTerm: 9 }))[0]?.message).toMatchObject({
       granted: false,

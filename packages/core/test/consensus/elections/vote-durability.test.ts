@@ -9,7 +9,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.sync()).toEqual([{ to: 'b', message: voteResponse() }]);
   });
 
-  it('term not durable before a refusal that states it', () => {
+  it('term not durable before a rejection that states it', () => {
     const solo = new Solo({ log: [1, 2, 2] });
     expect(solo.receive('b', voteRequest({ term: 7 }))).toEqual([]);
     expect(solo.sync()[0]?.message).toEqual(voteResponse({ term: 7, granted: false }));
@@ -50,7 +50,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.sync().map(({ to }) => to)).toEqual(['b', 'c']);
   });
 
-  /** Found by the simulator (seed 2310): it could be a learner by the time the question left. */
+  /** Found by the simulator (seed 2310): it could be a learner by the time the request was sent. */
   it('votes asked for after the election is over', () => {
     const solo = new Solo({ options: { preVote: false } });
     solo.timeOut();
@@ -58,7 +58,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.sync().map(({ message }) => message.type)).not.toContain('voteRequest');
   });
 
-  it('a vote by what is left of a damaged log', () => {
+  it('a vote based on the remainder of a corrupt log', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 3, term: 1 };
     const complete = voteRequest({ lastIndex: 9, lastTerm: 1 });
@@ -165,7 +165,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.replica.role).toBe('leader');
   });
 
-  it('counts a late vote for no pre-vote, and a late refusal of a pre-vote against no vote', () => {
+  it('does not count a late vote in a pre-vote, or a late pre-vote rejection in a vote', () => {
     const solo = new Solo();
     solo.timeOut();
     solo.receive('b', voteResponse({ preVote: true }));
@@ -178,7 +178,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.replica).toMatchObject({ role: 'follower', term: 2, campaign: { preVote: true } });
   });
 
-  it('takes a granted pre-vote for no vote', () => {
+  it('does not count a granted pre-vote as a vote', () => {
     const solo = new Solo();
     solo.timeOut();
     solo.receive('b', voteResponse({ preVote: true }));

@@ -59,21 +59,21 @@ describe('vote-table: every combination of voted-for and log freshness', () => {
     expect(solo.replica).toMatchObject({ term: ownTerm, vote: row.vote });
   });
 
-  it('votes once more for the same candidate when its first answer was lost', () => {
+  it('votes once more for the same candidate when its first response was lost', () => {
     const solo = new Solo();
     const first = solo.answer('b', voteRequest());
     expect(solo.answer('b', voteRequest())).toEqual(first);
     expect(solo.answer('c', voteRequest())[0]?.message).toMatchObject({ granted: false });
   });
 
-  it('refuses everybody in a term whose leader it knows, even when it has not voted', () => {
+  it('rejects all candidates in a term whose leader it knows, even if it has not voted', () => {
     const solo = new Solo({ term: 2 });
     solo.answer('c', { type: 'heartbeatRequest', term: 2, commit: 0, round: 1 });
     expect(solo.answer('b', voteRequest({ term: 2 }))[0]?.message).toMatchObject({ granted: false });
     expect(solo.replica.vote).toBeNull();
   });
 
-  it('keeps its election deadline when it refuses a vote and moves it when it votes', () => {
+  it('keeps its election deadline when it rejects a vote and moves it when it votes', () => {
     const solo = new Solo({ log: ownLog });
     const deadline = solo.replica.electionDeadline;
     solo.now = 500;

@@ -21,7 +21,7 @@ const tightOptions: TestOptions = {
   logCacheBytes: 400,
 };
 
-/** A cluster to which a seed does everything that may happen to one, except to destroy a disk. */
+/** A cluster under every kind of seeded random fault, except disk loss. */
 export class Chaos {
   readonly cluster: Cluster;
   readonly accepted: string[] = [];
@@ -50,7 +50,7 @@ export class Chaos {
     }
   }
 
-  /** The faults end. Says whether one leader then serves everybody, within `limitMs`. */
+  /** Ends the faults. Returns whether one leader then serves all nodes within `limitMs`. */
   recovers(limitMs: number): boolean {
     const { cluster } = this;
     cluster.network.heal();

@@ -13,10 +13,10 @@ export interface ClusterOptions {
   readonly voters: readonly string[];
   readonly learners?: readonly string[];
   /** Nodes that run and are not members of the first configuration. */
-  readonly strangers?: readonly string[];
+  readonly nonMembers?: readonly string[];
   readonly options?: TestOptions;
   readonly nodeOptions?: Readonly<Record<string, TestOptions>>;
-  /** Logs to start with; by default all have the configuration as entry 1, and strangers nothing. */
+  /** Initial logs. By default members have the configuration as entry 1, and non-members nothing. */
   readonly logs?: Readonly<Record<string, readonly EntryBlock[]>>;
   /** Terms to start with; by default that of the last entry. */
   readonly terms?: Readonly<Record<string, number>>;
@@ -34,12 +34,12 @@ export class Cluster {
   private readonly schedule = new Schedule();
 
   constructor(shape: ClusterOptions) {
-    const { voters, learners = [], strangers = [], seed = 1 } = shape;
-    const ids = [...voters, ...learners, ...strangers];
+    const { voters, learners = [], nonMembers = [], seed = 1 } = shape;
+    const ids = [...voters, ...learners, ...nonMembers];
     this.network = new Network(ids);
     this.invariants = new Invariants(this.nodes);
     for (const [i, id] of ids.entries()) {
-      const blocks = shape.logs?.[id] ?? (strangers.includes(id) ? [] : logOf([1], { voters, learners }));
+      const blocks = shape.logs?.[id] ?? (nonMembers.includes(id) ? [] : logOf([1], { voters, learners }));
       const term = shape.terms?.[id] ?? blocks.at(-1)?.term ?? 0;
       const options = { ...defaultOptions, ...shape.options, ...shape.nodeOptions?.[id] };
       const random = seededRandom(seed * 1_000 + i);
@@ -73,13 +73,13 @@ export class Cluster {
     return [...this.nodes.values()].filter((node) => node.up);
   }
 
-  /** The node that leads in the newest term. */
+  /** The leader of the newest term. */
   get leader(): SimNode | undefined {
     const leaders = this.up.filter((node) => node.role === 'leader');
     return leaders.sort((a, b) => b.term - a.term)[0];
   }
 
-  /** Everything on its way arrives and every write completes; no timer fires. */
+  /** Delivers all messages and completes all writes; no timer fires. */
   settle(): void {
     for (let steps = 0; this.schedule.nextAt < Number.POSITIVE_INFINITY; steps++) {
       if (steps > maxStepsWithoutTime) throw new Error('the cluster never comes to rest');
@@ -94,7 +94,7 @@ export class Cluster {
     this.schedule.now = end;
   }
 
-  /** Lets time pass until `done`, at most `limitMs`. Says whether it came to that. */
+  /** Advances time until `done`, at most `limitMs`. Returns whether it became true. */
   advanceUntil(done: () => boolean, limitMs: number): boolean {
     const end = this.now + limitMs;
     let [steps, at] = [0, this.now];
@@ -118,7 +118,7 @@ export class Cluster {
     }
   }
 
-  /** Nobody hears anything for an election timeout; `id` is the first to notice, and is elected. */
+  /** An election timeout passes without messages; `id` times out first, and is elected. */
   elect(id: string): SimNode {
     this.settle();
     this.schedule.now += defaultOptions.electionTimeoutMaxMs;
@@ -129,7 +129,7 @@ export class Cluster {
     return node;
   }
 
-  /** The election timeout of `id` passes, and nobody else's. */
+  /** Only the election timeout of `id` fires. */
   campaign(id: string): void {
     const node = this.node(id);
     this.schedule.now = Math.max(this.now, node.replica.electionDeadline);
@@ -158,7 +158,7 @@ export class Cluster {
     this.schedule.after(0, () => this.deliver({ from, to, message }));
   }
 
-  /** Lets go what the network holds back, in order or as `arrange` says. */
+  /** Delivers the held messages, in order or as `arrange` says. */
   release(filter: Filter = {}, arrange: (held: Envelope[]) => Envelope[] = (held) => held): void {
     const going = this.network.held.filter((envelope) => agrees(envelope, filter));
     this.network.held = this.network.held.filter((envelope) => !agrees(envelope, filter));

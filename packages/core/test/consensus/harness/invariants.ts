@@ -1,9 +1,9 @@
 import type { Effects } from '../../../src/consensus/state/effects.js';
 import type { Configuration } from '../../../src/contracts/configuration.js';
 import type { LogEntry } from '../../../src/contracts/entry-block.js';
+import { checkDurable } from './durability.js';
 import type { Envelope } from './network.js';
 import type { SimNode } from './node.js';
-import { checkPromise } from './promises.js';
 
 interface Before {
   readonly term: number;
@@ -11,7 +11,7 @@ interface Before {
   readonly commit: number;
 }
 
-/** What must hold after every step of every test: spec/invariants.md, as far as it can be seen from outside. */
+/** The invariants that must hold after every step of every test, as far as they are observable. */
 export class Invariants {
   private readonly leaders = new Map<number, string>();
   /** The entry at each index that was committed: its term, and its bytes once it was applied. */
@@ -66,7 +66,7 @@ export class Invariants {
   sent(envelope: Envelope): void {
     const { from, to, message } = envelope;
     const node = this.nodes.get(from)!;
-    checkPromise(node, envelope);
+    checkDurable(node, envelope);
     if (message.type === 'voteRequest' && !message.preVote) this.voted(from, message.term, from);
     if (message.type === 'voteResponse' && message.granted && !message.preVote) this.voted(from, message.term, to);
   }
@@ -117,7 +117,7 @@ export class Invariants {
     check(match < next, `${id} has match ${match} and next ${next} for ${peer}`);
     const term = replica.log.termAt(match);
     const disk = this.nodes.get(peer)?.disk;
-    // A newer leader may have replaced what an older one, who does not know of it, saw there.
+    // A newer leader may have replaced the entry that a deposed one saw there.
     const comparable = term !== undefined && disk !== undefined && disk.records.hardState.term <= replica.term;
     check(!comparable || disk.holds(match, term), `${id} believes that ${peer} has entry ${match}`);
     check(window.count <= maxInflightAppends, `${window.count} appends in flight to ${peer}`);

@@ -36,15 +36,15 @@ export function blockOf(firstIndex: number, term: number, ...proposals: readonly
   return EntryBlock.encode(firstIndex, term, times, proposals);
 }
 
-/** Commands that stand at `firstIndex` and after it in `term`: the same place always holds the same bytes. */
+/** Commands from `firstIndex` on in `term`. The same position always has the same bytes. */
 export function commandsAt(firstIndex: number, term: number, count = 1): EntryBlock {
   const proposals = Array.from({ length: count }, (_, i) => command(`e${firstIndex + i}@${term}`));
   return blockOf(firstIndex, term, ...proposals);
 }
 
 /**
- * A log with the given term at each index from 1 on, one entry a block. Entry 1 is the configuration; `entries` says
- * what stands at other places than a command.
+ * A log with the given term at each index from 1 on, one entry per block. Entry 1 is the configuration; `entries`
+ * overrides the commands at other indexes.
  */
 export function logOf(
   terms: readonly number[],

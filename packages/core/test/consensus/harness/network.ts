@@ -6,7 +6,7 @@ export interface Envelope<M extends ConsensusMessage = ConsensusMessage> {
   readonly message: M;
 }
 
-/** Which messages are meant: those that agree with every key that is given. */
+/** Selects the messages that match every given key. */
 export interface Filter {
   readonly from?: string;
   readonly to?: string;
@@ -28,7 +28,7 @@ export function agrees({ from, to, message }: Envelope, filter: Filter): boolean
   return filter.where === undefined || filter.where({ from, to, message });
 }
 
-/** What happens to messages on their way. By default all arrive, in order, at once. */
+/** What happens to messages in flight. By default all arrive, in order, at once. */
 export class Network {
   /** Everything that was ever sent, whether it arrived or not. */
   readonly sent: Envelope[] = [];
@@ -43,7 +43,7 @@ export class Network {
 
   constructor(private readonly ids: readonly string[]) {}
 
-  /** How many messages that agree with `filter` were sent. */
+  /** How many messages matching `filter` were sent. */
   count(filter: Filter): number {
     return this.all(filter).length;
   }
@@ -76,7 +76,7 @@ export class Network {
     for (const other of this.ids) if (other !== id) this.join(id, other);
   }
 
-  /** Only members of the same group hear each other. */
+  /** Only members of the same group can reach each other. */
   partition(...groups: readonly (readonly string[])[]): void {
     this.heal();
     const groupOf = (id: string): number => groups.findIndex((group) => group.includes(id));
@@ -90,12 +90,12 @@ export class Network {
     this.cutLinks.clear();
   }
 
-  /** Loses what agrees with `filter`, until the returned function is called. */
+  /** Drops messages matching `filter`, until the returned function is called. */
   drop(filter: Filter): () => void {
     return this.rule({ filter, fate: 'drop' });
   }
 
-  /** Keeps what agrees with `filter` back, until the returned function is called; `release` lets go what was kept. */
+  /** Holds messages matching `filter`, until the returned function is called; `release` delivers them. */
   hold(filter: Filter): () => void {
     return this.rule({ filter, fate: 'hold' });
   }

@@ -2,14 +2,14 @@ import { Replica } from '../../../src/consensus/replica.js';
 import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
 import type { Effects, ReplicaEvent } from '../../../src/consensus/state/effects.js';
 import type { ReplicaOptions, Time } from '../../../src/consensus/state/options.js';
-import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
 import { EntryType, type Proposal } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage, SnapshotMetadata, SnapshotRequest } from '../../../src/contracts/messages.js';
 import { type Records, VirtualDisk } from './disk.js';
 import type { Invariants } from './invariants.js';
 import { command } from './logs.js';
 
-/** What surrounds a node. */
+/** A node's environment. */
 export interface World {
   readonly time: Time;
   readonly invariants: Invariants;
@@ -31,7 +31,7 @@ export class SimNode {
   /** The commands applied, in order: the state. */
   applied: string[] = [];
   appliedIndex = 0;
-  /** The answers to `readIndex`, by id. */
+  /** The responses to `readIndex`, by id. */
   readonly reads = new Map<number, number | null>();
   readonly events: ReplicaEvent[] = [];
   /** Writes complete by themselves, `diskDelayMs` later. Otherwise `sync` completes the pending one. */
@@ -41,9 +41,9 @@ export class SimNode {
   automaticRestore = true;
   /** Bytes of a snapshot chunk. */
   chunkBytes = Number.POSITIVE_INFINITY;
-  /** When it says so, effects wait for the next input, as in a driver that takes several inputs a turn. */
+  /** If set, effects wait for the next input, as in a driver that batches inputs. */
   postpones: () => boolean = () => false;
-  /** Grows with every start: what an earlier life began is void. */
+  /** Incremented at every start, which voids the work of earlier boots. */
   private life = 0;
   private incoming: IncomingSnapshot | null = null;
 
@@ -107,7 +107,7 @@ export class SimNode {
   }
 
   receive(from: string, message: ConsensusMessage): void {
-    this.give((replica, time) => replica.receive(speakerOf(from, ''), message, time));
+    this.give((replica, time) => replica.receive(parseBootId(from, ''), message, time));
   }
 
   tick(): void {
@@ -144,7 +144,7 @@ export class SimNode {
     if (install !== null && this.automaticRestore) this.restored();
   }
 
-  /** The state machine has taken over the installed snapshot. */
+  /** The state machine has restored the installed snapshot. */
   restored(): void {
     const { metadata, state } = this.disk.records.snapshot!;
     this.applied = [...state];
@@ -171,7 +171,7 @@ export class SimNode {
     return metadata;
   }
 
-  /** Ends at once. A write that was under way is lost, or reached the disk without anybody being told. */
+  /** Crashes. A pending write is lost, or reaches the disk without being reported. */
   crash({ pendingWrite = 'lost' }: { readonly pendingWrite?: 'lost' | 'durable' } = {}): void {
     if (this.disk.pending !== null && pendingWrite === 'durable') this.disk.complete();
     this.disk.pending = null;
@@ -200,7 +200,7 @@ export class SimNode {
       });
     }
     for (const peer of effects.snapshotsWanted) this.later(() => this.sendChunk(peer, 0));
-    for (const { from, response } of effects.snapshotAnswers) {
+    for (const { from, response } of effects.snapshotResponses) {
       if (!response.installed) this.later(() => this.sendChunk(from, response.offset));
     }
     for (const { from, request } of effects.chunks) this.later(() => this.keepChunk(from, request));

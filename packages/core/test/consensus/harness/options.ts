@@ -1,6 +1,6 @@
 import type { ReplicaOptions } from '../../../src/consensus/state/options.js';
 
-/** The defaults of spec/config.md, apart from what a single replica is given. */
+/** The default tuning, without the per-replica options. */
 export const defaultOptions: Omit<ReplicaOptions, 'nodeId' | 'random'> = {
   incarnation: '',
   heartbeatIntervalMs: 150,

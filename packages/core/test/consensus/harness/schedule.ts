@@ -3,7 +3,7 @@ interface Task {
   readonly run: () => void;
 }
 
-/** What is under way in virtual time: earliest first, and in the order of arrival at the same time. */
+/** Pending tasks in virtual time: earliest first, then in insertion order. */
 export class Schedule {
   now = 0;
   private tasks: Task[] = [];

@@ -2,7 +2,7 @@ import { Replica } from '../../../src/consensus/replica.js';
 import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
 import type { Effects, HardState } from '../../../src/consensus/state/effects.js';
 import type { Time } from '../../../src/consensus/state/options.js';
-import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
 import type { EntryBlock } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import { VirtualDisk } from './disk.js';
@@ -40,7 +40,7 @@ export class Solo {
     const hardState: HardState = { term: shape.term ?? blocks.at(-1)?.term ?? 0, vote };
     this.disk = new VirtualDisk({ hardState, snapshot: null, start: { index: 0, term: 0 }, blocks: [...blocks] });
     this.restart();
-    // It has just come into being: it has promised nothing to anybody.
+    // A new node has promised no stickiness.
     this.replica.stickyUntil = Number.NEGATIVE_INFINITY;
   }
 
@@ -58,7 +58,7 @@ export class Solo {
     this.last = this.replica.drain();
   }
 
-  /** Hands an input over; returns what leaves at once. */
+  /** Applies an input; returns the messages sent at once. */
   give(input: (replica: Replica, time: Time) => unknown): readonly Sent[] {
     input(this.replica, this.time);
     const sent: Sent[] = [];
@@ -71,7 +71,7 @@ export class Solo {
   }
 
   receive(from: string, message: ConsensusMessage): readonly Sent[] {
-    return this.give((replica, time) => replica.receive(speakerOf(from, ''), message, time));
+    return this.give((replica, time) => replica.receive(parseBootId(from, ''), message, time));
   }
 
   /** What a message is answered with, once everything that it needs is durable. */
@@ -79,7 +79,7 @@ export class Solo {
     return [...this.receive(from, message), ...this.syncAll()];
   }
 
-  /** The pending write is durable; returns what leaves now. */
+  /** Completes the pending write; returns the messages that this releases. */
   sync(): readonly Sent[] {
     const { id } = this.disk.complete();
     return this.give((replica, time) => replica.persisted(id, time));

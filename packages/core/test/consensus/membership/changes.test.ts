@@ -23,7 +23,7 @@ const protections: Readonly<Record<string, TestOptions>> = {
   'without anything that protects a leader': { preVote: false, checkQuorum: false, leaderStickinessMs: 0 },
 };
 
-it('what a member had acknowledged does not count for the data with which it was let in anew', () => {
+it("a member's acknowledgements do not count for the incarnation with which it was readmitted", () => {
   const cluster = new Cluster({ voters });
   const a = cluster.elect('a');
   cluster.propose('x');
@@ -35,7 +35,7 @@ it('what a member had acknowledged does not count for the data with which it was
   const anew = members.map((member) => (member.id === 'c' ? { ...member, incarnation: 'new' } : member));
   a.give((replica, time) => replica.changeMembership({ members: anew, voters: ['a', 'b'], learners: ['c'] }, time));
   expect(progress.get('c')!.match).toBe(0);
-  expect(a.replica.leadership!.dataOf('c')).toBeUndefined();
+  expect(a.replica.leadership!.incarnationOf('c')).toBeUndefined();
 });
 
 describe('a removed server disturbing the cluster', () => {
@@ -88,11 +88,11 @@ describe('a leader that removes itself while callers write', () => {
     return { solo, acknowledge };
   }
 
-  it('has one take over that has everything', () => {
+  it('transfers leadership to a voter with the complete log', () => {
     const { solo, acknowledge } = leaving();
     expect(solo.replica.role).toBe('leader');
     expect(solo.propose('too late')).toEqual({ accepted: false, reason: 'transferring' });
-    // Whoever asks for the next change at once is sent on to the successor.
+    // The next change is redirected to the successor.
     const { replica } = solo;
     expect(replica.changeMembership(replica.configuration, replica.time)).toEqual({
       accepted: false,
@@ -102,7 +102,7 @@ describe('a leader that removes itself while callers write', () => {
     expect(solo.replica.role).toBe('follower');
   });
 
-  it('goes after an election timeout in any case', () => {
+  it('steps down after an election timeout in any case', () => {
     const { solo } = leaving();
     solo.now += defaultOptions.electionTimeoutMinMs;
     expect(solo.replica.deadline).toBeLessThanOrEqual(solo.now);

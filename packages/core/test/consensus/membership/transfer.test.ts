@@ -13,14 +13,14 @@ describe.each(Object.entries(withoutVote))('a transfer to a voter that is %s', (
     return solo;
   }
 
-  it('is refused from the joint configuration on, and writes go on', () => {
+  it('is rejected from the joint configuration on, and writes go on', () => {
     const solo = leading();
     expect(solo.replica.changeMembership(target, solo.time)).toMatchObject({ accepted: true });
     expect(solo.replica.transferLeadership('c', solo.time)).toEqual({ accepted: false, reason: 'notVoter' });
     expect(solo.propose('x')).toMatchObject({ accepted: true });
   });
 
-  it('keeps that change off while it is under way', () => {
+  it('blocks that change while it is in progress', () => {
     const solo = leading();
     expect(solo.replica.transferLeadership('c', solo.time)).toMatchObject({ accepted: true });
     expect(solo.replica.changeMembership(target, solo.time)).toEqual({ accepted: false, reason: 'transferring' });

@@ -88,7 +88,7 @@ describe('the configurations of a log, against a plain list', () => {
     expect(() => history.append(5, configuration(2))).toThrow(/configuration 5 after 5/);
   });
 
-  it('begins with nobody', () => {
+  it('starts empty', () => {
     expect(new ConfigurationHistory().active).toBe(emptyConfiguration);
     expect(isVoter(emptyConfiguration, 'a')).toBe(false);
   });
@@ -108,7 +108,7 @@ describe('a configuration as bytes', () => {
     );
   });
 
-  it('is refused when it is something else', () => {
+  it('is rejected when it is something else', () => {
     const odd = [null, 5, [], {}, { members: [], voters: [1], oldVoters: null, learners: [] }];
     for (const value of odd) {
       expect(() => decodeConfiguration(Buffer.from(JSON.stringify(value)))).toThrow(/this release does not know/);

@@ -16,7 +16,7 @@ const operations = fc.array(
 );
 
 describe('the in-flight window, against a plain list', () => {
-  it('counts and bounds what is on its way', () => {
+  it('counts and bounds what is in flight', () => {
     fc.assert(
       fc.property(
         operations,
@@ -63,7 +63,7 @@ describe('the in-flight window, against a plain list', () => {
 });
 
 describe('the progress of a follower', () => {
-  it('begins to probe at what the leader hopes for', () => {
+  it("starts by probing at the leader's optimistic next index", () => {
     expect(new Progress(8, 0, new InflightWindow(4, 100))).toMatchObject({ state: 'probe', match: 0, next: 8 });
   });
 

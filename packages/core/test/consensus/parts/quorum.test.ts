@@ -44,7 +44,7 @@ describe('quorums, against brute force', () => {
     );
   });
 
-  it('nobody has reached anything', () => {
+  it('is 0 without voters', () => {
     expect(majorityValue([], () => 9)).toBe(0);
   });
 

@@ -23,7 +23,7 @@ class Bench {
     this.queue.append(block);
   }
 
-  /** A new leader replaces what stands from `index` on. */
+  /** A new leader replaces the entries from `index` on. */
   overwrite(index: number, count: number): void {
     this.term++;
     this.queue.truncate(index);
@@ -124,7 +124,7 @@ describe('the write queue', () => {
     expect(bench.queue).toMatchObject({ writing: false, durableIndex: 1 });
   });
 
-  it('lets a vote go when term and vote are durable, whatever the log does', () => {
+  it('releases a vote when term and vote are durable, regardless of the log', () => {
     const bench = new Bench();
     bench.queue.setHardState({ term: 1, vote: 'b' });
     bench.queue.afterHardState('b', voteResponse());
@@ -136,7 +136,7 @@ describe('the write queue', () => {
     expect(bench.queue.allDurable).toBe(false);
   });
 
-  it('lets a refusal go at once when nothing about term and vote waits', () => {
+  it('releases a rejection at once when no hard state is pending', () => {
     const bench = new Bench();
     bench.append(1);
     bench.queue.afterHardState('b', voteResponse({ granted: false }));
@@ -161,7 +161,7 @@ describe('the write queue', () => {
     expect(bench.queue.durableIndex).toBe(9);
   });
 
-  it('of several acknowledgements to one peer only the last leaves, and each peer and term gets its own', () => {
+  it('sends only the last of several acknowledgements, per peer and term', () => {
     const bench = new Bench();
     bench.append(4);
     for (const index of [1, 2, 3]) bench.queue.afterAll('b', appendResponse({ index }), index);

@@ -18,6 +18,6 @@ it('whole-cluster power loss under load, many seeds: nothing committed is lost, 
       expect(applied, `seed ${seed}`).toEqual(cluster.leader!.applied);
     }
   }
-  // Where every write was done already, the power took nothing.
+  // If every write was already durable, the power cut lost nothing.
   expect(interrupted).toBeGreaterThan(50);
 });

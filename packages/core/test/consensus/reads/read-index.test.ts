@@ -11,7 +11,7 @@ function led(): { cluster: Cluster; a: SimNode } {
 }
 
 describe('read index', () => {
-  it('is the commit index of when it was asked, once a quorum has confirmed the leader', () => {
+  it('is the commit index at the time of the request, once a quorum has confirmed the leader', () => {
     const { cluster, a } = led();
     const restore = cluster.network.hold({ type: 'heartbeatResponse' });
     a.read(1);
@@ -24,7 +24,7 @@ describe('read index', () => {
     expect(a.reads.get(1)).toBe(3);
   });
 
-  it('is asked of the leader from anywhere', () => {
+  it('is requested from the leader by any node', () => {
     const cluster = new Cluster({ voters, learners: ['l'] });
     cluster.elect('a');
     cluster.propose('x');
@@ -47,7 +47,7 @@ describe('read index', () => {
     expect(cluster.network.count({ type: 'heartbeatRequest' }) - before).toBeLessThanOrEqual(4);
   });
 
-  it('needs nobody in a cluster of one', () => {
+  it('needs no messages in a single-node cluster', () => {
     const cluster = new Cluster({ voters: ['a'] });
     cluster.elect('a');
     cluster.propose('x');
@@ -61,7 +61,7 @@ describe('read index', () => {
     expect(cluster.node('b').reads.get(1)).toBeNull();
   });
 
-  it('is not given by a node that leads no more', () => {
+  it('is not given by a deposed leader', () => {
     const { cluster } = led();
     cluster.isolate('c');
     cluster.elect('b');
@@ -102,7 +102,7 @@ describe('read index', () => {
   });
 
   it('needs a majority of both sets of voters of a joint configuration', () => {
-    const cluster = new Cluster({ voters, strangers: ['d', 'e', 'f'] });
+    const cluster = new Cluster({ voters, nonMembers: ['d', 'e', 'f'] });
     const a = cluster.elect('a');
     // The joint entry is not committed, so the change stays where it is.
     cluster.network.drop({ type: 'appendResponse' });
@@ -201,7 +201,7 @@ describe('known defects: reads', () => {
     cluster.settle();
     expect(a.commit).toBe(4);
     a.read(2);
-    // The next round begins while the first one, of before the commit, is still on its way.
+    // The next round begins while the first one, of before the commit, is still in flight.
     cluster.advance(200);
     expect(a.reads.size).toBe(0);
     restore();

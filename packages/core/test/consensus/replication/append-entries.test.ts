@@ -137,7 +137,7 @@ describe('append-entries table', () => {
   describe('stale', () => void it.each(stale)('$name', run));
   describe('empty', () => void it.each(empty)('$name', run));
 
-  it('refuses to overwrite what is committed, loudly', () => {
+  it('throws instead of overwriting a committed entry', () => {
     const solo = new Solo({ log: [1, 1, 2, 2] });
     solo.answer('b', appendRequest({ term: 3, prevIndex: 4, prevTerm: 2, commit: 3 }));
     const conflicting = appendRequest({ term: 3, prevIndex: 1, prevTerm: 1, blocks: [commandsAt(2, 3, 4)] });

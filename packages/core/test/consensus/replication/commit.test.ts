@@ -111,7 +111,7 @@ describe('commitment', () => {
 describe('uncommitted limit', () => {
   const limit = { maxUncommittedBytes: 2_000 };
 
-  it('uncommitted limit: past it proposals are refused, and taken again once it resets', () => {
+  it('uncommitted limit: past it proposals are rejected, and taken again once it resets', () => {
     const cluster = led(limit);
     const restore = cluster.network.drop({ type: 'appendResponse' });
     const a = cluster.node('a');
@@ -131,7 +131,7 @@ describe('uncommitted limit', () => {
     expect(a.applied.some((text) => text.startsWith('refused'))).toBe(false);
   });
 
-  it('uncommitted limit: a batch is taken as a whole or refused as a whole', () => {
+  it('uncommitted limit: a batch is taken as a whole or rejected as a whole', () => {
     const cluster = led(limit);
     cluster.network.drop({ type: 'appendResponse' });
     const a = cluster.node('a');
@@ -142,7 +142,7 @@ describe('uncommitted limit', () => {
     expect(a.lastIndex).toBe(lastIndex);
   });
 
-  it('uncommitted limit: the first is let in whatever its size', () => {
+  it('uncommitted limit: the first batch is accepted whatever its size', () => {
     const cluster = led(limit);
     cluster.propose('x'.repeat(10_000));
     expect(cluster.node('b').applied).toHaveLength(1);

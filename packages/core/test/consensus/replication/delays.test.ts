@@ -22,7 +22,7 @@ describe('late and disordered messages', () => {
     expect(cluster.node('b').events.filter(({ type }) => type === 'truncated')).toEqual([]);
   });
 
-  it('delayed append from earlier: of an older term, it is refused', () => {
+  it('delayed append from earlier: of an older term, it is rejected', () => {
     const cluster = led();
     cluster.isolate('b');
     cluster.propose('x');
@@ -63,18 +63,18 @@ describe('late and disordered messages', () => {
     expect(progress.window).toMatchObject({ count: 0, bytes: 0 });
   });
 
-  it('reordered responses: an old refusal does not send a follower back', () => {
+  it('reordered responses: an old rejection does not send a follower back', () => {
     const cluster = led();
     const before = cluster.network.sent.length;
     const { term } = cluster.leader!;
-    const refusal = appendResponse({ term, accepted: false, index: 2, hintIndex: 1, hintTerm: 1 });
-    cluster.inject('b', 'a', refusal);
+    const rejection = appendResponse({ term, accepted: false, index: 2, hintIndex: 1, hintTerm: 1 });
+    cluster.inject('b', 'a', rejection);
     cluster.settle();
     expect(cluster.network.sent).toHaveLength(before);
     expect(cluster.leader!.replica.leadership!.progress.get('b')).toMatchObject({ state: 'replicate', next: 3 });
   });
 
-  it('reordered requests: a gap is refused and filled again', () => {
+  it('reordered requests: a gap is rejected and filled again', () => {
     const cluster = led();
     const restore = cluster.network.hold({ to: 'b', type: 'appendRequest' });
     for (let i = 0; i < 4; i++) cluster.propose(`x${i}`);

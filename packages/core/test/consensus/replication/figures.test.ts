@@ -41,10 +41,10 @@ describe('figure-7: logs converge within a bounded number of probes', () => {
     ['d', 0],
     ['e', 1],
     ['f', 1],
-  ])('follower %s refuses %i times', (id, refusals) => {
+  ])('follower %s rejects %i times', (id, rejections) => {
     const { network } = led();
-    const isRefusal = ({ message }: { message: unknown }): boolean => !(message as AppendResponse).accepted;
-    expect(network.count({ from: id, type: 'appendResponse', where: isRefusal })).toBe(refusals);
+    const isRejection = ({ message }: { message: unknown }): boolean => !(message as AppendResponse).accepted;
+    expect(network.count({ from: id, type: 'appendResponse', where: isRejection })).toBe(rejections);
   });
 
   it('needs no more probes than there are terms that differ, however long they are', () => {
@@ -67,8 +67,8 @@ describe('figure-7: logs converge within a bounded number of probes', () => {
     const cluster = new Cluster({ voters: pair, logs: { x: full, y: full, z: logOf(theirs, { voters: pair }) } });
     cluster.elect('x');
     expect(cluster.node('z').logTerms).toEqual([...ours, 8]);
-    const refusals = cluster.network.all({ from: 'z', type: 'appendResponse' });
-    expect(refusals.filter(({ message }) => !(message as AppendResponse).accepted).length).toBeLessThanOrEqual(4);
+    const rejections = cluster.network.all({ from: 'z', type: 'appendResponse' });
+    expect(rejections.filter(({ message }) => !(message as AppendResponse).accepted).length).toBeLessThanOrEqual(4);
   });
 });
 
@@ -77,7 +77,7 @@ describe('figure-8: a leader does not commit by counting what an earlier term le
   const base = logOf([1], { voters });
   const options = { maxAppendEntries: 1 };
 
-  /** Up to (c): the entry of term 2 is on 1 and 2, another of term 3 on 5, and 1 leads again, in term 4. */
+  /** Up to (c): the entry of term 2 is on 1 and 2, another of term 3 on 5, and 1 is leader again, in term 4. */
   function upToC(): Cluster {
     const older = logOf([1, 2], { voters });
     const newer = logOf([1, 3], { voters });
@@ -150,7 +150,7 @@ describe('figure-8: a leader does not commit by counting what an earlier term le
     expect(a.commit).toBe(0);
   });
 
-  it('stops for ever at an inherited entry', () => {
+  it('stops forever at an inherited entry', () => {
     const three = ['a', 'b', 'c'];
     const log = logOf([1, 1, 1], { voters: three });
     const cluster = new Cluster({ voters: three, logs: { a: log, b: log, c: log } });

@@ -36,7 +36,7 @@ describe('the in-flight window', () => {
     expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
   });
 
-  it('in-flight window: all answers dropped', () => {
+  it('in-flight window: all responses dropped', () => {
     const cluster = led({ maxInflightAppends: 4, maxAppendEntries: 1 });
     const restore = cluster.network.drop({ from: 'c', type: 'appendResponse' });
     for (let i = 0; i < 20; i++) cluster.propose(`x${i}`);
@@ -44,7 +44,7 @@ describe('the in-flight window', () => {
     expect(cluster.advanceUntil(() => cluster.node('c').applied.length === 20, 3_000)).toBe(true);
   });
 
-  it('in-flight window: moves on with every answer', () => {
+  it('in-flight window: moves on with every response', () => {
     const cluster = led({ maxInflightAppends: 3, maxAppendEntries: 1 });
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });
     const before = withBlocks(cluster);
@@ -66,7 +66,7 @@ describe('the in-flight window', () => {
     expect(withBlocks(cluster) - before).toBe(1);
   });
 
-  it('window in bytes: no more than fits is on its way', () => {
+  it('window in bytes: no more than fits is in flight', () => {
     const cluster = led({ maxInflightBytes: 1_000, maxAppendBytes: 300 });
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });
     for (let i = 0; i < 20; i++) cluster.propose(`${i}`.padStart(200, '.'));

@@ -4,7 +4,7 @@ import { Cluster, commandsAt, type SimNode, type TestOptions } from '../harness/
 
 const voters = ['a', 'b', 'c'];
 
-/** `a` leads with 20 commands that left its cache; `c` was away. */
+/** `a` is the leader, with 20 commands that left its cache; `c` was down. */
 function lagging(options: TestOptions = {}): { cluster: Cluster; a: SimNode; progress: Progress } {
   const cluster = new Cluster({ voters, options: { logCacheBytes: 1, maxAppendEntries: 1, ...options } });
   const a = cluster.elect('a');
@@ -64,7 +64,7 @@ describe('entries that left the cache', () => {
     expect(reads()).toBeLessThanOrEqual(6);
   });
 
-  it('are read again when the answer came too late to be of use', () => {
+  it('are read again when the response came too late to be of use', () => {
     const cluster = new Cluster({ voters, options: { logCacheBytes: 1, maxAppendEntries: 1 } });
     const a = cluster.elect('a');
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });

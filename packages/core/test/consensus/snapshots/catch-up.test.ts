@@ -4,7 +4,7 @@ import { Cluster, configurationEntry, defaultOptions, type SimNode } from '../ha
 const voters = ['a', 'b', 'c'];
 const timeout = defaultOptions.electionTimeoutMaxMs;
 
-/** `a` leads and has compacted what `c`, which was away, does not have. */
+/** `a` is the leader, and has compacted the entries that `c` missed. */
 function behindCompaction(trailing = 0): { cluster: Cluster; a: SimNode; c: SimNode } {
   const cluster = new Cluster({ voters });
   const a = cluster.elect('a');
@@ -120,7 +120,7 @@ describe('a follower that needs what is compacted', () => {
     }
   });
 
-  it('leader loses its followers right after compaction: with appends on their way', () => {
+  it('leader loses its followers right after compaction: with appends in flight', () => {
     const cluster = new Cluster({ voters });
     const a = cluster.elect('a');
     cluster.network.latency = ({ to, from }) => (to === 'c' || from === 'c' ? 700 : 1);
@@ -134,7 +134,7 @@ describe('a follower that needs what is compacted', () => {
     expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
   });
 
-  it('snapshot slower than a timeout reinstalled for ever', () => {
+  it('snapshot slower than a timeout reinstalled forever', () => {
     const { cluster, a, c } = behindCompaction();
     c.automaticRestore = false;
     cluster.rejoin('c');
@@ -151,7 +151,7 @@ describe('a follower that needs what is compacted', () => {
   });
 
   it('membership inside a snapshot', () => {
-    const cluster = new Cluster({ voters, strangers: ['d'] });
+    const cluster = new Cluster({ voters, nonMembers: ['d'] });
     const a = cluster.elect('a');
     a.proposeEntries([configurationEntry({ voters: [...voters, 'd'] })]);
     cluster.network.drop({ to: 'd', type: 'appendRequest' });
@@ -170,7 +170,7 @@ describe('a follower that needs what is compacted', () => {
     expect(d.replica.isVoter('d')).toBe(true);
   });
 
-  it('heartbeats and commits go on while a snapshot is on its way', () => {
+  it('heartbeats and commits go on while a snapshot is in flight', () => {
     const { cluster, a } = behindCompaction();
     cluster.network.latency = ({ message }) => (message.type === 'snapshotRequest' ? 30_000 : 0);
     cluster.rejoin('c');

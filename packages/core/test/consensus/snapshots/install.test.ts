@@ -71,7 +71,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.writes.durableIndex).toBe(9);
   });
 
-  it('takes entries while the state machine takes the snapshot over: a quorum may need it', () => {
+  it('accepts entries while the state machine restores the snapshot: a quorum may need them', () => {
     const solo = following();
     install(solo, snapshotAt(9, 2));
     solo.syncAll();
@@ -131,7 +131,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.log).toMatchObject({ lastIndex: 3, lastTerm: 2 });
   });
 
-  it('a chunk that is kept is answered with where to go on', () => {
+  it('a stored chunk is acknowledged with the next offset', () => {
     const solo = following();
     solo.receive('b', snapshotRequest({ snapshot: snapshotAt(9, 2) }));
     expect(solo.last.chunks).toMatchObject([{ from: 'b', request: { offset: 0 } }]);
@@ -139,7 +139,7 @@ describe('installing a snapshot', () => {
     expect(sent).toMatchObject([{ to: 'b', message: { snapshotIndex: 9, offset: 1, installed: false } }]);
   });
 
-  it('a leader of the past is not told', () => {
+  it('a former leader gets no response', () => {
     const solo = following();
     solo.answer('c', heartbeat({ term: 3 }));
     expect(solo.give((replica, time) => replica.snapshotChunkStored('b', 9, 1, time))).toEqual([]);
@@ -148,7 +148,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.log.lastIndex).toBe(9);
   });
 
-  it('a snapshot counts as hearing the leader', () => {
+  it('a snapshot counts as contact with the leader', () => {
     const solo = new Solo();
     solo.now = 900;
     solo.receive('b', snapshotRequest({ snapshot: snapshotAt(9, 2) }));
@@ -156,7 +156,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.electionDeadline).toBeGreaterThanOrEqual(1_900);
   });
 
-  it('an acknowledgement of entries does not swallow the answer to a snapshot', () => {
+  it('an acknowledgement of entries does not swallow the response to a snapshot', () => {
     const solo = following();
     solo.receive('b', appendRequest({ prevIndex: 3, blocks: [commandsAt(4, 2)] }));
     solo.receive('b', appendRequest({ prevIndex: 4, prevTerm: 2, blocks: [commandsAt(5, 2)] }));
@@ -167,7 +167,7 @@ describe('installing a snapshot', () => {
   });
 });
 
-describe('the answer to a snapshot', () => {
+describe('the response to a snapshot', () => {
   it('moves a follower on, also while it is being probed again', () => {
     const solo = new Solo({ log: [1, 1, 1] });
     solo.lead('b');

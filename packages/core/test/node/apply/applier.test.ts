@@ -13,7 +13,7 @@ import { Sessions } from '../../../src/sessions/sessions.js';
 import { after, clock } from '../support/clock.js';
 import { type Add, Counter } from '../support/counter.js';
 
-/** A state machine that had applied 10 entries by itself is given the snapshot of entry 5, in which the total is 50. */
+/** A persistent state machine at `lastApplied` 10 is given the snapshot of entry 5, in which the total is 50. */
 async function restored() {
   const metadata = { index: 5, term: 1, clusterTime: 77 } as SnapshotMetadata;
   const machine = new Counter();

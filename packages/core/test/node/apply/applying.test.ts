@@ -53,7 +53,7 @@ describe('the state machine', () => {
     await batch;
   });
 
-  it('snapshot build blocks heartbeats: one that takes ten election timeouts disturbs nobody', async () => {
+  it('snapshot build blocks heartbeats: one that takes ten election timeouts disrupts no other node', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const { term } = leader;

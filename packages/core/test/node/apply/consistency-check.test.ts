@@ -3,7 +3,7 @@ import type { Replica } from '../../../src/consensus/replica.js';
 import type { AppliedEntry, Clock, Logger, RaftNode } from '../../../src/index.js';
 import { silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { Divergence } from '../../../src/node/apply/consistency-check.js';
+import { ConsistencyCheck } from '../../../src/node/apply/consistency-check.js';
 import type { StateHash, StateHashes } from '../../../src/node/apply/state-hashes.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { after } from '../support/clock.js';
@@ -12,7 +12,7 @@ import { type Add, Counter } from '../support/counter.js';
 
 const three = ['a', 'b', 'c'];
 
-/** A counter that sums its state up. */
+/** A counter with a digest. */
 class Summed extends Counter {
   digest(): number {
     return this.total;
@@ -27,14 +27,14 @@ class Twice extends Summed {
   }
 }
 
-/** Has what the others have, and says something else. */
+/** Has the same state as the others, but returns different results. */
 class Boastful extends Counter {
   override apply(entry: AppliedEntry<Add>): number {
     return super.apply(entry) + 1_000;
   }
 }
 
-/** Says something else from the beginning, and has something else later. */
+/** Returns different results from the start, and later has a different state. */
 class Worsening extends Summed {
   override apply(entry: AppliedEntry<Add>): number {
     if (entry.index === 300) this.total += 1;
@@ -58,8 +58,8 @@ async function work(cluster: TestCluster): Promise<void> {
 }
 
 /**
- * Who stops when these members compare one checkpoint, the first of them as the leader. A state is null when the member
- * does not know what it had there, because it has started since.
+ * The members that stop when these compare one state hash, with the first as the leader. A null state means that the
+ * member has restarted since and has no hash.
  */
 function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly string[] {
   const ids = Object.keys(states);
@@ -69,7 +69,7 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
   const stopped: string[] = [];
   const members = ids.map((id) => {
     const state = states[id] ?? null;
-    const checkpoint = state === null ? undefined : { index: 128, log: '1/1', state, result: 0 };
+    const stateHash = state === null ? undefined : { index: 128, log: '1/1', state, result: 0 };
     const replica = {
       id,
       leader,
@@ -83,17 +83,18 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
       ask: (peer: string, method: string, args: unknown, answered: (answer: unknown) => void) =>
         answered(answers.get(`${peer} ${method}`)?.({ id }, args) ?? null),
     };
-    const divergence = new Divergence({
+    const consistencyCheck = new ConsistencyCheck({
       replica: replica as unknown as Replica,
       peerRpc: peerRpc as unknown as PeerRpc,
       clock: { now: () => 0, setTimer: (callback: () => void) => timers.push(callback) } as unknown as Clock,
       options: { logger: silentLogger, electionTimeoutMinMs: 1 },
-      stateHashes: { at: () => checkpoint } as unknown as StateHashes,
+      stateHashes: { at: () => stateHash } as unknown as StateHashes,
       onFailure: () => void stopped.push(id),
     });
-    return { divergence, checkpoint: checkpoint as StateHash | undefined };
+    return { consistencyCheck, stateHash: stateHash as StateHash | undefined };
   });
-  for (const { divergence, checkpoint } of members) if (checkpoint !== undefined) divergence.reached(checkpoint);
+  for (const { consistencyCheck, stateHash } of members)
+    if (stateHash !== undefined) consistencyCheck.reached(stateHash);
   for (const end of timers) end();
   return stopped;
 }
@@ -102,13 +103,13 @@ const statesOf = (cluster: TestCluster): Record<string, string> =>
   Object.fromEntries([...cluster.nodes].map(([id, node]: [string, RaftNode<never>]) => [id, node.state]));
 
 describe('members that have applied the same entries', () => {
-  it('and have the same state go on', async () => {
+  it('keep running if they have the same state', async () => {
     await using cluster = await clusterOf(() => new Summed());
     await work(cluster);
     expect(statesOf(cluster)).toEqual({ a: 'running', b: 'running', c: 'running' });
   });
 
-  it.each(three)('and of which %s has another state go on without it', async (id) => {
+  it.each(three)('keep running without %s if that has a different state', async (id) => {
     await using cluster = await clusterOf((other) => (other === id ? new Twice() : new Summed()));
     const node = cluster.node(id);
     const working = work(cluster);
@@ -118,7 +119,7 @@ describe('members that have applied the same entries', () => {
     expect(Object.values(statesOf(cluster)).sort()).toEqual(['failed', 'running', 'running']);
   });
 
-  it('and only answer differently are reported, and go on', async () => {
+  it('are only reported if just their results differ', async () => {
     const reports: unknown[] = [];
     const error = (fields: unknown): void => void reports.push(fields);
     const logger: Logger = { ...silentLogger, error, child: () => logger };
@@ -129,22 +130,22 @@ describe('members that have applied the same entries', () => {
   });
 });
 
-it('a member that has answered differently before is still found out when its state differs', async () => {
+it('a member with different results is still detected when its state differs', async () => {
   await using cluster = await clusterOf((id) => (id === 'b' ? new Worsening() : new Summed()));
   await work(cluster);
   expect(statesOf(cluster)).toEqual({ a: 'running', b: 'failed', c: 'running' });
 });
 
 describe('a comparison', () => {
-  it('ends the member that differs, and not one that could not answer', () => {
+  it('stops the member that differs, and not one that could not respond', () => {
     expect(stoppedAmong({ a: 'x', b: 'x', c: 'x', d: 'y', e: null })).toEqual(['d']);
   });
 
-  it('ends the leader when it is the one that differs', () => {
+  it('stops the leader if it differs', () => {
     expect(stoppedAmong({ a: 'y', b: 'x', c: 'x' })).toEqual(['a']);
   });
 
-  it('ends nobody while a new version of the application gets a digest, or loses it', () => {
+  it('stops no member while a new application version adds or drops a digest', () => {
     expect(stoppedAmong({ a: '', b: '', c: 'x' })).toEqual([]);
     expect(stoppedAmong({ a: 'x', b: 'x', c: '' })).toEqual([]);
   });

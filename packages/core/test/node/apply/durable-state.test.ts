@@ -26,7 +26,7 @@ function emptyStore(): Kept {
   return { total: 0, index: 0, results: new Map(), applies: 0 };
 }
 
-/** A counter that is durable by itself: every apply is one transaction. */
+/** A persistent counter: every apply is one transaction. */
 class StoredCounter implements StateMachine<Add, number, 'total', number> {
   constructor(protected readonly kept: Kept) {}
 
@@ -69,19 +69,19 @@ class RecallingCounter extends StoredCounter {
 const session = { id: 'client', sequence: 1 };
 const refused = { id: 'client', sequence: 2 };
 
-describe('with a state machine that is durable by itself', () => {
-  it('a session command is not applied again after a restart, and has the same answer', async () => {
+describe('with a persistent state machine', () => {
+  it('a session command is not applied again after a restart, and has the same response', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
     const first = await node.apply({ add: 3 }, { session });
-    const refusal = await node.apply({ add: -1 }, { session: refused }).catch((error: unknown) => error);
+    const rejection = await node.apply({ add: -1 }, { session: refused }).catch((error: unknown) => error);
     await node.apply({ add: 1 });
     await node.stop();
     const restarted = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
     expect(await restarted.apply({ add: 3 }, { session })).toEqual(first);
     const again = await restarted.apply({ add: -1 }, { session: refused }).catch((error: unknown) => error);
-    expect(JSON.stringify(again)).toBe(JSON.stringify(refusal));
+    expect(JSON.stringify(again)).toBe(JSON.stringify(rejection));
     expect(kept).toMatchObject({ total: 4, applies: 3 });
   });
 
@@ -110,7 +110,7 @@ describe('with a state machine that is durable by itself', () => {
     await storage.close();
   }
 
-  it('the state machine can tell a result that was on its way to the disk', async () => {
+  it('the state machine supplies a result that core had not yet persisted', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     await crashed(cluster, kept);
@@ -121,7 +121,7 @@ describe('with a state machine that is durable by itself', () => {
     expect(kept.applies).toBe(2);
   });
 
-  it('a result that the state machine has told once is known from then on', async () => {
+  it('a result that the state machine has supplied is persisted', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     await crashed(cluster, kept);
@@ -130,7 +130,7 @@ describe('with a state machine that is durable by itself', () => {
     expect((await restarted.apply({ add: 3 }, { session })).value).toBe(3);
   });
 
-  it('a result that nobody can tell is said to be lost, and the command is still not applied again', async () => {
+  it('an unknown result is reported as lost, and the command is still not applied again', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     await crashed(cluster, kept);
@@ -143,7 +143,7 @@ describe('with a state machine that is durable by itself', () => {
     expect(kept).toMatchObject({ total: 3, applies: 2 });
   });
 
-  it('a result that cannot be written down is not taken for a command that was not done', async () => {
+  it('a result that cannot be persisted is not reported as a command that was not applied', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
@@ -164,7 +164,7 @@ describe('with a state machine that is durable by itself', () => {
     expect(kept.total).toBe(3);
   });
 
-  it('a result that the disk does not take in time ends the call all the same', async () => {
+  it('a result that is not persisted in time still ends the call', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
@@ -176,16 +176,16 @@ describe('with a state machine that is durable by itself', () => {
       if (ops.some(isOutcome)) await after(5_000);
       return batch.call(storage, ops, options);
     };
-    const begun = clock.now();
+    const startedAt = clock.now();
     await expect(node.apply({ add: 3 }, { session, timeoutMs: 300 })).rejects.toMatchObject({
       code: 'RAFT_TIMEOUT',
       indeterminate: true,
     });
-    expect(clock.now() - begun).toBeLessThanOrEqual(302);
+    expect(clock.now() - startedAt).toBeLessThanOrEqual(302);
     expect(kept.total).toBe(3);
   });
 
-  it('what it has applied of a log that is over is gone after a recovery', async () => {
+  it('entries that it applied beyond a recovered log are discarded', async () => {
     for (const takesSnapshot of [true, false]) {
       const kept = emptyStore();
       await using cluster = new TestCluster(['a']);
@@ -194,7 +194,7 @@ describe('with a state machine that is durable by itself', () => {
       if (takesSnapshot) await node.snapshot();
       await node.apply({ add: 1 });
       await node.stop();
-      // The last record of the log was lost, and not what it has done.
+      // The last log record was lost, but not its effects.
       kept.index++;
       kept.total += 100;
       const storage = cluster.storages.get('a')!;
@@ -212,7 +212,7 @@ describe('with a state machine that is durable by itself', () => {
     }
   });
 
-  it('is given nothing twice after a recovery with a damaged snapshot', async () => {
+  it('is given nothing twice after a recovery with a corrupt snapshot', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
@@ -231,7 +231,7 @@ describe('with a state machine that is durable by itself', () => {
     expect((await recovered.read('total')).value).toBe(4);
   });
 
-  it('a backup takes the place of whatever it has', async () => {
+  it('a backup replaces its state', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });

@@ -266,7 +266,8 @@ describe('leader tasks without stickiness', () => {
     await until(() => running.size === 1);
     await after(1_000);
     expect(runs).toBe(1);
-    // A follower that loses its link to the leader wins an election while that is still heard by the third.
+    // A follower that loses its link to the leader wins an election while the third node still has contact with that
+    // leader.
     cluster.network.cut((await cluster.leader()).nodeId, (await cluster.follower()).nodeId);
     await until(() => runs > 1);
     expect(most).toBe(1);

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import type { Replica } from '../../../src/consensus/replica.js';
 import type { Transport } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { Members, type MembersParts } from '../../../src/node/bootstrap/address-book.js';
+import { AddressBook, type AddressBookParts } from '../../../src/node/bootstrap/address-book.js';
 import { addressOf } from '../support/cluster.js';
 
-it('a member with two addresses is given time at one before the other has its turn', () => {
+it('a member with two addresses is tried for a while at one before the other', () => {
   const configuration = votersOnly([{ ...addressOf('b'), incarnation: 'b1' }]);
   const dialled: string[] = [];
   let now = 0;
-  const members = new Members({
+  const members = new AddressBook({
     replica: { id: 'a', configuration, committedConfiguration: configuration } as unknown as Replica,
     transport: { addPeer: ({ address }: { address: string }) => dialled.push(address) } as unknown as Transport,
     accepted: () => [],
@@ -17,7 +17,7 @@ it('a member with two addresses is given time at one before the other has its tu
     discoveredPeers: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
     clock: { now: () => now },
     isReached: () => false,
-  } as unknown as MembersParts);
+  } as unknown as AddressBookParts);
   members.syncPeers();
   for (; now < 10_000; now += 10) members.unreachable('b');
   expect(dialled).toEqual(['elsewhere', 'memory', 'elsewhere', 'memory', 'elsewhere']);

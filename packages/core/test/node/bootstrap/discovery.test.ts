@@ -12,7 +12,7 @@ import { addressOf, TestCluster, until } from '../support/cluster.js';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
 
-/** Nodes that know nobody but a registry. */
+/** Nodes configured with only a registry. */
 async function discovering(
   ids: readonly string[],
   bootstrapExpect: number | undefined,
@@ -49,8 +49,8 @@ function votersOf(cluster: TestCluster, id: string): readonly string[] {
   return cluster.node(id).configuration().configuration.voters;
 }
 
-describe('a cluster that finds itself in a registry', () => {
-  it('is not founded while fewer nodes than expected are registered', async () => {
+describe('a cluster that bootstraps from a registry', () => {
+  it('is not bootstrapped while fewer nodes than expected are registered', async () => {
     const { cluster } = await discovering(['d', 'b', 'e', 'a'], 5);
     await using _ = cluster;
     await after(5_000);
@@ -106,7 +106,7 @@ describe('a cluster that finds itself in a registry', () => {
   });
 });
 
-describe('a registry that is away', () => {
+describe('an unavailable registry', () => {
   const away: Discovery = {
     start: () => Promise.reject(new Error('connection refused')),
     stop: () => Promise.resolve(),
@@ -130,7 +130,7 @@ describe('a registry that is away', () => {
   });
 });
 
-it('a registration of another cluster, or under the name of this node, founds nothing', async () => {
+it("a registration of another cluster, or under this node's id, bootstraps nothing", async () => {
   const { cluster, registry } = await discovering(['a'], 2);
   await using _ = cluster;
   registry.put({ id: 'b', address: 'memory', port: 9, metadata: { cluster: 'other' } });
@@ -139,7 +139,7 @@ it('a registration of another cluster, or under the name of this node, founds no
   expect(cluster.node('a').leader).toBe(null);
 });
 
-it('a member that is registered where it is not stays reached where it is', async () => {
+it('a member registered at a wrong address stays reachable at the right one', async () => {
   const { cluster, registry } = await discovering(['a', 'b', 'c'], 3);
   await using _ = cluster;
   const { nodeId, term } = await cluster.leader();
@@ -180,7 +180,7 @@ describe('a stale or forged registration is ignored with a warning', () => {
   });
 });
 
-it('founders are listed or found, not both, and finding needs a registry', () => {
+it('initial members are listed or discovered, not both, and discovery needs a registry', () => {
   const cluster = new TestCluster(['a']);
   expect(() => cluster.make('a', { bootstrapExpect: 3 })).toThrow(
     /bootstrapExpect needs the discovery option.*not both/,
@@ -204,7 +204,7 @@ describe('a registry that lists the nodes by itself, as Kubernetes does', () => 
     };
   }
 
-  it('knows where a node is that listens everywhere, and its members are known by that', async () => {
+  it('supplies the address of a node that listens on a wildcard, and the members use it', async () => {
     await using cluster = new TestCluster([]);
     for (const { id, port } of listed) {
       const transport = memoryTransport({ network: cluster.network, port });
@@ -229,8 +229,8 @@ it('a node stops although its registry has never answered, and is not registered
   };
   const node = await cluster.start('a', { discovery: silent });
   await after(50);
-  const begun = clock.now();
+  const startedAt = clock.now();
   await node.stop({ graceful: false });
-  expect(clock.now() - begun).toBeLessThan(1_000);
+  expect(clock.now() - startedAt).toBeLessThan(1_000);
   expect(registered).toEqual([]);
 });

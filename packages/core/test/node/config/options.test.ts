@@ -21,7 +21,7 @@ describe('enableReadIndex: false', () => {
 });
 
 describe('silentEvents', () => {
-  it('are told to nobody, the others are', async () => {
+  it('are hidden from listeners, unlike other events', async () => {
     await using cluster = new TestCluster(['a'], { silentEvents: ['role.changed', 'leader.elected'] });
     const node = cluster.make('a');
     const seen: RaftEvent['type'][] = [];
@@ -33,7 +33,7 @@ describe('silentEvents', () => {
     expect(new Set(seen)).toEqual(new Set(['node.started', 'log.committed']));
   });
 
-  it('are told to observers: metrics do not depend on who listens', async () => {
+  it('still reach observers, so metrics do not depend on listeners', async () => {
     const seen = new Set<RaftEvent['type']>();
     await using cluster = new TestCluster(['a'], { silentEvents: ['leader.elected'] });
     const node = cluster.make('a', { observer: { happened: ({ type }) => seen.add(type) } });
@@ -44,7 +44,7 @@ describe('silentEvents', () => {
 });
 
 describe('a transport with short messages', () => {
-  it('is refused where a command, a batch or a part of a snapshot would not fit', () => {
+  it('is rejected where a command, a batch or a part of a snapshot would not fit', () => {
     const transport = { ...memoryTransport({ network: new MemoryNetwork(), port: 1 }), maxMessageBytes: 300_000 };
     const fitting = { maxCommandBytes: 200_000, maxAppendBytes: 200_000, snapshotChunkBytes: 200_000 };
     expect(new TestCluster(['a']).make('a', { transport, ...fitting }).state).toBe('created');

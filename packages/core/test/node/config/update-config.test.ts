@@ -3,7 +3,7 @@ import { defaultTuning, isHotOption, type RaftEvent } from '../../../src/index.j
 import { TestCluster, until } from '../support/cluster.js';
 
 describe('updateConfig', () => {
-  it('changes what a running node does, and tells what is different now', async () => {
+  it('changes a running node, and returns the changes', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const events: RaftEvent[] = [];
@@ -21,7 +21,7 @@ describe('updateConfig', () => {
     expect(events[0]!.data).toEqual({ changes });
   });
 
-  it('gives the node less memory without a restart, which its cache of the log has a share of', async () => {
+  it('lowers the memory limit without a restart, although the log cache size derives from it', async () => {
     await using cluster = await TestCluster.start(['a']);
     const maxMemoryBytes = 200 * 2 ** 20;
     expect(Object.keys(await cluster.node('a').updateConfig({ maxMemoryBytes }))).toEqual(['maxMemoryBytes']);
@@ -40,7 +40,7 @@ describe('updateConfig', () => {
     expect(await node.updateConfig({ snapshotThreshold: 5 })).toHaveProperty('snapshotThreshold');
   });
 
-  it('takes over the timing of heartbeats and elections, with the defaults that follow from it', async () => {
+  it('changes the timing of heartbeats and elections, with the derived defaults', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], {
       heartbeatIntervalMs: 500,
       electionTimeoutMinMs: 60_000,

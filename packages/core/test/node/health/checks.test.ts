@@ -75,7 +75,7 @@ describe('the check of certificates', () => {
     expect(await levelOf(at('2030-01-01', `${certificate}\n${authority}`))).toBe('healthy');
   });
 
-  it('has nothing to say without TLS', async () => {
+  it('reports nothing without TLS', async () => {
     expect(await levelOf(at('2035-02-25', null))).toBeUndefined();
     expect(await levelOf(certificatesCheck({} as Transport, { wallNow: () => 0 } as never))).toBeUndefined();
   });
@@ -111,7 +111,7 @@ describe('the check of clocks', () => {
     return levelOf(clockCheck({ peers, options: { maxClockDrift: 0.01, enableLeasedReads }, others: () => ['b'] }));
   };
 
-  it('minds wall clocks that differ, and speeds that leases cannot bear', async () => {
+  it('reports wall clock offsets, and drift that leases cannot tolerate', async () => {
     expect(await level(null)).toBeUndefined();
     expect(await level({ wallMs: 100, drift: 0.001 })).toBe('healthy');
     expect(await level({ wallMs: -900, drift: 0 })).toBe('degraded');
@@ -127,7 +127,7 @@ describe('the check of the transport', () => {
     return levelOf(transportCheck({ peers: { lossOf } as unknown as Peers, clock, others: () => others }));
   };
 
-  it('counts those whom messages do not reach', async () => {
+  it('counts the unreachable members', async () => {
     expect(await level([], [])).toBe('healthy');
     expect(await level(['b', 'c'], [])).toBe('healthy');
     expect(await level(['b', 'c'], ['c'])).toBe('degraded');

@@ -21,7 +21,7 @@ describe('the health of a node', () => {
     expect(health.lastCheck).toBeGreaterThanOrEqual(leader.stats().startedAt);
   });
 
-  it('is looked at by itself, and follows what happens', async () => {
+  it('is checked periodically, and follows changes', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { healthCheckIntervalMs: 10 });
     const node = await cluster.start('a');
     await until(() => node.health().status === 'unhealthy');
@@ -42,7 +42,7 @@ describe('the health of a node', () => {
     expect(await node.healthCheck()).toMatchObject({ healthy: false, status: 'unhealthy' });
   });
 
-  it('has checks of one’s own, which cannot hang or break it', async () => {
+  it('includes custom checks, which cannot block or break it', async () => {
     await using cluster = new TestCluster(['a'], { healthCheckTimeoutMs: 20, healthCheckIntervalMs: 0 });
     const node = await cluster.start('a');
     await until(() => node.isLeader);
@@ -89,7 +89,7 @@ describe('the storage check', () => {
     expect(await storageCheck()).toMatchObject({ level: 'healthy' });
   });
 
-  it('ends the node when a write has failed: nothing is retried into success', async () => {
+  it('stops the node when a write has failed: nothing is retried into success', async () => {
     const storage = memoryStorage();
     await using cluster = new TestCluster(['a'], { storage, healthCheckIntervalMs: 0 });
     const node = await cluster.start('a');

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { HealthLevel } from '../../../src/index.js';
-import { Verdict } from '../../../src/node/health/thresholds.js';
+import { HealthTracker } from '../../../src/node/health/thresholds.js';
 
 const thresholds = { unhealthyThreshold: 3, healthyThreshold: 2 };
 
 function statuses(rounds: readonly HealthLevel[]): HealthLevel[] {
-  const verdict = new Verdict();
+  const tracker = new HealthTracker();
   return rounds.map((worst) => {
-    verdict.round(worst, thresholds);
-    return verdict.status;
+    tracker.round(worst, thresholds);
+    return tracker.status;
   });
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
 
 describe('why()', () => {
-  it('tells of a node that has not begun, waits for its founding members, and has ended', async () => {
+  it('explains a node that is not started, waits for its initial members, or has stopped', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const node = cluster.make('a');
     expect(node.why()).toBe('a has not been started: await start().');
@@ -14,13 +14,13 @@ describe('why()', () => {
     expect(node.why()).toMatch(/^a was stopped: /);
   });
 
-  it('tells of a node that waits to be added', async () => {
+  it('explains a node that waits to be added', async () => {
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('d', { peers: [] });
     expect(node.why()).toContain('belongs to no cluster yet: run addNode');
   });
 
-  it('tells of a node that was to found a cluster that exists', async () => {
+  it('explains a node that was to bootstrap, but found an existing cluster', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const node = await cluster.start('d', { peers: ['a', 'b', 'c', 'd'].map(addressOf) });
@@ -29,7 +29,7 @@ describe('why()', () => {
     );
   });
 
-  it('tells who leads, and who follows', async () => {
+  it('names the leader and the followers', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -38,7 +38,7 @@ describe('why()', () => {
     await until(() => follower.why().includes(`follows ${leader.nodeId} and is ready`));
   });
 
-  it('names the members without whom there is no quorum', async () => {
+  it('names the members that are missing for a quorum', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const others = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId);
@@ -49,7 +49,7 @@ describe('why()', () => {
     expect(leader.why()).toMatch(new RegExp(`bring back ${others.join(' .* or ')} .*recoverCluster`));
   });
 
-  it('tells of a failure with its reason', async () => {
+  it('explains a failure with its reason', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = cluster.node('a');
     await node.apply({ add: 13 }).catch(() => {});

@@ -6,7 +6,7 @@ const add = (manager: ClusterManager, id: string, options = {}): ReturnType<Clus
   manager.addNode(id, addressOf(id).address, addressOf(id).port, options);
 
 describe('ClusterManager', () => {
-  it('says who the members are, who leads and who is healthy', async () => {
+  it('reports the members, the leader and the healthy voters', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const manager = new ClusterManager(leader);
@@ -18,7 +18,7 @@ describe('ClusterManager', () => {
     expect(manager.hasQuorum()).toBe(true);
   });
 
-  it('knows of a follower only what it hears', async () => {
+  it('on a follower reports only what that node knows', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -32,7 +32,7 @@ describe('ClusterManager', () => {
     expect(follower.clusterInfo().activeNodes).toBeNull();
   });
 
-  it('on a node that does not run knows nobody', () => {
+  it('on a node that is not running reports no members', () => {
     const manager = new ClusterManager(new TestCluster(['a']).make('a'));
     expect(manager.nodes()).toEqual([]);
     expect(manager.leader()).toBeNull();
@@ -90,7 +90,7 @@ describe('ClusterManager', () => {
       await until(() => manager.node(lost).status === status);
       expect(manager.node(lost).lastContactMs).toBeGreaterThanOrEqual(silence);
     }
-    // A busy machine may hold up the other voter for a moment too.
+    // A busy machine may delay the other voter for a moment too.
     await until(() => manager.healthyNodes() === 2 && manager.hasQuorum());
   });
 });

@@ -25,7 +25,7 @@ function thrown(act: () => void): unknown {
 const refused = (checker: LeadershipChecker): boolean => thrown(() => checker.requireQuorum()) !== null;
 
 describe('requireLeader', () => {
-  it('lets the leader pass, and tells the others who leads and where', async () => {
+  it('passes on the leader, and elsewhere names the leader and its address', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -50,13 +50,13 @@ describe('requireLeader', () => {
     });
   });
 
-  it('names nobody while no leader is known, also on a node that does not run', () => {
+  it('names no leader while none is known, also on a node that is not running', () => {
     const cluster = new TestCluster(['a', 'b', 'c']);
     const error = thrown(() => new LeadershipChecker(cluster.make('a')).requireLeader());
     expect(error).toMatchObject({ code: 'RAFT_NO_LEADER', retryable: true });
   });
 
-  it('refuses a leader that has stepped down', async () => {
+  it('rejects a leader that has stepped down', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const checker = new LeadershipChecker(leader);
@@ -76,7 +76,7 @@ describe('requireQuorum', () => {
     }
   });
 
-  it('on the leader names the voters that are not heard, and passes again when one is back', async () => {
+  it('on the leader names the unreachable voters, and passes again when one is back', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { checkQuorum: false });
     const leader = await cluster.leader();
     const others = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId);
@@ -97,7 +97,7 @@ describe('requireQuorum', () => {
     await until(() => !refused(checker));
   });
 
-  it('on a follower says only that no leader is heard', async () => {
+  it('on a follower reports only that it has no contact with a leader', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.leader();
     const follower = await cluster.follower();

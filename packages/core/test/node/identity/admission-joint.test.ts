@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { electorateOf } from '../../../src/node/identity/admission-server.js';
 import { blockOf, configurationEntry, Solo } from '../../consensus/harness/index.js';
-import { applicant } from '../support/applicant.js';
+import { startingNode } from '../support/starting-node.js';
 
 /** Committed, and later than the starting node's own configuration. */
 const joint = { voters: ['a', 'b', 'c'], oldVoters: ['a', 'd', 'e'], index: 4, committedIndex: 4 };
@@ -12,16 +12,16 @@ describe('a node that starts under a joint configuration', () => {
     ['the old voters only', { d: 'accepted', e: 'accepted' }, false],
     ['both sets', { b: 'accepted', d: 'accepted' }, true],
   ] as const)('and is accepted by a majority of %s', async (_, responses, isAdmitted) => {
-    expect(await applicant(responses, { configuration: joint })).toMatchObject({ isAdmitted });
+    expect(await startingNode(responses, { configuration: joint })).toMatchObject({ isAdmitted });
   });
 
   it('is not admitted by one whose old voters have another incarnation of it', async () => {
     const configuration = { ...joint, voters: ['b', 'c', 'd'], oldVoters: ['a', 'b', 'c'] };
     const responses = { b: 'accepted', c: 'accepted' } as const;
-    expect(await applicant(responses, { configuration, incarnation: 'data' })).toMatchObject({
+    expect(await startingNode(responses, { configuration, incarnation: 'data' })).toMatchObject({
       isAdmitted: true,
     });
-    expect(await applicant(responses, { configuration, incarnation: 'other' })).toMatchObject({
+    expect(await startingNode(responses, { configuration, incarnation: 'other' })).toMatchObject({
       isAdmitted: false,
     });
   });

@@ -34,7 +34,7 @@ async function startFrom(
   return (await cluster.start(id, overrides)) as never;
 }
 
-async function refusalOf(node: { readonly state: string; readonly failure: unknown }): Promise<unknown> {
+async function rejectionOf(node: { readonly state: string; readonly failure: unknown }): Promise<unknown> {
   await until(() => node.state === 'failed');
   return node.failure;
 }
@@ -42,12 +42,12 @@ async function refusalOf(node: { readonly state: string; readonly failure: unkno
 const conflict = { code: 'RAFT_IDENTITY_CONFLICT', message: expect.stringContaining('replaceNode') };
 
 describe('an old copy of the data', () => {
-  it('is refused once the node has started again since, and the way out works', async () => {
+  it('is rejected once the node has restarted since, and the advised fix works', async () => {
     await using cluster = await TestCluster.start(three);
     await write(cluster, 3);
     const { id, copy } = await copied(cluster);
     await restart(cluster, id);
-    expect(await refusalOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+    expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
 
     const leader = await cluster.leader();
     await leader.removeNode(id);
@@ -57,32 +57,32 @@ describe('an old copy of the data', () => {
     expect((await cluster.node(id).read('total')).value).toBe(3);
   });
 
-  it('is refused by the leader that has counted what it lacks', async () => {
+  it('is rejected by the leader that has counted what it lacks', async () => {
     await using cluster = await TestCluster.start(three);
     const leader = await cluster.leader();
     await write(cluster, 1);
     const { id, copy } = await copied(cluster);
     await write(cluster, 3);
     await until(() => leader.clusterInfo().nodes.every(({ lag }) => lag === 0));
-    expect(await refusalOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+    expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
   });
 
-  it('is refused when the number was raised without a restart', async () => {
+  it('is rejected when the boot epoch was raised without a restart', async () => {
     await using cluster = await TestCluster.start(three, { identityRenewalMs: 20 });
     await write(cluster, 1);
     const { id, copy } = await copied(cluster);
     await after(100);
-    expect(await refusalOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+    expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
   });
 });
 
-it('the only voter, wiped, is refused by those that do not vote', async () => {
+it('the only voter, wiped, is rejected by those that do not vote', async () => {
   await using cluster = await TestCluster.start(['a']);
   await cluster.start('b', { peers: [] });
   await cluster.node('a').addNode(...placeOf('b'), { learner: true });
   await until(() => cluster.node('b').role === 'learner');
   const wiped = await startFrom(cluster, 'a', memoryStorage(), { peers: ['a', 'b'].map(addressOf) });
-  expect(await refusalOf(wiped)).toMatchObject(conflict);
+  expect(await rejectionOf(wiped)).toMatchObject(conflict);
 });
 
 describe('a start', () => {
@@ -95,7 +95,7 @@ describe('a start', () => {
     expect((await cluster.node('a').apply({ add: 1 })).value).toBe(6);
   });
 
-  it('again and again disturbs nobody, and counts each time', async () => {
+  it('that is repeated disrupts nothing, and raises the boot epoch each time', async () => {
     await using cluster = await TestCluster.start(three);
     const { nodeId: id } = await cluster.follower();
     for (let i = 0; i < 10; i++) {
@@ -119,7 +119,7 @@ describe('a start', () => {
     expect((await restarted.read('total')).value).toBe(2);
   });
 
-  it('of the only voter needs nobody', async () => {
+  it('of the only voter needs no other node', async () => {
     await using cluster = await TestCluster.start(['a']);
     await write(cluster, 1);
     await cluster.node('a').stop();

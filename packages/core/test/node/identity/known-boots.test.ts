@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { speakerOf } from '../../../src/consensus/state/peer-identity.js';
+import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
 import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import { addressOf } from '../support/cluster.js';
 
-it('of nodes that are no members only the latest are remembered, and of members all', async () => {
+it('only the latest non-members are remembered, and all members', async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([{ ...addressOf('m'), incarnation: 'm1' }]) };
-  const registry = new KnownBoots({ storage, replica, onFailure: () => {} });
-  await registry.accept(speakerOf('m', 'm1.1.x'), 1);
-  for (let i = 0; i < 250; i++) await registry.accept(speakerOf(`stranger-${i}`, 's1.1.x'), 1);
+  const knownBoots = new KnownBoots({ storage, replica, onFailure: () => {} });
+  await knownBoots.accept(parseBootId('m', 'm1.1.x'), 1);
+  for (let i = 0; i < 250; i++) await knownBoots.accept(parseBootId(`stranger-${i}`, 's1.1.x'), 1);
   const keys = (await storage.getRange(Buffer.from('p'), Buffer.from('q'))).map(({ key }) =>
     Buffer.from(key).toString(),
   );
@@ -25,7 +25,7 @@ it('a node is accepted once that is durable, and its older copies are known afte
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([]) };
-  const registry = new KnownBoots({ storage, replica, onFailure: () => {} });
+  const knownBoots = new KnownBoots({ storage, replica, onFailure: () => {} });
   const { batch } = storage;
   let write = (): void => {};
   storage.batch = async (...given) => {
@@ -33,18 +33,18 @@ it('a node is accepted once that is durable, and its older copies are known afte
     return batch.apply(storage, given);
   };
   let isAccepted = false;
-  const accepting = registry.accept(speakerOf('b', 'new.3.x'), 7, ['old']).then(() => (isAccepted = true));
+  const accepting = knownBoots.accept(parseBootId('b', 'new.3.x'), 7, ['old']).then(() => (isAccepted = true));
   await new Promise((resolve) => setImmediate(resolve));
   expect(isAccepted).toBe(false);
   write();
   await accepting;
   const restarted = new KnownBoots({ storage, replica, onFailure: () => {} });
   await restarted.load();
-  expect(restarted.knowsLater(speakerOf('b', 'old.9.x'), 9, null)).toBe(true);
-  expect(restarted.knowsLater(speakerOf('b', 'new.3.x'), 6, null)).toBe(true);
-  expect(restarted.knowsLater(speakerOf('b', 'new.3.x'), 7, null)).toBe(false);
-  expect(restarted.knowsLater(speakerOf('b', 'new.4.y'), 4, { name: 'new.3.x', boot: 6 })).toBe(true);
-  expect(restarted.knowsLater(speakerOf('b', 'new.8.y'), 8, { name: 'new.3.x', boot: 7 })).toBe(false);
-  for (const incarnation of ['old.9.x', 'new.2.x']) expect(restarted.hear({ id: 'b', incarnation })).toBeNull();
-  expect(restarted.hear({ id: 'b', incarnation: 'new.8.y' })).toMatchObject({ boot: 8 });
+  expect(restarted.knowsLater(parseBootId('b', 'old.9.x'), 9, null)).toBe(true);
+  expect(restarted.knowsLater(parseBootId('b', 'new.3.x'), 6, null)).toBe(true);
+  expect(restarted.knowsLater(parseBootId('b', 'new.3.x'), 7, null)).toBe(false);
+  expect(restarted.knowsLater(parseBootId('b', 'new.4.y'), 4, { name: 'new.3.x', boot: 6 })).toBe(true);
+  expect(restarted.knowsLater(parseBootId('b', 'new.8.y'), 8, { name: 'new.3.x', boot: 7 })).toBe(false);
+  for (const incarnation of ['old.9.x', 'new.2.x']) expect(restarted.identify({ id: 'b', incarnation })).toBeNull();
+  expect(restarted.identify({ id: 'b', incarnation: 'new.8.y' })).toMatchObject({ boot: 8 });
 });

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import type { Storage } from '../../../src/index.js';
-import { PresentLife } from '../../../src/node/identity/own-boot.js';
+import { OwnBoot } from '../../../src/node/identity/own-boot.js';
 import { after, clock } from '../support/clock.js';
 
-it('the others hear of a life and of its number only once this node cannot forget them', async () => {
+it('a boot and its epoch are announced only once they are durable', async () => {
   const writes: (() => void)[] = [];
   const storage = { batch: () => new Promise<void>((done) => writes.push(done)) } as unknown as Storage;
   const life = { name: 'data.4.run', boot: 4 };
   const data = { clusterId: 'c', nodeId: 'a', incarnation: 'data', formerly: [], previous: null };
   const told: string[] = [];
-  const present = new PresentLife(
+  const present = new OwnBoot(
     { ...data, life, admitted: false },
     {
       storage,

@@ -21,12 +21,12 @@ function identificationOf(replica: object): PeerGate {
   } as unknown as PeerGateParts);
 }
 
-it('a node answers nobody before the others have accepted it, nor while its log is being repaired', () => {
+it('a node processes no consensus message before it is admitted, or while its log is being repaired', () => {
   const configuration = votersOnly(['a', 'b'].map((id) => ({ ...addressOf(id), incarnation: id })));
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => ['b'] };
   const peerGate = identificationOf(replica);
-  const isHeard = (): boolean => peerGate.hear({ id: 'b', incarnation: 'b.1.x' }, heartbeat()) !== null;
+  const isHeard = (): boolean => peerGate.identify({ id: 'b', incarnation: 'b.1.x' }, heartbeat()) !== null;
   expect(isHeard()).toBe(false);
   replica.admitted = true;
   expect(isHeard()).toBe(true);
@@ -34,26 +34,26 @@ it('a node answers nobody before the others have accepted it, nor while its log 
   expect(isHeard()).toBe(false);
 });
 
-/** Its term would have been taken over for good, and the node's own cluster would be one of the past. */
-it('a node without a log does not hear the candidate of a recovered cluster before that has said who it is', () => {
+/** Its term would be adopted irreversibly, which would put the node's own cluster in a past epoch. */
+it('a node without a log ignores the candidate of a recovered cluster until that has identified its cluster', () => {
   const configuration = votersOnly([]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => [] };
   const peerGate = identificationOf(replica);
   replica.admitted = true;
   const hears = (term: number): boolean =>
-    peerGate.hear({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
+    peerGate.identify({ id: 'z', incarnation: 'z.1.x' }, voteRequest({ term })) !== null;
   expect([3, nextEpochTerm(2, 0)].map(hears)).toEqual([true, false]);
 });
 
-/** Found by the simulator: its last entries were dropped, so that it could hand over to nobody. */
-it('a leader is still heard, in its term, once the entry that removes it is appended', () => {
+/** Found by the simulator: its last entries were dropped, so it could not transfer leadership. */
+it("a leader's messages are still accepted, in its term, once the entry that removes it is appended", () => {
   const configuration = votersOnly([{ ...addressOf('a'), incarnation: 'a' }]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, leader: 'z', configuration, log, admitted: true, others: () => [] };
   const peerGate = identificationOf(replica);
   replica.admitted = true;
   const hears = (id: string, term: number): boolean =>
-    peerGate.hear({ id, incarnation: `${id}.1.x` }, heartbeat({ term })) !== null;
+    peerGate.identify({ id, incarnation: `${id}.1.x` }, heartbeat({ term })) !== null;
   expect([hears('z', 2), hears('z', 3), hears('y', 2)]).toEqual([true, false, false]);
 });

@@ -5,7 +5,7 @@ import { Conditions } from '../../../src/node/loop/conditions.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { clock } from '../support/clock.js';
 
-it('a barrier does not outlive its leadership, even when the same node leads again', async () => {
+it('a barrier does not outlive its leadership, even if the same node is re-elected', async () => {
   const conditions = new Conditions(new Calls(clock));
   const propose = () => ({ accepted: true, firstIndex: 5, term: 1 });
   const replica = { leadership: {}, commit: 4, propose };
@@ -19,6 +19,6 @@ it('a barrier does not outlive its leadership, even when the same node leads aga
   } as unknown as LeaderServiceParts);
   const barrier = leaderService.barrier(1_000);
   Object.assign(replica, { leadership: {}, commit: 6 });
-  conditions.look();
+  conditions.poll();
   await expect(barrier).rejects.toMatchObject({ code: 'RAFT_LEADERSHIP_LOST' });
 });

@@ -25,7 +25,7 @@ async function nodeThatPromised(promisedStickinessMs: number) {
   return { storage, options, change };
 }
 
-it('a longer promise to the leader is given only once a restart would remember it', async () => {
+it('a longer stickiness is promised only once it is durable', async () => {
   const { storage, options, change } = await nodeThatPromised(100);
   change(500);
   expect(options.promisedStickinessMs).toBe(100);
@@ -34,13 +34,13 @@ it('a longer promise to the leader is given only once a restart would remember i
   expect(await loadPromisedStickiness(storage)).toBe(500);
 });
 
-it('a promise that cannot be read any more is kept for as long as one that would be given now', () => {
+it('an unreadable stored stickiness is replaced by the current one', () => {
   const options = { leaderStickinessMs: 500, promisedStickinessMs: 0, random: () => 0 } as unknown as ReplicaOptions;
   const restarted = new Replica(options, new RaftLog(), { term: 2, vote: null }, { now: 1_000, wall: 0 });
   expect(restarted.stickyUntil).toBe(1_500);
 });
 
-it('a longer promise to the leader is remembered until it has passed', async () => {
+it('a longer stickiness stays stored until it has expired', async () => {
   const { storage, options, change } = await nodeThatPromised(100);
   change(500);
   await after(1);
@@ -52,7 +52,7 @@ it('a longer promise to the leader is remembered until it has passed', async () 
   expect(options.promisedStickinessMs).toBe(200);
 });
 
-it('a shorter promise that was taken back is never remembered', async () => {
+it('a shorter stickiness that was reverted is never stored', async () => {
   const { storage, change } = await nodeThatPromised(100);
   change(500);
   await after(1);

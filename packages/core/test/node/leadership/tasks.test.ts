@@ -18,7 +18,7 @@ function leader() {
 }
 
 it.each([true, false])(
-  'a task that outlives its leadership is begun again afterwards, unless it was taken away (%s)',
+  'a task that outlives its leadership is restarted afterwards, unless it was removed (%s)',
   async (stays) => {
     const { replica, tasks } = leader();
     const terms: number[] = [];
@@ -28,7 +28,7 @@ it.each([true, false])(
       return new Promise((resolve) => (end = resolve));
     });
     replica.term = 2;
-    tasks.look();
+    tasks.poll();
     if (!stays) remove();
     end();
     await after(1);

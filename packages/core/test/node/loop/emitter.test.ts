@@ -4,7 +4,7 @@ import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
 
 type AnyNode = Pick<RaftNode, 'on' | 'nodeId'>;
 
-/** Everything that a node tells, in its order. */
+/** All events of a node, in order. */
 class Record {
   readonly events: RaftEvent[] = [];
 
@@ -25,7 +25,7 @@ async function recorded(cluster: TestCluster): Promise<(node: AnyNode) => Record
 }
 
 describe('events', () => {
-  it('tell how a cluster forms, elects a leader and commits', async () => {
+  it('report how a cluster forms, elects a leader and commits', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const heardBy = await recorded(cluster);
     const leader = await cluster.leader();
@@ -52,7 +52,7 @@ describe('events', () => {
     expect(heardBy(leader).of('role.leader').at(-1)).toEqual({ term: leader.term });
   });
 
-  it('have listeners that may fail, hear one event, or hear no more', async () => {
+  it('have listeners that may fail, run once, or be removed', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = cluster.node('a');
     const heard: string[] = [];
@@ -66,7 +66,7 @@ describe('events', () => {
     await node.apply({ add: 1 });
     await node.apply({ add: 1 });
     expect(heard).toEqual(['rejects', 'once', 'rejects']);
-    // One that arms itself again, and one that stays although somebody wants it once as well.
+    // A listener that re-registers itself, and a permanent one that is also registered with `once`.
     heard.length = 0;
     const again = (): unknown => node.once('log.committed', again) && heard.push('again');
     const stays = (): unknown => heard.push('stays');
@@ -83,7 +83,7 @@ describe('events', () => {
     expect([await before, await ended.events().next()]).toEqual(Array(2).fill({ value: undefined, done: true }));
   });
 
-  it('tell how leadership is handed over', async () => {
+  it('report a leadership transfer', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const heardBy = await recorded(cluster);
     const leader = await cluster.leader();
@@ -97,7 +97,7 @@ describe('events', () => {
     expect(heard.events.at(-1)).toMatchObject({ type: 'node.stopped' });
   });
 
-  it('tell when a member fails and comes back, and when the quorum does', async () => {
+  it('report when a member fails and comes back, and when the quorum does', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { checkQuorum: false });
     const heardBy = await recorded(cluster);
     const leader = await cluster.leader();
@@ -113,7 +113,7 @@ describe('events', () => {
     expect(heard.of('cluster.quorum.lost')).toEqual([{ totalNodes: 3, healthyNodes: 1, required: 2 }]);
   });
 
-  it('tell that a member is heard again', async () => {
+  it('report that a member is reachable again', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const heardBy = await recorded(cluster);
     const leader = await cluster.leader();
@@ -126,7 +126,7 @@ describe('events', () => {
     expect(heard.of('node.recovered')).toEqual([{ nodeId: follower.nodeId }]);
   });
 
-  it('tell what a change of the membership has made of whom', async () => {
+  it('report how a membership change affected each member', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { stabilizationTimeMs: 0 });
     const heardBy = await recorded(cluster);
     await cluster.start('d', { peers: [] });
@@ -154,7 +154,7 @@ describe('events', () => {
     expect(heardBy(leader).of('node.left')).toEqual([{ nodeId: other }]);
   });
 
-  it('tell of snapshots, taken, failed and taken over, and of the log behind them', async () => {
+  it('report snapshots taken, failed and restored, and log compaction', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { trailingLogs: 0, trailingBytes: 0 });
     const heardBy = await recorded(cluster);
     const leader = await cluster.leader();
@@ -180,7 +180,7 @@ describe('events', () => {
     expect(heardBy(follower).of('snapshot.restored')[0]).toMatchObject({ index, term });
   });
 
-  it('tell that entries were replaced that were never committed', async () => {
+  it('report that entries were replaced that were never committed', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const heardBy = await recorded(cluster);
     const old = await cluster.leader();
@@ -195,7 +195,7 @@ describe('events', () => {
     await lost;
   });
 
-  it('tell why a node has failed', async () => {
+  it('report why a node has failed', async () => {
     await using cluster = new TestCluster(['a']);
     const heardBy = await recorded(cluster);
     const node = cluster.node('a');

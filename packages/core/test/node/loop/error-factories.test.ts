@@ -16,11 +16,11 @@ import { placeOf, TestCluster, until } from '../support/cluster.js';
 import { Counter } from '../support/counter.js';
 
 describe('without a leader', () => {
-  it('what only a leader does is refused at once where it is not to be forwarded', async () => {
+  it('a leader-only operation is rejected at once if it may not be forwarded', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { enableLeasedReads: true });
     const node = await cluster.start('a');
-    const refusals = [node.apply({ add: 1 }, { forward: false }), node.read('total', { consistency: 'lease' })];
-    for (const outcome of await Promise.allSettled(refusals)) {
+    const rejections = [node.apply({ add: 1 }, { forward: false }), node.read('total', { consistency: 'lease' })];
+    for (const outcome of await Promise.allSettled(rejections)) {
       expect(outcome).toMatchObject({ status: 'rejected', reason: { code: 'RAFT_NO_LEADER', retryable: true } });
       const { reason } = outcome as PromiseRejectedResult;
       expect(reason).toBeInstanceOf(NoLeaderError);
@@ -36,9 +36,9 @@ describe('without a leader', () => {
     const node = await cluster.start('a');
     const failures: string[] = [];
     node.on('snapshot.failed', ({ data }) => failures.push(data.error));
-    const refusal = { code: 'RAFT_NO_LEADER', retryable: true, httpStatus: 503 };
-    await expect(node.snapshot()).rejects.toMatchObject(refusal);
-    await expect(node.backup({ consistency: 'local' }).next()).rejects.toMatchObject(refusal);
+    const rejection = { code: 'RAFT_NO_LEADER', retryable: true, httpStatus: 503 };
+    await expect(node.snapshot()).rejects.toMatchObject(rejection);
+    await expect(node.backup({ consistency: 'local' }).next()).rejects.toMatchObject(rejection);
     expect(failures).toEqual([]);
   });
 });
@@ -65,7 +65,7 @@ it('a snapshot that a stopping node gives up has not failed', async () => {
 });
 
 describe('a request to the leader of a term that is over', () => {
-  it('is refused: nobody wanted the present leader to do it', () => {
+  it('is rejected, because it was not meant for the current leader', () => {
     const sent: CallResponse[] = [];
     const calls = new LeaderRpc({
       capabilities,
@@ -83,7 +83,7 @@ describe('a request to the leader of a term that is over', () => {
 });
 
 describe('a transfer of leadership', () => {
-  it('needs another voter that is heard', async () => {
+  it('needs another reachable voter', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { checkQuorum: false });
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -123,7 +123,7 @@ describe('a node', () => {
     await expect(cluster.start('a')).rejects.toMatchObject({ code: 'RAFT_LOG_INCONSISTENT', fatal: true });
   });
 
-  it('shows entries of its log, and says where those are that it has no more', async () => {
+  it('lists its log entries, and reports compacted ones', async () => {
     await using cluster = await TestCluster.start(['a'], { trailingLogs: 0, trailingBytes: 0 });
     const node = cluster.node('a');
     for (let i = 0; i < 5; i++) await node.apply({ add: 1 });
@@ -135,7 +135,7 @@ describe('a node', () => {
     await expect(node.readLog({ from: 2 })).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { firstIndex } });
   });
 
-  it('has its storage give back room, and says when that failed', async () => {
+  it('compacts its storage, and reports a failure', async () => {
     const storage = memoryStorage();
     await using cluster = await TestCluster.start(['a'], { storage });
     const node = cluster.node('a');
@@ -153,7 +153,7 @@ describe('a node', () => {
     });
   });
 
-  it('tells by class what went wrong, whoever has made the error', async () => {
+  it('throws errors that match their class, wherever they were created', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);

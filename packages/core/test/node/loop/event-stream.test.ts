@@ -7,14 +7,14 @@ function emitter() {
   return { events, emit: (term: number) => events.emit('leader.lost', { term }) };
 }
 
-it('a slow reader of events misses the oldest, and nobody keeps more than 10,000 for it', async () => {
+it('a slow reader of events misses the oldest, and at most 10,000 are buffered', async () => {
   const { events, emit } = emitter();
   const stream = events.stream();
   for (let term = 1; term <= 10_005; term++) emit(term);
   expect(await stream.next()).toMatchObject({ value: { data: { term: 6 } } });
 });
 
-it('a reader of events that has left is told of nothing more', async () => {
+it('a reader of events that has left gets no more', async () => {
   const { events, emit } = emitter();
   const stream = events.stream();
   emit(1);
@@ -23,7 +23,7 @@ it('a reader of events that has left is told of nothing more', async () => {
   expect(await stream.next()).toEqual({ value: undefined, done: true });
 });
 
-it('everybody who waits for an event hears when the node closes, after what had happened before', async () => {
+it('all readers end when the node closes, after the earlier events', async () => {
   const { events, emit } = emitter();
   const [waiting, late] = [events.stream(), events.stream()];
   const heard = [waiting.next(), waiting.next(), waiting.next()];

@@ -31,7 +31,7 @@ describe('a quorum', () => {
     expect(lack(['a', 'b', 'c'], ['d'], ['a', 'd'])).toEqual({ required: 2, available: 1, missing: ['b', 'c'] });
   });
 
-  it('is there for a follower while it hears its leader', () => {
+  it('exists for a follower while it has contact with its leader', () => {
     const leader = { leadership: null, leader: 'b', leaderHeardAt: 0 };
     const replica = { id: 'a', ...leader, options: { electionTimeoutMinMs: 100 } } as unknown as Replica;
     expect([99, 100].map((now) => hasQuorum(replica, now))).toEqual([true, false]);

@@ -28,7 +28,7 @@ function follower() {
 }
 
 it.each(['leaderChanged', 'unreachable'] as const)(
-  'what must not be done twice is asked for once, also after %s',
+  'a request that is not idempotent is sent once, also after %s',
   async (event) => {
     const { replica, asked, leaderRpc, conditions } = follower();
     const call = leaderRpc.call('transferLeadership', {}, 1_000, false).catch((error: unknown) => error);
@@ -36,13 +36,13 @@ it.each(['leaderChanged', 'unreachable'] as const)(
     Object.assign(replica, { leader: 'c', term: 2 });
     leaderRpc[event]('a');
     await after(500);
-    conditions.look();
+    conditions.poll();
     expect(await call).toMatchObject({ indeterminate: true });
     expect(asked).toEqual(['a']);
   },
 );
 
-it('what a lost leader may have done is not said to have failed when no other is found', async () => {
+it('a request that a lost leader may have executed is indeterminate when no other leader is found', async () => {
   const { replica, leaderRpc } = follower();
   const call = leaderRpc.call('removeNode', {}, 1_000, true).catch((error: unknown) => error);
   await after(10);
@@ -51,7 +51,7 @@ it('what a lost leader may have done is not said to have failed when no other is
   expect(await call).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
 });
 
-it('nor when the next one that is asked finds out that it leads nobody', async () => {
+it('it is also indeterminate when the next node turns out not to be the leader', async () => {
   const { leaderRpc, asked } = follower();
   const call = leaderRpc.call('removeNode', {}, 1_000, true).catch((error: unknown) => error);
   await after(10);

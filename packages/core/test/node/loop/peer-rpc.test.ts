@@ -3,7 +3,7 @@ import type { CallRequest } from '../../../src/contracts/messages.js';
 import { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 
-it('an answer counts once, and only from the node that was asked', () => {
+it('a response counts once, and only from the node that was asked', () => {
   const asked: CallRequest[] = [];
   const transport = { send: (_: string, message: unknown) => asked.push(message as CallRequest) };
   const calls = new PeerRpc(transport as never, new RequestIds(() => 0));

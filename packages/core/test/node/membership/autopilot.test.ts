@@ -13,7 +13,7 @@ describe('promotion gate: a new member', () => {
     expect(leader.configuration().configuration.voters).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('begins anew when it was silent meanwhile', async () => {
+  it('restarts the wait if it was unresponsive meanwhile', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 5_000 });
     await cluster.start('d', { peers: [] });
     const leader = await cluster.leader();

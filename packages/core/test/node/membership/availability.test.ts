@@ -6,7 +6,7 @@ import type { Add } from '../support/counter.js';
 
 type Node = RaftNode<Add, number, 'total', number>;
 
-/** What is asked for on `a`, which writes meanwhile; `c` leads. */
+/** The operations requested on `a`, which writes meanwhile; `c` is the leader. */
 const changes: readonly [what: string, begin: (node: Node) => Promise<unknown>][] = [
   ['a member is added', (node) => node.addNode(...placeOf('e'))],
   ['a follower is removed', (node) => node.removeNode('b')],
@@ -29,10 +29,10 @@ it.each(changes)('%s under load: no write is lost, and none waits longer than an
   const write = async (): Promise<void> => {
     const session = node.session();
     while (!isOver) {
-      const begun = clock.now();
+      const startedAt = clock.now();
       await session.apply({ add: 1 });
       acknowledged++;
-      longest = Math.max(longest, clock.now() - begun);
+      longest = Math.max(longest, clock.now() - startedAt);
       await after(1);
     }
   };

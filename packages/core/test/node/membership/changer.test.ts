@@ -33,7 +33,7 @@ describe('membership', () => {
     expect(voters(cluster, (await cluster.leader()).nodeId)).not.toContain('d');
   });
 
-  it('gives no vote to a learner that is far behind: everybody would wait for it', async () => {
+  it('does not promote a learner that is far behind: commits would wait for it', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxTrailingEntries: 10 });
     const leader = await cluster.leader();
     await cluster.start('d', { peers: [] });
@@ -51,19 +51,19 @@ describe('membership', () => {
     expect(voters(cluster, leader.nodeId)).toContain('d');
   });
 
-  it('asks the leader again when the question was lost on the way', async () => {
+  it('retries when the request to the leader was lost', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c', 'd']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
     await follower.apply({ add: 1 });
     const [other] = ['a', 'b', 'c', 'd'].filter((id) => id !== leader.nodeId && id !== follower.nodeId);
     cluster.network.cut(leader.nodeId, follower.nodeId);
-    const begun = clock.now();
+    const startedAt = clock.now();
     const removal = follower.removeNode(other!);
     await after(5);
     cluster.network.heal();
     await removal;
-    expect(clock.now() - begun).toBeLessThan(1_000);
+    expect(clock.now() - startedAt).toBeLessThan(1_000);
   });
 
   it('leave() removing two: a leader that removes itself knows that it is out, and nobody else is', async () => {
@@ -91,7 +91,7 @@ describe('membership', () => {
     expect((await cluster.node('e').apply({ add: 1 })).value).toBe(2);
   });
 
-  it('removal of the last quorum allowed: refused, and so is what is stale or not there', async () => {
+  it('removal of the last quorum allowed: rejected, and so is what is stale or not there', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const [first, second] = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId) as [string, string];
@@ -123,7 +123,7 @@ describe('membership', () => {
     expect((await follower.apply({ add: 1 })).value).toBe(2);
   });
 
-  it('is not told to a member that was just added by those who have not heard of it yet', async () => {
+  it('a member that was just added is not told that it was removed by peers that have not learned of it yet', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -212,7 +212,7 @@ describe('membership', () => {
     await expect(added).rejects.toMatchObject({ indeterminate: true });
   });
 
-  it('that is already as it shall be is confirmed by a majority, not by a leader that may have been replaced', async () => {
+  it('that changes nothing is confirmed by a majority, not by a leader that may have been replaced', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -255,7 +255,7 @@ describe('a transfer of leadership', () => {
     expect((await cluster.node('c').read('total')).value).toBe(written);
   });
 
-  it('is refused to whoever cannot lead', async () => {
+  it('is rejected for a target that cannot be the leader', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await expect(leader.transferLeadership('z')).rejects.toMatchObject({ code: 'RAFT_PEER_NOT_FOUND' });
@@ -277,7 +277,7 @@ describe('a transfer of leadership', () => {
     expect(leader.isLeader).toBe(true);
   });
 
-  it('ends when the node that was to lead is gone, and this one is elected again', async () => {
+  it('ends when the target is gone, and this node is re-elected', async () => {
     const calls = new Calls(clock);
     const conditions = new Conditions(calls);
     const replica = {
@@ -288,14 +288,14 @@ describe('a transfer of leadership', () => {
     };
     const driver = { input: (run: () => void) => run(), time: () => ({ now: 0, wall: 0 }) };
     const transfers = new Transfers({ replica, driver, conditions } as unknown as TransfersParts);
-    const begun = clock.now();
+    const startedAt = clock.now();
     const transfer = transfers.transfer('b', 30_000).catch((error: unknown) => error);
     Object.assign(replica, { leader: null, leadership: null });
-    conditions.look();
+    conditions.poll();
     Object.assign(replica, { leader: 'a', leadership: {} });
-    conditions.look();
+    conditions.poll();
     expect(await transfer).toMatchObject({ code: 'RAFT_TRANSFER_FAILED' });
-    expect(clock.now() - begun).toBeLessThan(1_000);
+    expect(clock.now() - startedAt).toBeLessThan(1_000);
   });
 
   it('goes on when its caller gives up, who is told so', async () => {
@@ -308,7 +308,7 @@ describe('a transfer of leadership', () => {
     await until(() => !leader.isLeader);
   });
 
-  it('is not possible from a cluster of one', async () => {
+  it('is not possible from a single-node cluster', async () => {
     await using cluster = await TestCluster.start(['a']);
     const leader = await cluster.leader();
     await expect(leader.transferLeadership()).rejects.toMatchObject({ code: 'RAFT_INSUFFICIENT_PEERS' });

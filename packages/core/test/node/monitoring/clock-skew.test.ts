@@ -4,7 +4,7 @@ import { ClockSkew } from '../../../src/node/monitoring/clock-skew.js';
 const reading = (now: number, wall: number, startedAt = 1) => ({ now, wall, startedAt });
 
 describe('another node’s clocks', () => {
-  it('are ahead by what the way of the answer does not explain', () => {
+  it('are ahead by the offset that the round trip does not explain', () => {
     const skew = new ClockSkew();
     skew.compare(reading(0, 10_300), reading(0, 10_000), 200);
     expect(skew.wallMs).toBe(300);
@@ -23,7 +23,7 @@ describe('another node’s clocks', () => {
     expect(skew.drift).toBeCloseTo(0.05, 3);
   });
 
-  it('begin anew when the node was started again', () => {
+  it('are measured afresh after the node has restarted', () => {
     const skew = new ClockSkew();
     skew.compare(reading(500, 0, 1), reading(1_000, 0), 2);
     skew.compare(reading(3, 0, 2), reading(101_000, 0), 2);

@@ -30,7 +30,7 @@ describe('stats()', () => {
     expect(follower.stats()).not.toHaveProperty('leaderCommitIndex');
   });
 
-  it('statistics that are never set: every figure moves with what it is named after', async () => {
+  it('statistics that are never set: every metric follows what it measures', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { trailingLogs: 0 });
     const node = cluster.make('a', { storage: slowStorage(2) });
     for (const id of ['b', 'c']) cluster.storages.set(id, slowStorage(2));
@@ -73,7 +73,7 @@ describe('stats()', () => {
     expect(stats.uptimeMs).toBeGreaterThan(0);
   });
 
-  it('measures how late the event loop gets to its timers', async () => {
+  it('measures the event-loop delay', async () => {
     await using cluster = await TestCluster.start(['a'], { clock: systemClock });
     const node = cluster.node('a');
     await until(() => node.stats().loopDelayP99Ms > 0);
@@ -106,7 +106,7 @@ describe('stats()', () => {
     expect(node.stats().logSize).toBeGreaterThan(logSize + 10 * '{"add":1}'.length);
   });
 
-  it('says of a node without a quorum that it is suspected, and of one that ended that it does not lead', async () => {
+  it('reports a node without a quorum as suspected, and a stopped one as not the leader', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);
@@ -117,7 +117,7 @@ describe('stats()', () => {
 });
 
 describe('clusterInfo()', () => {
-  it('knows of every member its version, its administrators’ address and its lag', async () => {
+  it("reports every member's version, admin URL and lag", async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id, { adminUrl: `http://${id}:8080` })));
     const leader = await cluster.leader();

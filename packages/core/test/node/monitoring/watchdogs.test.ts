@@ -30,7 +30,7 @@ describe('event loop blocked for three election timeouts', () => {
     expect(node.term).toBeGreaterThan(term);
   });
 
-  it('is told by a node that does not lead, too', async () => {
+  it('is reported by a follower too', async () => {
     const node = await new TestCluster(['a', 'b'], { clock: systemClock, loopStallTimeoutMs: 100 }).start('a');
     const stalled = new Promise((resolve) => node.once('loop.stalled', resolve));
     block(200);
@@ -40,7 +40,7 @@ describe('event loop blocked for three election timeouts', () => {
 });
 
 describe('a storage that hangs', () => {
-  it('is told by a follower, once for each write', async () => {
+  it('is reported by a follower, once for each write', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -66,7 +66,7 @@ describe('maxMemoryBytes', () => {
   const limits = { maxMemoryBytes: 200_000, logCacheBytes: 0, maxAppendBytes: 5_000 };
   const padded = { add: 1, pad: 'x'.repeat(1_000) };
 
-  it('refuses proposals before it is reached, and takes them again when there is room', async () => {
+  it('rejects proposals before it is reached, and takes them again when there is room', async () => {
     const storage = memoryStorage();
     await using cluster = await TestCluster.start(['a'], { ...limits, storage });
     const node = cluster.node('a');

@@ -10,7 +10,7 @@ describe('barrier', () => {
   it.each([true, false])(
     'reflects all writes before it, also after the leader that took it is gone (%s)',
     async (read) => {
-      // `a` goes on believing that it leads, and is later sent one entry at a time.
+      // `a` still believes that it is the leader, and is later sent one entry at a time.
       const options = { checkQuorum: false, maxAppendEntries: 1, enableReadIndex: false };
       await using cluster = await TestCluster.start(['a', 'b', 'c'], options);
       const [a, b, c] = ['a', 'b', 'c'].map((id) => cluster.node(id)) as [Node, Node, Node];
@@ -40,21 +40,21 @@ describe('barrier', () => {
     };
     cluster.machine(follower.nodeId).apply = (() => after(5_000)) as never;
     await leader.apply({ add: 1 });
-    const begun = clock.now();
+    const startedAt = clock.now();
     await expect(follower.barrier({ timeoutMs: 200 })).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
-    expect(clock.now() - begun).toBeLessThanOrEqual(201);
+    expect(clock.now() - startedAt).toBeLessThanOrEqual(201);
   });
 
-  it('waits for a transfer that comes to nothing, and not for another leader', async () => {
+  it('waits for a transfer that fails, and not for another leader', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
     const target = await cluster.follower();
     await target.stop({ graceful: false });
     const transfer = leader.transferLeadership(target.nodeId).catch(() => {});
-    const begun = clock.now();
+    const startedAt = clock.now();
     await leader.barrier();
-    expect(clock.now() - begun).toBeLessThan(1_000);
+    expect(clock.now() - startedAt).toBeLessThan(1_000);
     await transfer;
   });
 });

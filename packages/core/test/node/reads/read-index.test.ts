@@ -7,7 +7,7 @@ import type { Add } from '../support/counter.js';
 const leased = { enableLeasedReads: true };
 
 describe('a leased read', () => {
-  it('is served by the leader alone, without asking anybody', async () => {
+  it('is served by the leader alone, without any message', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], leased);
     const leader = await cluster.leader();
     await leader.apply({ add: 7 });
@@ -26,7 +26,7 @@ describe('a leased read', () => {
     await expect(answer).rejects.toMatchObject({ retryable: true });
   });
 
-  it('whose answer outlives the lease is not given', async () => {
+  it('whose response outlives the lease is not given', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], leased);
     const old = await cluster.leader();
     await old.apply({ add: 1 });
@@ -57,7 +57,7 @@ function slow(transport: Transport, delayMs: number): Transport {
 }
 
 describe('a linearizable read', () => {
-  it('is answered on every node where an answer takes longer than a few heartbeats', async () => {
+  it('is answered on every node where a response takes longer than a few heartbeats', async () => {
     const ids = ['a', 'b', 'c'];
     await using cluster = new TestCluster(ids);
     const transportOf = (id: string): Transport =>
@@ -68,7 +68,7 @@ describe('a linearizable read', () => {
     expect(answers.map(({ value }) => value)).toEqual([3, 3, 3]);
   });
 
-  it('local reads called linearizable: a leader that was replaced and does not know it gives no answer', async () => {
+  it('local reads called linearizable: a leader that was replaced and does not know it gives no response', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { checkQuorum: false });
     const old = await cluster.leader();
     await old.apply({ add: 1 });
@@ -99,7 +99,7 @@ describe('a bounded read', () => {
     expect((await follower.read('total', bounded)).value).toBe(1);
   });
 
-  it('is refused when the leader was heard too long ago', async () => {
+  it('is rejected when the last contact with the leader is too old', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const follower = await cluster.follower();
     await follower.read('total');
@@ -109,7 +109,7 @@ describe('a bounded read', () => {
     await expect(follower.read('total', bounded)).rejects.toMatchObject({ code: 'RAFT_STALE_READ' });
   });
 
-  it("bounded staleness measured against the node's own commit: refused where nobody can say how old the state is", async () => {
+  it("bounded staleness measured against the node's own commit: rejected where nobody can say how old the state is", async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const follower = await cluster.follower();
     cluster.network.isolate(follower.nodeId);
@@ -149,7 +149,7 @@ describe('on a node that applies slowly', () => {
 });
 
 describe('a local read', () => {
-  it('needs nobody, and can wait for an index of one’s own', async () => {
+  it('needs no other node, and can wait for a given index', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -193,10 +193,10 @@ class Stepwise implements StateMachine<Add, number, 'total', number> {
   }
 }
 
-describe('a state machine that takes several turns for a change', () => {
+describe('a state machine that applies asynchronously', () => {
   const local = { consistency: 'local' } as const;
 
-  it('is not asked in the middle of a command', async () => {
+  it('is not queried in the middle of a command', async () => {
     await using cluster = new TestCluster(['a']);
     const stateMachine = new Stepwise();
     const node = await cluster.start('a', { stateMachine });
@@ -207,7 +207,7 @@ describe('a state machine that takes several turns for a change', () => {
     await applying;
   });
 
-  it('is not asked while it takes over a snapshot', async () => {
+  it('is not queried while it restores a snapshot', async () => {
     await using cluster = await TestCluster.start(['a'], { trailingLogs: 0, trailingBytes: 0 });
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -221,7 +221,7 @@ describe('a state machine that takes several turns for a change', () => {
   });
 });
 
-it('an answer comes with the index of the state that it was read from', async () => {
+it('a response comes with the index of the state that it was read from', async () => {
   await using cluster = await TestCluster.start(['a']);
   const node = await cluster.leader();
   const { index } = await node.apply({ add: 1 });
@@ -287,7 +287,7 @@ describe('a leadership task', () => {
     expect(overlaps).toEqual([]);
   });
 
-  it('that fails everywhere does not make leadership go round without end', async () => {
+  it('that fails everywhere does not make leadership rotate endlessly', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     let runs = 0;
     const fail = (): Promise<void> => {
@@ -301,7 +301,7 @@ describe('a leadership task', () => {
     expect((await cluster.leader()).term - term).toBeLessThan(20);
   });
 
-  it('is not begun again before it has come to its end', async () => {
+  it('is not restarted before it has finished', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     let [atOnce, most, runs] = [0, 0, 0];
@@ -322,7 +322,7 @@ describe('a leadership task', () => {
     expect(most).toBe(1);
   });
 
-  it('that throws hands leadership over', async () => {
+  it('that throws transfers leadership', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     leader.onLeadership(() => Promise.reject(new Error('cannot work here')));
@@ -348,7 +348,7 @@ it('a leadership task that throws ends leadership also when nobody can take over
 });
 
 describe('a priority', () => {
-  it('decides who stands first', async () => {
+  it('decides who campaigns first', async () => {
     const ids = ['a', 'b', 'c'];
     for (let round = 0; round < 3; round++) {
       await using cluster = new TestCluster(ids, { priorityElection: true });

@@ -6,7 +6,7 @@ import { EntryBlock, EntryType, memoryStorage, silentLogger, systemClock } from 
 import { RaftLog } from '../../../src/log/raft-log.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { LogRepair } from '../../../src/node/repair/log-repair.js';
-import { OthersEntries } from '../../../src/node/repair/peer-fetch.js';
+import { PeerFetch } from '../../../src/node/repair/peer-fetch.js';
 import { capabilities } from '../support/capabilities.js';
 
 function block(firstIndex: number, term: number, count: number): EntryBlock {
@@ -14,10 +14,10 @@ function block(firstIndex: number, term: number, count: number): EntryBlock {
   return EntryBlock.encode(firstIndex, term, { clusterTime: 0, wallTime: 0 }, Array(count).fill(entry));
 }
 
-type Answer = (from: null, question: unknown) => Promise<unknown>;
+type AdmissionResponse = (from: null, question: unknown) => Promise<unknown>;
 
 /** A node that keeps `stored` of its log on the disk, and asks `others` for the rest. */
-async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: readonly Answer[] = []) {
+async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: readonly AdmissionResponse[] = []) {
   const storage = memoryStorage();
   await storage.open();
   for (const { firstIndex, bytes } of stored) await storage.set(logKey(firstIndex), bytes);
@@ -33,9 +33,9 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
     others: () => peers,
   };
   const durable = new DurableLog(storage, true);
-  let answer!: Answer;
+  let answer!: AdmissionResponse;
   const peerRpc = {
-    on: (_: string, method: Answer) => (answer = method),
+    on: (_: string, method: AdmissionResponse) => (answer = method),
     ask: (peer: number, _: string, question: unknown, answered: (answer: unknown) => void) =>
       void others[peer]!(null, question).then(answered),
   };
@@ -47,7 +47,7 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
     options: { storage, logger: silentLogger, electionTimeoutMinMs: 1_000 },
     cover: async () => false,
   };
-  const repair = new LogRepair(parts, new OthersEntries({ ...parts, capabilities }));
+  const repair = new LogRepair(parts, new PeerFetch({ ...parts, capabilities }));
   const entries = async (): Promise<string[]> => {
     const read = await durable.read(1, 100, 1e6);
     return read.flatMap((one) => one.entries().map(({ index, term }) => `${index} of term ${term}`));
@@ -55,37 +55,37 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
   return { repair, entries, answer, replica };
 }
 
-it('a record that is whole is left as it is, whoever believed that a part of it was missing', async () => {
+it('an intact record is left unchanged, even if a part of it was reported missing', async () => {
   const whole = [block(1, 1, 1), block(2, 1, 4)];
   const { repair, entries } = await nodeWith(whole);
-  await repair.makeGood(2);
+  await repair.repair(2);
   expect(await entries()).toHaveLength(5);
 });
 
-it('entries of others that are not those of this log never take the place of lost ones', async () => {
+it("a peer's entries from a different log never replace lost ones", async () => {
   const ours = [block(1, 1, 1), block(2, 2, 1), block(3, 3, 1)];
   const theirs = await Promise.all([nodeWith([block(1, 1, 2)]), nodeWith(ours.slice(0, 2))]);
   const answers = theirs.map(({ answer }) => answer);
   const { repair, entries } = await nodeWith(ours, ours.slice(2), answers);
-  await repair.makeGood(1);
+  await repair.repair(1);
   expect(await entries()).toEqual(['1 of term 1', '2 of term 2', '3 of term 3']);
 });
 
-it('a node takes no part while a record of its log is missing', async () => {
+it('a node does not participate while a record of its log is missing', async () => {
   const ours = [block(1, 1, 1), block(2, 1, 1)];
   const during: boolean[] = [];
-  const other: Answer = async () => {
+  const other: AdmissionResponse = async () => {
     during.push(replica.repairing);
     return [ours[0]!.bytes.toString('base64')];
   };
   const { repair, entries, replica } = await nodeWith(ours, ours.slice(1), [other]);
-  await repair.makeGood(1);
+  await repair.repair(1);
   expect(during).toEqual([true]);
   expect(replica.repairing).toBe(false);
   expect(await entries()).toHaveLength(2);
 });
 
-it('entries that were replaced while they were read are given to nobody', async () => {
+it('entries that were replaced while they were read are not served', async () => {
   const { answer, replica } = await nodeWith([block(1, 1, 1), block(2, 1, 1), block(3, 1, 1)]);
   const question = { after: { index: 1, term: 1 }, upTo: { index: 3, term: 1 } };
   expect(await answer(null, question)).toHaveLength(2);
@@ -97,17 +97,17 @@ it('entries that were replaced while they were read are given to nobody', async 
 
 it('entries that were replaced while others were asked for them do not come back', async () => {
   const ours = [block(1, 1, 1), block(2, 1, 1), block(3, 1, 1)];
-  const other: Answer = async () => {
+  const other: AdmissionResponse = async () => {
     replica.log.truncateFrom(2);
     replica.log.append(block(2, 2, 2));
     return [ours[1]!.bytes.toString('base64')];
   };
   const { repair, entries, replica } = await nodeWith(ours, [ours[0]!, ours[2]!], [other]);
-  await repair.makeGood(2);
+  await repair.repair(2);
   expect(await entries()).not.toContain('2 of term 1');
 });
 
-it('a truncation gets nothing for a damaged record whose entries were replaced meanwhile', async () => {
+it('a truncation gets nothing for a corrupt record whose entries were replaced meanwhile', async () => {
   const { repair, replica } = await nodeWith([block(1, 1, 1), block(2, 1, 2)], []);
   expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);
   replica.log.truncateFrom(3);
@@ -116,7 +116,7 @@ it('a truncation gets nothing for a damaged record whose entries were replaced m
   expect(await repair.salvage({ first: 2, last: 3 })).toBeNull();
 });
 
-it('what a truncation keeps of a damaged record comes from the others when it is not in memory', async () => {
+it('what a truncation keeps of a corrupt record comes from the others when it is not in memory', async () => {
   const theirs = [block(1, 1, 1), block(2, 1, 2), block(4, 2, 1)];
   const { repair } = await nodeWith(theirs, [], [(await nodeWith(theirs)).answer]);
   expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);

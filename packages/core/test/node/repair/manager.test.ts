@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KeyValue, Storage } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { placeOf, TestCluster, until } from '../support/cluster.js';
-import { refusingStorage } from '../support/refusing-storage.js';
+import { corruptRecordStorage } from '../support/corrupt-record-storage.js';
 
 const three = ['a', 'b', 'c'];
 /** Nothing stays in memory, so that the disk is asked. */
@@ -41,8 +41,8 @@ async function written(cluster: TestCluster, count: number): Promise<void> {
   for (let i = 0; i < count; i++) await (await cluster.leader()).apply({ add: 1 });
 }
 
-describe('a log record that is damaged while its node runs', () => {
-  it('is had again from the others when somebody needs it', async () => {
+describe('a log record that is corrupted while its node runs', () => {
+  it('is fetched from a peer when it is needed', async () => {
     await using cluster = await TestCluster.start(three, forgetful);
     await written(cluster, 20);
     const leader = await cluster.leader();
@@ -55,7 +55,7 @@ describe('a log record that is damaged while its node runs', () => {
     expect(leader.state).toBe('running');
   });
 
-  it('is had again together with others near it', async () => {
+  it('is fetched together with other corrupt records near it', async () => {
     await using cluster = await TestCluster.start(three, forgetful);
     await written(cluster, 20);
     const leader = await cluster.leader();
@@ -70,7 +70,7 @@ describe('a log record that is damaged while its node runs', () => {
   it.each([
     ['of a follower', three],
     ['of the only voter', ['a']],
-  ])('is found and made good by the scrubber %s', async (_, ids) => {
+  ])('is found and repaired by the scrubber %s', async (_, ids) => {
     await using cluster = await TestCluster.start(ids, { logCacheBytes: 0 });
     await written(cluster, 20);
     const node = ids.length === 1 ? await cluster.leader() : await cluster.follower();
@@ -84,9 +84,9 @@ describe('a log record that is damaged while its node runs', () => {
   });
 });
 
-describe('a damaged record whose entries are neither in memory nor applied', () => {
+describe('a corrupt record whose entries are neither in memory nor applied', () => {
   /** Starts a node again, cut off from the others, and lets its scrubber find damage. */
-  async function damagedAlone(cluster: TestCluster, id: string): Promise<Uint8Array> {
+  async function corruptAlone(cluster: TestCluster, id: string): Promise<Uint8Array> {
     cluster.network.isolate(id);
     await cluster.node(id).stop({ graceful: false });
     await cluster.start(id);
@@ -96,11 +96,11 @@ describe('a damaged record whose entries are neither in memory nor applied', () 
     return damaged;
   }
 
-  it('is asked for until the others can be reached', async () => {
+  it('is requested until a peer is reachable', async () => {
     await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
     await written(cluster, 20);
     const { nodeId } = await cluster.follower();
-    const damaged = await damagedAlone(cluster, nodeId);
+    const damaged = await corruptAlone(cluster, nodeId);
     cluster.network.heal();
     expect((await cluster.node(nodeId).read('total')).value).toBe(20);
     expect(await isGone(cluster.storages.get(nodeId)!, damaged)).toBe(true);
@@ -109,7 +109,7 @@ describe('a damaged record whose entries are neither in memory nor applied', () 
   it('does not keep its node from stopping', async () => {
     await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
     await written(cluster, 20);
-    await damagedAlone(cluster, 'a');
+    await corruptAlone(cluster, 'a');
     await cluster.node('a').stop();
     expect(cluster.node('a').state).toBe('stopped');
   });
@@ -118,7 +118,7 @@ describe('a damaged record whose entries are neither in memory nor applied', () 
     await using cluster = await TestCluster.start(three, { logCacheBytes: 0, ...compacting });
     await written(cluster, 10);
     const { nodeId } = await cluster.follower();
-    await damagedAlone(cluster, nodeId);
+    await corruptAlone(cluster, nodeId);
     await written(cluster, 50);
     cluster.network.heal();
     await until(() => cluster.node(nodeId).state === 'failed');
@@ -128,7 +128,7 @@ describe('a damaged record whose entries are neither in memory nor applied', () 
   });
 });
 
-it('a record that is damaged after it was read once is found the next time', async () => {
+it('a record that is corrupted after it was read once is found the next time', async () => {
   await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
   await written(cluster, 20);
   await after(130_000);
@@ -138,7 +138,7 @@ it('a record that is damaged after it was read once is found the next time', asy
   expect(await isGone(storage, damaged)).toBe(true);
 });
 
-it('a damaged record that only a snapshot can replace waits for one that succeeds', async () => {
+it('a corrupt record that only a snapshot can replace waits for one that succeeds', async () => {
   await using cluster = await TestCluster.start(['a'], { logCacheBytes: 0 });
   await written(cluster, 20);
   const machine = cluster.machine('a');
@@ -156,10 +156,10 @@ it('a damaged record that only a snapshot can replace waits for one that succeed
   await written(cluster, 1);
 });
 
-it('a record that the storage itself refuses to give is written again', async () => {
+it('a record that the storage itself reports as corrupt is rewritten', async () => {
   const cluster = new TestCluster(['a'], forgetful);
   await using _ = cluster;
-  const storage = refusingStorage();
+  const storage = corruptRecordStorage();
   cluster.storages.set('a', storage);
   await cluster.start('a');
   await written(cluster, 20);
@@ -171,7 +171,7 @@ it('a record that the storage itself refuses to give is written again', async ()
   expect(cluster.node('a').state).toBe('running');
 });
 
-describe('a snapshot that is damaged while its node runs', () => {
+describe('a snapshot that is corrupted while its node runs', () => {
   it('is replaced when a follower needs it', async () => {
     await using cluster = await TestCluster.start(three, { ...forgetful, ...compacting });
     await written(cluster, 50);
@@ -185,7 +185,7 @@ describe('a snapshot that is damaged while its node runs', () => {
   });
 
   /** Found by the simulator (seed 13578). */
-  it('is replaced although nothing can be committed before somebody has got it', async () => {
+  it('is replaced although nothing can be committed until a follower has it', async () => {
     await using cluster = await TestCluster.start(three, { ...forgetful, ...compacting });
     await written(cluster, 3);
     const leader = await cluster.leader();

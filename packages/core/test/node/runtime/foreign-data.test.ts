@@ -3,7 +3,7 @@ import { memoryStorage, RaftNode } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { placeOf, TestCluster, until } from '../support/cluster.js';
 
-it('the founder of a cluster of one that comes back wiped founds it again only until it hears the others', async () => {
+it('a wiped node that bootstraps a single-node cluster again stops once the others make contact', async () => {
   await using cluster = new TestCluster(['a']);
   const a = await cluster.start('a');
   for (const id of ['b', 'c']) {
@@ -28,7 +28,7 @@ it('the founder of a cluster of one that comes back wiped founds it again only u
   expect((await cluster.node('b').apply({ add: 1 })).value).toBe(6);
 });
 
-it('a node with the log of another cluster of the same name is refused, and disturbs nobody', async () => {
+it('a node with the log of another cluster of the same name is rejected, and disrupts no other node', async () => {
   const elsewhere = new TestCluster(['d']);
   const founded = await elsewhere.start('d');
   for (let i = 0; i < 50; i++) await founded.apply({ add: 1 });
@@ -47,7 +47,7 @@ it('a node with the log of another cluster of the same name is refused, and dist
   expect((await leader.apply({ add: 1 })).value).toBe(2);
 });
 
-it('a member that was recovered by itself ends nobody of the majority that lives on', async () => {
+it('a member that was recovered on its own stops no node of the surviving majority', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { identityRenewalMs: 500 });
   await cluster.node('a').apply({ add: 1 });
   cluster.network.isolate('a');

@@ -22,12 +22,12 @@ async function bench() {
     const durable = new DurableLog(storage, true);
     const parts = { durable, snapshots: new SnapshotStore(storage), logCacheBytes: 1e6, machineApplied: 0 };
     const { identity, state } = await openData(options, parts);
-    return { durable, identity, log: state.log, isDamaged: state.isDamaged };
+    return { durable, identity, log: state.log, isCorrupt: state.isCorrupt };
   };
   return { storage, restart };
 }
 
-it('a damaged log stays incomplete over restarts until everything that was lost is back', async () => {
+it('a corrupt log stays incomplete over restarts until everything that was lost is back', async () => {
   const { storage, restart } = await bench();
   const { durable } = await restart();
   for (const index of [1, 2, 3, 4]) await append(durable, index);
@@ -40,7 +40,7 @@ it('a damaged log stays incomplete over restarts until everything that was lost 
   expect((await restart()).log).toMatchObject({ lastIndex: 4, isWhole: true });
 });
 
-it('a node that cannot tell any more which cluster it may have founded goes on with another identity', async () => {
+it('a node that has lost its bootstrap record continues with a new incarnation', async () => {
   const { storage, restart } = await bench();
   const { identity: before } = await restart();
   expect((await restart()).identity.incarnation).toBe(before.incarnation);
@@ -50,16 +50,16 @@ it('a node that cannot tell any more which cluster it may have founded goes on w
   expect(identity.formerly).toEqual([before.incarnation]);
 });
 
-it('a state machine that keeps its state may be ahead of a log that was damaged, until that is as long again', async () => {
+it('a persistent state machine may be ahead of a corrupt log, until that is as long again', async () => {
   const { storage, restart } = await bench();
   const { durable } = await restart();
   for (const index of [1, 2, 3, 4]) await append(durable, index);
-  expect((await restart()).isDamaged).toBe(false);
+  expect((await restart()).isCorrupt).toBe(false);
   await storage.delete(logKey(2));
   // A new leader never had the others.
   await append((await restart()).durable, 2, 2);
-  const { durable: replaced, log, isDamaged } = await restart();
-  expect({ isWhole: log.isWhole, isDamaged }).toEqual({ isWhole: true, isDamaged: true });
+  const { durable: replaced, log, isCorrupt } = await restart();
+  expect({ isWhole: log.isWhole, isCorrupt }).toEqual({ isWhole: true, isCorrupt: true });
   for (const index of [3, 4]) await append(replaced, index, 2);
-  expect((await restart()).isDamaged).toBe(false);
+  expect((await restart()).isCorrupt).toBe(false);
 });

@@ -26,7 +26,9 @@ function watched(unsynced: Set<string>): Storage {
   };
 }
 
-/** The kinds of records that a cluster leaves unsynced: it is founded, elects leaders, writes, and takes snapshots. */
+/**
+ * The kinds of record that a cluster leaves unsynced while it bootstraps, elects leaders, writes and takes snapshots.
+ */
 async function unsyncedOf(syncWrites: boolean): Promise<string[]> {
   const ids = ['a', 'b', 'c'];
   const unsynced = new Set<string>();
@@ -44,11 +46,11 @@ async function unsyncedOf(syncWrites: boolean): Promise<string[]> {
   return [...unsynced].sort();
 }
 
-it('a power cut takes back nothing that a node has promised or acknowledged, only the bytes of a snapshot that is being written', async () => {
+it('a power cut loses no vote or acknowledged entry, only the chunks of a snapshot that is being written', async () => {
   expect(await unsyncedOf(true)).toEqual(['b', 'd']);
 });
 
-it('without syncWrites a power cut can take back the log, but not who the nodes are and what they founded', async () => {
+it('without syncWrites a power cut can lose the log, but not node identities or the bootstrap', async () => {
   const unsynced = await unsyncedOf(false);
   for (const prefix of ['i', 'f', 'p', 't']) expect(unsynced).not.toContain(prefix);
 });

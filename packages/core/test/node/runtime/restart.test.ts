@@ -53,7 +53,7 @@ describe('a restart', () => {
     expect((await restarted.read('total')).value).toBe(202);
   });
 
-  it('with other founding peers keeps the stored configuration', async () => {
+  it('with different initial peers keeps the stored configuration', async () => {
     await using cluster = await TestCluster.start(['a']);
     await (await cluster.leader()).apply({ add: 1 });
     await cluster.node('a').stop();
@@ -62,7 +62,7 @@ describe('a restart', () => {
     expect(restarted.configuration().configuration.voters).toEqual(['a']);
   });
 
-  it('under another name or in another cluster is refused', async () => {
+  it('under another name or in another cluster is rejected', async () => {
     await using cluster = await TestCluster.start(['a']);
     await (await cluster.leader()).apply({ add: 1 });
     await cluster.node('a').stop();
@@ -106,7 +106,7 @@ describe('a corrupt record', () => {
 });
 
 describe('the formation of a cluster', () => {
-  it('waits for every founding member', async () => {
+  it('waits for every initial member', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     await cluster.start('a');
     await cluster.start('b');
@@ -115,14 +115,14 @@ describe('the formation of a cluster', () => {
     expect((await cluster.node('a').apply({ add: 1 })).value).toBe(1);
   });
 
-  it('never happens between nodes with different founding members', async () => {
+  it('never happens between nodes with different initial members', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     await Promise.all([cluster.start('a'), cluster.start('b')]);
     await cluster.start('c', { peers: ['a', 'b', 'c', 'd'].map(addressOf) });
     await expect(cluster.node('a').apply({ add: 1 }, { timeoutMs: 300 })).rejects.toMatchObject({ retryable: true });
   });
 
-  it('a wiped node voting again under its old name: it is refused, and told what to do', async () => {
+  it('a wiped node voting again under its old name: it is rejected, and told what to do', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const follower = await cluster.follower();

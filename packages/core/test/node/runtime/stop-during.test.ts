@@ -30,10 +30,10 @@ it.each(work)('stop during %s: everything settles, and no timer is left', async 
   await node.apply(add);
   if (!node.isLeader) await node.transferLeadership('a');
   if (alone) cluster.network.isolate('a');
-  const begun = Promise.allSettled(begin(node));
+  const pending = Promise.allSettled(begin(node));
   await new Promise((resolve) => setImmediate(resolve));
   await node.stop({ graceful: false });
-  await begun;
+  await pending;
   expect(counting.armed).toBe(0);
   expect(node.state).toBe('stopped');
 });
@@ -88,7 +88,7 @@ it('stop during a write that hangs: everything settles, and it says that the sto
   await until(() => node.state === 'stopped');
 });
 
-it('a node that is asked to stop first ends the commands that are under way', async () => {
+it('a graceful stop first finishes the pending commands', async () => {
   await using cluster = await TestCluster.start(['a']);
   const node = cluster.node('a');
   await node.apply(add);
@@ -102,20 +102,20 @@ it('a node that is asked to stop first ends the commands that are under way', as
   await Promise.all([node.stop(), expect(applied).resolves.toMatchObject({ value: 2 })]);
 });
 
-it('a node that is asked to stop first answers what it was asked, and waits for nothing else', async () => {
+it('a graceful stop first finishes the pending requests, and waits for nothing else', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const node = await cluster.follower();
   await node.apply(add);
   const far = expect(node.waitFor(1_000_000)).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   const asked = [node.read('total'), node.readIndex(), node.barrier()];
-  const begun = clock.now();
+  const startedAt = clock.now();
   await node.stop();
-  expect(clock.now() - begun).toBeLessThan(1_000);
+  expect(clock.now() - startedAt).toBeLessThan(1_000);
   await expect(Promise.all(asked)).resolves.toMatchObject([{ value: 1 }, expect.any(Number), expect.any(Number)]);
   await far;
 });
 
-it('a node that is asked to stop does not wait for those who go on asking', async () => {
+it('a graceful stop does not wait for new requests', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const node = await cluster.follower();
   await node.apply(add);
@@ -124,13 +124,13 @@ it('a node that is asked to stop does not wait for those who go on asking', asyn
     await until(() => node.state === 'stopped', { step: () => node.read('total').catch(() => after(1)) });
   };
   const askers = Array.from({ length: 20 }, asking);
-  const begun = clock.now();
+  const startedAt = clock.now();
   await node.stop();
-  expect(clock.now() - begun).toBeLessThan(1_000);
+  expect(clock.now() - startedAt).toBeLessThan(1_000);
   await Promise.all(askers);
 });
 
-it('a node that is asked to stop says so while it hands leadership over', async () => {
+it('a node reports that it is stopping while it transfers leadership', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const leader = await cluster.leader();
   const stopped = leader.stop();

@@ -18,14 +18,14 @@ it('a snapshot that fails leaves nothing behind, and is not tried again at every
     peers: [{ id: 'a', address: 'memory', port: 98 }],
     stateMachine: new Unwritable(),
   });
-  let begun = 0;
-  node.on('snapshot.started', () => begun++);
+  let attempts = 0;
+  node.on('snapshot.started', () => attempts++);
   for (let i = 0; i < 50; i++) await node.apply({ add: 1 });
   await after(100);
-  expect(begun).toBe(1);
+  expect(attempts).toBe(1);
   expect(await cluster.storages.get('a')!.getRange(snapshotDataStart, snapshotDataEnd)).toEqual([]);
   await after(10_000);
   await node.apply({ add: 1 });
   await after(100);
-  expect(begun).toBe(2);
+  expect(attempts).toBe(2);
 });

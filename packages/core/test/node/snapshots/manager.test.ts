@@ -108,12 +108,12 @@ it('nothing stays of a received snapshot that is not wanted any more', async () 
   const { store, snapshots } = await bench();
   const metadata = snapshotAt(7, 2, { checksum: crc32('[]') });
   const chunks = [{ from: 'b', request: snapshotRequest({ snapshot: metadata }) }];
-  snapshots.carryOut({ snapshotAnswers: [], snapshotsWanted: [], chunks } as unknown as Effects);
+  snapshots.carryOut({ snapshotResponses: [], snapshotsWanted: [], chunks } as unknown as Effects);
   await settled();
   await expect(store.readFrom({ key: receivedKey(metadata), metadata }, 0)).rejects.toMatchObject(damage);
 });
 
-it('a snapshot that has changed on its way is received again from its beginning', async () => {
+it('a snapshot that has changed in flight is received again from its beginning', async () => {
   const heard: string[] = [];
   const receiver = new SnapshotReceiver({
     store: await emptyStore(),

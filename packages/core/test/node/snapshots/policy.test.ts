@@ -27,7 +27,7 @@ describe('behind a snapshot, the log', () => {
     expect(compactionTarget(leaderWith(receiving), 15, tuning, liveAfter)).toBe(8);
   });
 
-  it('keeps no more than trailingBytes for anybody, and always what the snapshot does not have', () => {
+  it('keeps at most trailingBytes for a follower, and always the entries after the snapshot', () => {
     const slow = { state: 'replicate', match: 1, lastContact: 60 };
     expect(compactionTarget(leaderWith(slow), 15, { ...tuning, trailingBytes: 720_000 }, liveAfter)).toBe(10);
     expect(compactionTarget(leaderWith(slow), 15, { ...tuning, trailingBytes: 0 }, liveAfter)).toBe(15);

@@ -61,7 +61,7 @@ it('a receiver that stays silent is given up, and one that answers is not', asyn
 it('a link on which a chunk takes longer than an election is not flooded', async () => {
   const { sent, answer } = bench();
   let count = 0;
-  /** Chunks that are on their way: one arrives every 300 ms. */
+  /** Chunks that are in flight: one arrives every 300 ms. */
   const line: number[] = [];
   let wanted = 0;
   for (let round = 0; wanted < 40; round++) {
@@ -75,7 +75,7 @@ it('a link on which a chunk takes longer than an election is not flooded', async
   expect(count).toBeLessThanOrEqual(15);
 });
 
-it('nothing is sent in the name of a term that is over', async () => {
+it('nothing is sent in a term that has ended', async () => {
   const { replica, sent, answer } = bench();
   await sent();
   replica.term = 3;

@@ -1,13 +1,17 @@
 import type { Replica } from '../../../src/consensus/replica.js';
 import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { AdmissionServer, type Answer, type Application } from '../../../src/node/identity/admission-server.js';
+import {
+  type AdmissionRequest,
+  type AdmissionResponse,
+  AdmissionServer,
+} from '../../../src/node/identity/admission-server.js';
 import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { addressOf } from './cluster.js';
 
-/** A follower of three, of which only what rules on those that have started is there; its entries are all of term 1. */
+/** The admission server of one follower of three, whose entries are all of term 1. */
 export async function follower({ term = 2, origin }: { readonly term?: number; readonly origin?: string } = {}) {
   const storage = memoryStorage();
   await storage.open();
@@ -24,25 +28,25 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
     options: { incarnation: 'a1' },
     others: () => [],
   } as unknown as Replica;
-  const registry = new KnownBoots({ storage, replica, onFailure: () => {} });
-  let rule: (application: Application) => Promise<Answer> = () => Promise.reject(new Error('no rules'));
+  const knownBoots = new KnownBoots({ storage, replica, onFailure: () => {} });
+  let rule: (request: AdmissionRequest) => Promise<AdmissionResponse> = () => Promise.reject(new Error('no rules'));
   const peerRpc = {
-    on: (_: string, answer: (from: null, application: Application) => Promise<Answer>) =>
-      (rule = (application) => answer(null, application)),
+    on: (_: string, answer: (from: null, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
+      (rule = (request) => answer(null, request)),
   };
   new AdmissionServer({
     capabilities,
     replica,
-    registry,
+    knownBoots,
     peerRpc: peerRpc as unknown as PeerRpc,
-    onForgotten: () => {},
+    onHardStateLost: () => {},
     onMismatch: () => {},
   });
-  return { registry, rule: (application: Application) => rule(application) };
+  return { knownBoots, rule: (request: AdmissionRequest) => rule(request) };
 }
 
-/** Says that the member b has started, with data that it did not have before. */
-export const fromB: Application = {
+/** Sends the admission request of member b, with a new incarnation. */
+export const fromB: AdmissionRequest = {
   id: 'b',
   life: 'b2.2.x',
   boot: 2,

@@ -4,7 +4,7 @@ export interface Add {
   readonly add: number;
 }
 
-/** Adds numbers up; refuses negative ones, and fails on NaN as a broken state machine would. */
+/** Adds numbers up; rejects negative ones, and fails on NaN as a broken state machine would. */
 export class Counter implements StateMachine<Add, number, 'total', number> {
   total = 0;
   readonly seen: number[] = [];

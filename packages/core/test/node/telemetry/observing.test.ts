@@ -5,7 +5,7 @@ import { TestCluster, until } from '../support/cluster.js';
 const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
 const trace = `00-${traceId}-00f067aa0ba902b7-01`;
 
-/** Keeps what it is told, by the name of the method. */
+/** Records its calls, by method name. */
 class Recorder {
   readonly heard: { readonly method: string; readonly what: Readonly<Record<string, unknown>> }[] = [];
 
@@ -20,7 +20,7 @@ class Recorder {
 }
 
 describe('an observer', () => {
-  it('hears of writes, appends, commits, applies, calls and reads in batches', async () => {
+  it('receives writes, appends, commits, applies, calls and reads in batches', async () => {
     const recorder = new Recorder();
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { enableLeasedReads: true });
     const leader = await cluster.leader();
@@ -45,7 +45,7 @@ describe('an observer', () => {
     expect(recorder.heard.length).toBe(length);
   });
 
-  it('hears why calls have failed, counted by their reason', async () => {
+  it('receives failed calls, counted by reason', async () => {
     const recorder = new Recorder();
     await using cluster = new TestCluster(['a'], { observer: recorder.observer, maxPendingProposals: 10 });
     const node = await cluster.start('a');
@@ -65,7 +65,7 @@ describe('an observer', () => {
     expect(recorder.of('readFinished')).toMatchObject([{ consistency: 'lease', error: 'RAFT_INVALID_CONFIG' }]);
   });
 
-  it('hears when elections, snapshots and changes of the membership begin and end', async () => {
+  it('receives the start and end of elections, snapshots and membership changes', async () => {
     const spans: string[] = [];
     const observer: Observer = {
       spanBegan: ({ name, attributes }) => {
@@ -165,7 +165,7 @@ describe('a command with a trace', () => {
     }
   });
 
-  it('needs one that can travel', async () => {
+  it('needs a valid trace and request id', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = cluster.node('a');
     for (const options of [

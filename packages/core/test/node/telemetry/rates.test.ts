@@ -10,10 +10,10 @@ describe('rates', () => {
       applied: second < 100 ? 50 * second : 5_000,
       failed: second,
     });
-    for (let second = 1; second <= 100; second++) rates.look(at(second));
+    for (let second = 1; second <= 100; second++) rates.poll(at(second));
     expect(rates.perSecond(at(100))).toBe(50);
     expect(rates.errorShare(at(100))).toBeCloseTo(0.02);
-    for (let second = 101; second <= 200; second++) rates.look(at(second));
+    for (let second = 101; second <= 200; second++) rates.poll(at(second));
     expect(rates.perSecond(at(200))).toBe(0);
     expect(rates.errorShare(at(200))).toBe(0);
   });
@@ -21,7 +21,7 @@ describe('rates', () => {
   it('reach back over a period that is longer than a minute', () => {
     const rates = new Rates({ at: 0, applied: 0, failed: 0 }, { statsPeriodMs: 300_000 });
     const at = (second: number) => ({ at: second * 1_000, applied: Math.min(second, 60), failed: 0 });
-    for (let second = 1; second <= 240; second++) rates.look(at(second));
+    for (let second = 1; second <= 240; second++) rates.poll(at(second));
     expect(rates.perSecond(at(240))).toBe(60 / 240);
   });
 
@@ -32,11 +32,11 @@ describe('rates', () => {
 });
 
 describe('the times of an index', () => {
-  it('tell for how long there has been something after a position', () => {
+  it('report for how long there has been something after a position', () => {
     const times = new IndexTimes();
-    times.look(10, 1_000);
-    times.look(10, 2_000);
-    times.look(20, 3_000);
+    times.poll(10, 1_000);
+    times.poll(10, 2_000);
+    times.poll(20, 3_000);
     expect(times.since(20, 9_000)).toBe(0);
     expect(times.since(15, 9_000)).toBe(6_000);
     expect(times.since(5, 9_000)).toBe(8_000);
@@ -44,7 +44,7 @@ describe('the times of an index', () => {
 
   it('stay few, and lose precision only', () => {
     const times = new IndexTimes();
-    for (let index = 1; index <= 100_000; index++) times.look(index, index);
+    for (let index = 1; index <= 100_000; index++) times.poll(index, index);
     for (const lag of [1, 10, 1_000, 50_000, 99_000]) {
       const told = times.since(100_000 - lag, 100_000);
       expect(told).toBeLessThanOrEqual(lag);
@@ -52,10 +52,10 @@ describe('the times of an index', () => {
     }
   });
 
-  it('begin anew when a log was replaced by a shorter one', () => {
+  it('are reset when a log was replaced by a shorter one', () => {
     const times = new IndexTimes();
-    times.look(100, 0);
-    times.look(50, 1_000);
+    times.poll(100, 0);
+    times.poll(50, 1_000);
     expect(times.since(40, 1_500)).toBe(500);
   });
 });

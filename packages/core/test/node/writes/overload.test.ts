@@ -20,7 +20,7 @@ function many(count: number, call: () => Promise<unknown>): Promise<unknown>[] {
 }
 
 describe('without a quorum', () => {
-  it('100,000 concurrent proposals: more are refused at once, all settle by their deadline, and the cluster works again', async () => {
+  it('100,000 concurrent proposals: more are rejected at once, all settle by their deadline, and the cluster works again', async () => {
     await using cluster = await TestCluster.start(abc);
     const leader = await cluster.leader();
     const others = abc.filter((id) => id !== leader.nodeId);
@@ -57,7 +57,7 @@ describe('without a quorum', () => {
     }
   });
 
-  it('a call for this node alone is refused at once, however many wait for a leader', async () => {
+  it('a call for this node alone is rejected at once, however many wait for a leader', async () => {
     await using cluster = new TestCluster(abc);
     const node = await cluster.start('a');
     const waiting = outcomes(many(10_000, () => node.apply({ add: 1 }, { timeoutMs: 1_000 })));
@@ -67,15 +67,15 @@ describe('without a quorum', () => {
   });
 });
 
-describe('a node that has enough to do', () => {
-  it('refuses more, also while the commands are on their way to the leader', async () => {
+describe('an overloaded node', () => {
+  it('rejects more, also while the commands are on their way to the leader', async () => {
     await using cluster = await TestCluster.start(abc, { maxPendingProposals: 10 });
     const leader = await cluster.leader();
     const follower = await cluster.follower();
     await until(() => follower.leader === leader.nodeId);
     const first = outcomes(many(10, () => follower.apply({ add: 1 }, { timeoutMs: 50 })));
     cluster.network.isolate(leader.nodeId);
-    // In the next turn they are forwarded.
+    // They are forwarded in the next event-loop iteration.
     await new Promise((resolve) => setImmediate(resolve));
     await new Promise((resolve) => setImmediate(resolve));
     expect(await outcomes(many(3, () => follower.apply({ add: 1 })))).toEqual({ RAFT_OVERLOADED: 3 });
@@ -85,7 +85,7 @@ describe('a node that has enough to do', () => {
     expect(await outcomes(many(10, () => follower.apply({ add: 1 })))).toEqual({ ok: 10 });
   });
 
-  it('100,000 concurrent proposals: bounded memory, fast typed refusal, heartbeats go on', async () => {
+  it('100,000 concurrent proposals: bounded memory, fast typed rejection, heartbeats go on', async () => {
     const maxMemoryBytes = 5_000_000;
     await using cluster = await TestCluster.start(abc, {
       maxMemoryBytes,
@@ -118,7 +118,7 @@ describe('a node that has enough to do', () => {
 });
 
 describe('a command that is too large', () => {
-  it('for the leader only is refused with its limit, and those beside it are not', async () => {
+  it('for the leader only is rejected with its limit, and those beside it are not', async () => {
     await using cluster = new TestCluster(abc);
     for (const id of abc) await cluster.start(id, { maxCommandBytes: id === 'b' ? 1_000 : 100 });
     const [a, b] = [cluster.node('a'), cluster.node('b')];

@@ -28,7 +28,7 @@ const notLeader = new NotLeaderError({ nodeId: 'l', leaderId: null, leaderAddres
 /** The commands of a follower of `l`, which answers as the test says. */
 class Follower {
   readonly sent: ProposeRequest[] = [];
-  /** Whether another turn was asked for. */
+  /** Whether another flush was requested. */
   private woken = false;
   private readonly proposals: Proposals<number>;
 
@@ -68,7 +68,7 @@ class Follower {
     this.proposals.feed(replica, { now: clock.now(), wall: 0 }, () => null);
   }
 
-  /** Takes turns for as long as the commands ask for them. */
+  /** Flushes for as long as the commands request it. */
   settle(): void {
     while (this.woken) {
       this.woken = false;
@@ -97,7 +97,7 @@ class Follower {
 }
 
 describe('commands that are forwarded', () => {
-  it('go apart when they are meant for different terms', () => {
+  it('are sent separately when they are fenced to different terms', () => {
     const follower = new Follower();
     for (const fence of [undefined, 4, 4, 5]) void follower.apply('x', fence === undefined ? {} : { fence });
     follower.forward();
@@ -132,7 +132,7 @@ describe('commands that are forwarded', () => {
     expect(follower.sent.map(({ commands }) => Buffer.from(commands[0]!.data).toString())).toEqual(['y']);
   });
 
-  it('keep their order when the node that was asked does not lead', async () => {
+  it('keep their order when the receiver is not the leader', async () => {
     const follower = new Follower();
     void follower.apply('1');
     follower.forward();
@@ -143,18 +143,18 @@ describe('commands that are forwarded', () => {
     expect(follower.sent.at(-1)!.commands.map(({ data }) => Buffer.from(data).toString())).toEqual(['1', '2']);
   });
 
-  it('end when their entries were applied before the answer came', async () => {
+  it('end when their entries were applied before the response came', async () => {
     const follower = new Follower();
-    const begun = clock.now();
+    const startedAt = clock.now();
     const ended = follower.apply('x');
     follower.forward();
     follower.answered({ term: 4, firstIndex: 7, error: '' }, 7);
     expect(await ended).toMatchObject({ code: 'RAFT_LEADERSHIP_LOST', indeterminate: true });
-    expect(clock.now()).toBe(begun);
+    expect(clock.now()).toBe(startedAt);
   });
 });
 
-it('only the node that was asked can say what became of a command', async () => {
+it('only the node that a command was forwarded to can respond to it', async () => {
   const follower = new Follower();
   const ended = follower.apply('x');
   follower.forward();
@@ -163,7 +163,7 @@ it('only the node that was asked can say what became of a command', async () => 
 });
 
 describe('a command that may be in a log already', () => {
-  it('is not said to have been refused when its repetition is', async () => {
+  it('is not reported as rejected when its retry is', async () => {
     const follower = new Follower();
     const { ended } = await follower.repeated();
     follower.refused(overloaded('it is busy', 10));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Window } from '../../../src/node/writes/sequence-window.js';
 
-it('is done with everything before the oldest command under way', () => {
+it('acknowledges everything before the oldest pending command', () => {
   const window = new Window(1);
   const [a, b, c] = [window.take(), window.take(), window.take()];
   expect([a, b, c]).toEqual([1, 2, 3]);
@@ -14,7 +14,7 @@ it('is done with everything before the oldest command under way', () => {
   expect(window.acknowledged).toBe(3);
 });
 
-it('keeps the answer to a command that ended without one, for a thousand numbers', () => {
+it('keeps an indeterminate command unacknowledged for a thousand sequence numbers', () => {
   const window = new Window(10);
   window.ended(window.take(), false);
   for (let i = 0; i < 999; i++) window.ended(window.take(), true);

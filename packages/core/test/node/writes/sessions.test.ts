@@ -29,7 +29,7 @@ describe('a client session', () => {
     expect((await follower.read('total')).value).toBe(21);
   });
 
-  it('is told of a refusal by the state machine, every time the same', async () => {
+  it('gets the same rejection from the state machine on every retry', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const refused = { code: 'RAFT_COMMAND_REJECTED', details: { reason: { given: -1 } }, indeterminate: false };
@@ -37,7 +37,7 @@ describe('a client session', () => {
     await expect(node.apply({ add: -1 }, { session: { id: 's', sequence: 1 } })).rejects.toMatchObject(refused);
   });
 
-  it('ends when another one goes on under its id, which counts on from where it was', async () => {
+  it('ends when another client resumes its id, which continues the sequence numbers', async () => {
     await using cluster = await TestCluster.start(abc);
     const first = cluster.node('a').session({ id: 'worker' });
     await first.apply({ add: 1 });
@@ -73,7 +73,7 @@ describe('a client session', () => {
     expect((await pending).value).toBe(1);
   });
 
-  it('names the number of a command whose outcome is not known, which tells it later', async () => {
+  it('names the sequence number of a command with an unknown outcome, so that it can be retried', async () => {
     await using cluster = await TestCluster.start(abc);
     const leader = await cluster.leader();
     const session = leader.session();
@@ -88,7 +88,7 @@ describe('a client session', () => {
     expect((await cluster.node('c').apply({ add: 1 }, numbered)).value).toBe(2);
   });
 
-  it('can be opened after it was refused because the node had enough to do', async () => {
+  it('can be opened after it was rejected because the node was overloaded', async () => {
     await using cluster = await TestCluster.start(['a'], { maxPendingProposals: 1 });
     const node = await cluster.leader();
     const session = node.session();
@@ -115,7 +115,7 @@ describe('a client session', () => {
   });
 });
 
-describe('a command that its caller has numbered', () => {
+describe('a command with a caller-assigned sequence number', () => {
   it('duplicate apply on retry: it is done once, and answered alike by every node', async () => {
     await using cluster = await TestCluster.start(abc);
     const session = { id: '0191-client', sequence: 1 };
@@ -135,7 +135,7 @@ describe('a command that its caller has numbered', () => {
     expect((await cluster.node('a').read('total')).value).toBe(1);
   });
 
-  it('is refused when its number belongs to another command', async () => {
+  it('is rejected when its number belongs to another command', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const session = { id: 's', sequence: 1 };
@@ -154,7 +154,7 @@ describe('a command that its caller has numbered', () => {
     ['s', 0],
     ['s', 1.5],
     ['s', 2 ** 48],
-  ])('is refused as %j number %d', async (id, sequence) => {
+  ])('is rejected as %j number %d', async (id, sequence) => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const refused = { code: 'RAFT_INVALID_COMMAND' };
@@ -171,7 +171,7 @@ describe('a command that its caller has numbered', () => {
     expect(again.map((outcome) => outcome.status === 'fulfilled' && outcome.value.value)).toEqual([1, 3, 6]);
   });
 
-  it('keeps all answers of a call that applies many, until the next call', async () => {
+  it('keeps all responses of a call that applies many, until the next call', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const commands = Array.from({ length: 300 }, () => ({ add: 1 }));
@@ -202,7 +202,7 @@ describe('an expired session', () => {
   });
 });
 
-it('a command of a session that expired on its way may have been applied', async () => {
+it('a command of a session that expired in flight may have been applied', async () => {
   await using cluster = await TestCluster.start(abc, { sessionTtlMs: 50 });
   const old = await cluster.leader();
   const session = old.session();

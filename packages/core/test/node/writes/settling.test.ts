@@ -21,7 +21,7 @@ describe('apply', () => {
     expect((await cluster.node('b').apply({ add: 1 })).value).toBe(1);
   });
 
-  it('waits while leadership is being handed over', async () => {
+  it('waits while leadership is being transferred', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -40,7 +40,7 @@ describe('apply', () => {
     expect(values).toEqual(Array.from({ length: 500 }, (_, i) => i + 1));
   });
 
-  it('tells who leads when forwarding is off', async () => {
+  it('names the leader when forwarding is off', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -64,7 +64,7 @@ describe('apply', () => {
     expect((await follower.apply({ add: 1 }, { term: leader.term })).value).toBe(1);
   });
 
-  it('reports a refusal of the state machine to the caller, and goes on', async () => {
+  it('reports a rejection of the state machine to the caller, and goes on', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const follower = await cluster.follower();
     await expect(follower.apply({ add: -1 })).rejects.toMatchObject({
@@ -86,14 +86,14 @@ describe('apply', () => {
     await expect(node.apply({ add: 1 })).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   });
 
-  it('refuses what is too large before it is proposed', async () => {
+  it('rejects what is too large before it is proposed', async () => {
     await using cluster = await TestCluster.start(['a'], { maxCommandBytes: 9 });
     const node = await cluster.leader();
     await expect(node.apply({ add: 1_234_567_890 })).rejects.toMatchObject({ code: 'RAFT_COMMAND_TOO_LARGE' });
     expect((await node.apply({ add: 1 })).value).toBe(1);
   });
 
-  it('refuses more pending commands than it may hold, at once and retryably', async () => {
+  it('rejects more pending commands than it may hold, at once and retryably', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxPendingProposals: 10 });
     const leader = await cluster.leader();
     const settled = await leader.applyMany(Array.from({ length: 50 }, () => ({ add: 1 })));
@@ -200,7 +200,7 @@ describe('stop', () => {
     await expect(leader.start()).rejects.toMatchObject({ code: 'RAFT_ALREADY_STARTED' });
   });
 
-  it('hands leadership over first, so that the others need no election timeout', async () => {
+  it('transfers leadership first, so that the others need no election timeout', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], {
       electionTimeoutMinMs: 3_000,
       electionTimeoutMaxMs: 6_000,

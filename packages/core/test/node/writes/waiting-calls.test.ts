@@ -41,7 +41,7 @@ function lateWaiters(count: number) {
 }
 
 describe('reads that are over', () => {
-  it('are let go while there is no leader', async () => {
+  it('are dropped while there is no leader', async () => {
     const reads = new ReadIndexes(clock, times, () => {}, new RequestIds(() => 0));
     const { seen, waiters } = lateWaiters(100);
     for (const waiter of waiters) reads.add(waiter);
@@ -54,7 +54,7 @@ describe('reads that are over', () => {
     expect(seen.looks).toBe(looks);
   });
 
-  it('are let go while nothing is applied', () => {
+  it('are dropped while nothing is applied', () => {
     const applied = new AppliedIndex();
     const { seen, waiters } = lateWaiters(10_000);
     for (const waiter of waiters) applied.add(5, waiter);
@@ -121,7 +121,7 @@ describe('commands that are in a log', () => {
     expect(lost).toEqual([5, 6, 7].map((at) => [at, false]));
   });
 
-  it('are looked at only when their turn comes, however many wait', () => {
+  it('are examined only when they are next, however many wait', () => {
     let looks = 0;
     const settled: number[] = [];
     const logged = new AppendedProposals<number>(
@@ -181,7 +181,7 @@ describe('commands that are in a log', () => {
     expect(lost).toEqual([5, 6].map((at) => [at, true]));
   });
 
-  it('are counted once, whatever stands behind them', () => {
+  it('are counted once, whatever follows them', () => {
     const counts: number[] = [];
     const proposalMetrics = { finished: (count: number) => counts.push(count) } as unknown as ProposalMetrics;
     const calls = new Calls(clock);
@@ -224,12 +224,12 @@ describe('commands that are in a log', () => {
       capabilities,
       disk,
     );
-    const begun = clock.now();
+    const startedAt = clock.now();
     const lost = new Promise((resolve) => proposals.add(applyCall(resolve), undefined, 30_000));
     const follower = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
-    proposals.feed(follower, { now: begun, wall: 0 }, () => null);
+    proposals.feed(follower, { now: startedAt, wall: 0 }, () => null);
     proposals.answered('l', { type: 'proposeResponse', id: sent[0]!, term: 4, firstIndex: 102, error: '' }, 101, 5);
     expect(await lost).toMatchObject({ code: 'RAFT_LEADERSHIP_LOST', indeterminate: true });
-    expect(clock.now() - begun).toBeLessThan(1_000);
+    expect(clock.now() - startedAt).toBeLessThan(1_000);
   });
 });

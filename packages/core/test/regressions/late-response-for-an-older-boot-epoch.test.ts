@@ -3,18 +3,22 @@ import type { Replica } from '../../src/consensus/replica.js';
 import { type Clock, memoryStorage, type RaftError, silentLogger } from '../../src/index.js';
 import { votersOnly } from '../../src/log/configuration.js';
 import { Admission } from '../../src/node/identity/admission-client.js';
-import { AdmissionServer, type Answer, type Application } from '../../src/node/identity/admission-server.js';
+import {
+  type AdmissionRequest,
+  type AdmissionResponse,
+  AdmissionServer,
+} from '../../src/node/identity/admission-server.js';
 import { KnownBoots } from '../../src/node/identity/known-boots.js';
 import type { PeerRpc } from '../../src/node/loop/peer-rpc.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { addressOf } from '../node/support/cluster.js';
 
 /**
- * A node tells the others its boot number again when nobody leads, and when the number was raised. Told in the wrong
- * order, as after a connection was replaced, the lower one is answered with `outdated`: the node ended itself.
+ * A node repeats its boot epoch when there is no leader, and when the epoch is raised. If the requests are reordered,
+ * as after a reconnect, the lower epoch gets `outdated`, which used to stop the node.
  */
-it('a node goes on when its former boot number arrives after the present one', () => {
-  const answers: ((answer: Answer) => void)[] = [];
+it('a node keeps running when its former boot epoch arrives after the current one', () => {
+  const answers: ((answer: AdmissionResponse) => void)[] = [];
   const refused: RaftError[] = [];
   const life = { name: 'data.4.run', boot: 4, previous: null, admitted: () => {} };
   const configuration = votersOnly(['a', 'b', 'c'].map((id) => ({ ...addressOf(id), incarnation: '' })));
@@ -23,7 +27,8 @@ it('a node goes on when its former boot number arrives after the present one', (
     capabilities,
     replica: { id: 'a', admitted: true, configuration, log, term: 2, others: () => ['b'] } as unknown as Replica,
     peerRpc: {
-      ask: (_: string, __: string, ___: unknown, answered: (answer: Answer) => void) => answers.push(answered),
+      ask: (_: string, __: string, ___: unknown, answered: (answer: AdmissionResponse) => void) =>
+        answers.push(answered),
     } as unknown as PeerRpc,
     clock: { setTimer: () => ({ cancel: () => {} }) } as unknown as Clock,
     logger: silentLogger,
@@ -31,9 +36,9 @@ it('a node goes on when its former boot number arrives after the present one', (
     formerly: [],
     retryAfterMs: 1,
     syncWrites: true,
-    onRefused: (error) => void refused.push(error),
+    onRejected: (error) => void refused.push(error),
   });
-  const outdated: Answer = {
+  const outdated: AdmissionResponse = {
     life: life.name,
     ruling: 'outdated',
     others: {},
@@ -52,27 +57,31 @@ it('a node goes on when its former boot number arrives after the present one', (
   expect(refused).toMatchObject([{ code: 'RAFT_IDENTITY_CONFLICT' }]);
 });
 
-/** Found by the simulator (seed 178): a member that had been blocked relayed the question about the former number. */
-it('what others have said of the former boot number is not passed on as said of the present one', async () => {
+/** Found by the simulator (seed 178): a member that had been blocked relayed the request for the former epoch. */
+it('responses about a former boot epoch are not relayed as responses about the current one', async () => {
   const storage = memoryStorage();
   await storage.open();
   const configuration = votersOnly(['a', 'b', 'c'].map((id) => ({ ...addressOf(id), incarnation: '' })));
   const log = { lastIndex: 1, isWhole: true, termAt: () => 1 };
   const replica = { id: 'b', admitted: true, configuration, log, term: 2, leadership: null, others: () => ['a', 'c'] };
-  let rule: (application: Application) => Promise<Answer> = () => Promise.reject(new Error('no rules'));
+  let rule: (request: AdmissionRequest) => Promise<AdmissionResponse> = () => Promise.reject(new Error('no rules'));
   const peerRpc = {
-    on: (_: string, answer: (from: null, application: Application) => Promise<Answer>) =>
-      (rule = (application) => answer(null, application)),
-    ask: (_: string, __: string, { boot }: Application, answered: (answer: Pick<Answer, 'ruling'>) => void) =>
-      answered({ ruling: boot === 4 ? 'outdated' : 'accepted' }),
+    on: (_: string, answer: (from: null, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
+      (rule = (request) => answer(null, request)),
+    ask: (
+      _: string,
+      __: string,
+      { boot }: AdmissionRequest,
+      answered: (answer: Pick<AdmissionResponse, 'ruling'>) => void,
+    ) => answered({ ruling: boot === 4 ? 'outdated' : 'accepted' }),
   } as unknown as PeerRpc;
-  const registry = new KnownBoots({ storage, replica: replica as unknown as Replica, onFailure: () => {} });
+  const knownBoots = new KnownBoots({ storage, replica: replica as unknown as Replica, onFailure: () => {} });
   new AdmissionServer({
     capabilities,
     replica: replica as unknown as Replica,
-    registry,
+    knownBoots,
     peerRpc,
-    onForgotten: () => {},
+    onHardStateLost: () => {},
   });
   const data = { id: 'a', life: 'data.4.run', previous: null, term: 2, formerly: [], memberSince: null, origin: '' };
   expect((await rule({ ...data, boot: 4, relay: true })).others).toEqual({ c: 'outdated' });

@@ -11,10 +11,10 @@ import { addressOf, quick, until } from '../node/support/cluster.js';
 import { Counter } from '../node/support/counter.js';
 
 /**
- * Found by the simulator: requests were numbered from 1 in every life of a node, so that an answer to the node before its
- * restart settled a call of the node after it: an entry that somebody else had written was reported as the caller's own.
+ * Found by the simulator: request ids started at 1 in every boot, so a response meant for an earlier boot settled a
+ * current call. Another caller's entry was reported as this caller's own.
  */
-it('numbers the requests of each life of a node differently', async () => {
+it('uses different request ids in each boot', async () => {
   const network = new MemoryNetwork();
   const sent: number[] = [];
   const spying = (transport: Transport): Transport => ({

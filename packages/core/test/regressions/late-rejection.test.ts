@@ -3,7 +3,7 @@ import { memoryTransport } from '../../src/index.js';
 import { clock } from '../node/support/clock.js';
 import { addressOf, quick, TestCluster, until } from '../node/support/cluster.js';
 
-it('a command that a former leader refuses goes to the present one without a pause', async () => {
+it('a command that a former leader rejects goes to the present one without a pause', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c']);
   const transport = memoryTransport({ network: cluster.network, port: addressOf('c').port });
   const [a, , c] = await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { transport })]);
@@ -22,8 +22,8 @@ it('a command that a former leader refuses goes to the present one without a pau
   await a.transferLeadership('b');
   await c.read('total');
 
-  const refusedAt = clock.now();
+  const rejectedAt = clock.now();
   send(...held[0]!);
   expect(await applied).toMatchObject({ value: 2 });
-  expect(clock.now() - refusedAt).toBeLessThan(quick.heartbeatIntervalMs!);
+  expect(clock.now() - rejectedAt).toBeLessThan(quick.heartbeatIntervalMs!);
 });

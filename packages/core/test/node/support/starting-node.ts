@@ -2,7 +2,11 @@ import type { Replica } from '../../../src/consensus/replica.js';
 import { type RaftError, silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { Admission } from '../../../src/node/identity/admission-client.js';
-import type { AdmissionResponse, Answer, Application } from '../../../src/node/identity/admission-server.js';
+import type {
+  AdmissionRequest,
+  AdmissionResponse,
+  AdmissionResult,
+} from '../../../src/node/identity/admission-server.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { after, clock } from './clock.js';
@@ -20,10 +24,10 @@ function votersNamed(names: readonly string[]) {
  * One of five voters starts, with five entries and in term 2, or with a storage that was emptied; the others answer as `responses`
  * says, or are silent.
  */
-export async function applicant(
-  responses: Readonly<Record<string, AdmissionResponse>>,
-  said: Partial<Answer> = {},
-  saidBy: Readonly<Record<string, Partial<Answer>>> = {},
+export async function startingNode(
+  responses: Readonly<Record<string, AdmissionResult>>,
+  said: Partial<AdmissionResponse> = {},
+  saidBy: Readonly<Record<string, Partial<AdmissionResponse>>> = {},
   { term = 2, isEmpty = false } = {},
 ) {
   const configuration = votersNamed(isEmpty ? [] : ids);
@@ -42,7 +46,7 @@ export async function applicant(
     term: 2,
     leads: false,
   };
-  const ask = (id: string, _: string, __: Application, answered: (answer: Answer) => void): void => {
+  const ask = (id: string, _: string, __: AdmissionRequest, answered: (answer: AdmissionResponse) => void): void => {
     const ruling = responses[id];
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
@@ -56,11 +60,11 @@ export async function applicant(
     formerly: [],
     retryAfterMs,
     syncWrites: true,
-    onRefused: (error) => refused.push(error),
+    onRejected: (error) => refused.push(error),
   });
   admission.start();
   const wasAdmittedAtOnce = admission.granted;
   await after(10 * retryAfterMs);
   admission.stop();
-  return { wasAdmittedAtOnce, isAdmitted: admission.granted, refusal: refused[0]?.code };
+  return { wasAdmittedAtOnce, isAdmitted: admission.granted, rejection: refused[0]?.code };
 }

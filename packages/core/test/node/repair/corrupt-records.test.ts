@@ -3,7 +3,7 @@ import { DurableLog } from '../../../src/disk/durable-log.js';
 import { logEnd, logKey, logStart, outcomeKey } from '../../../src/disk/keys.js';
 import { EntryBlock, EntryType } from '../../../src/index.js';
 import { OutcomeJournal } from '../../../src/sessions/outcome-journal.js';
-import { type RefusingStorage, refusingStorage } from '../support/refusing-storage.js';
+import { type CorruptRecordStorage, corruptRecordStorage } from '../support/corrupt-record-storage.js';
 
 const hex = (key: Uint8Array): string => Buffer.from(key).toString('hex');
 
@@ -13,8 +13,8 @@ function entry(index: number): EntryBlock {
 }
 
 /** A log of 80 records, of which the one at `rotten` cannot be read. */
-async function logWith(rotten: number): Promise<RefusingStorage> {
-  const storage = refusingStorage();
+async function logWith(rotten: number): Promise<CorruptRecordStorage> {
+  const storage = corruptRecordStorage();
   await storage.open();
   const blocks = Array.from({ length: 80 }, (_, i) => entry(i + 1));
   await storage.batch(blocks.map(({ firstIndex, bytes }) => ({ type: 'set', key: logKey(firstIndex), value: bytes })));
@@ -22,7 +22,7 @@ async function logWith(rotten: number): Promise<RefusingStorage> {
   return storage;
 }
 
-it('every record before a rotten one is read, wherever the pages begin', async () => {
+it('every record before a corrupt one is read, wherever the pages begin', async () => {
   const durable = new DurableLog(await logWith(60), true);
   const read: number[] = [];
   const reading = async (): Promise<void> => {
@@ -34,15 +34,15 @@ it('every record before a rotten one is read, wherever the pages begin', async (
   expect((await durable.read(55, 100, 1e6)).at(-1)?.lastIndex).toBe(59);
 });
 
-it("a rotten record that is overwritten as a whole is nobody's loss", async () => {
+it('a corrupt record that is overwritten entirely causes no error', async () => {
   const storage = await logWith(60);
   const write = { id: 1, hardState: null, install: null, truncateFrom: 60, blocks: [entry(60)], compactTo: null };
   await new DurableLog(storage, true).write({ ...write, end: { index: 60, term: 1 } }, null);
   expect(await storage.getRange(logStart, logEnd)).toHaveLength(60);
 });
 
-it('one rotten outcome of a session command hides no other', async () => {
-  const storage = refusingStorage();
+it('one corrupt response of a session command hides no other', async () => {
+  const storage = corruptRecordStorage();
   await storage.open();
   const journal = new OutcomeJournal(storage, true, () => {});
   const rest = { term: 1, holder: 0, fingerprint: 0, kind: 'nothing', data: '' } as const;

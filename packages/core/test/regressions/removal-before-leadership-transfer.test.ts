@@ -2,8 +2,8 @@ import { expect, it, vi } from 'vitest';
 import { after } from '../node/support/clock.js';
 import { TestCluster } from '../node/support/cluster.js';
 
-/** Whoever switched the leader off as soon as its removal had resolved left the others to wait for an election. */
-it('the removal of a leader resolves when it has handed over, also where entries follow the change', async () => {
+/** Shutting the leader down as soon as its removal had resolved left the others waiting for an election. */
+it('the removal of a leader resolves when it has transferred leadership, even if entries follow the change', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const { network } = cluster;
   const leader = await cluster.leader();

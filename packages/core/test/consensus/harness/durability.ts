@@ -1,8 +1,8 @@
 import type { Envelope } from './network.js';
 import type { SimNode } from './node.js';
 
-/** Compares a message with the disk of its sender at the moment it leaves: what it promises is durable already. */
-export function checkPromise({ id, disk, replica }: SimNode, { to, message }: Envelope): void {
+/** Checks, when a message is sent, that the state it claims is already durable on its sender's disk. */
+export function checkDurable({ id, disk, replica }: SimNode, { to, message }: Envelope): void {
   const { hardState } = disk.records;
   const fail = (what: string): never => {
     throw new Error(`invariant violated: ${id} sent ${JSON.stringify(message)} to ${to}, but ${what}`);

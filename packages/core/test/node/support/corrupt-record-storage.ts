@@ -1,14 +1,14 @@
 import { type BatchOp, memoryStorage, RaftError, type Storage } from '../../../src/index.js';
 
-/** A storage with checksums of its own: it does not give a damaged record, and names it, until it is written again. */
-export interface RefusingStorage extends Storage {
-  /** The key of the damaged record in hexadecimal; empty when all are whole. */
+/** A storage with its own checksums: it reports one record as corrupt, by key, until that is rewritten. */
+export interface CorruptRecordStorage extends Storage {
+  /** The key of the corrupt record in hexadecimal; empty if all are intact. */
   refused: string;
 }
 
-export function refusingStorage(): RefusingStorage {
+export function corruptRecordStorage(): CorruptRecordStorage {
   const storage = memoryStorage();
-  const self: RefusingStorage = {
+  const self: CorruptRecordStorage = {
     refused: '',
     open: () => storage.open(),
     close: () => storage.close(),

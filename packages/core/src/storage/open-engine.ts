@@ -5,7 +5,7 @@ import { checkBatch, checkKey, checkLimit, checkRange } from './arguments.js';
 import { checksum } from './checksum.js';
 import type { StorageEngine, StoredRecord } from './engine.js';
 import { hex, type StoreErrors } from './errors.js';
-import { andThen, explained, type MaybePromise } from './maybe-promise.js';
+import { chainResult, type MaybePromise, translateErrors } from './maybe-promise.js';
 import { SerialQueue } from './serial-queue.js';
 
 /** Records read at once by `check`; they may be large. */
@@ -20,7 +20,7 @@ const damage = ({ key }: StoredRecord): string =>
   `the record with key ${hex(key)} is corrupt: its checksum does not match`;
 
 /** An open engine. Runs operations one at a time, in order, and stops writing after a failed write. */
-export class Session<Engine extends StorageEngine> {
+export class OpenEngine<Engine extends StorageEngine> {
   readonly engine: Engine;
   readonly #errors: StoreErrors;
   /** `false`: no write is synced. */
@@ -40,14 +40,16 @@ export class Session<Engine extends StorageEngine> {
 
   get(key: Uint8Array): Promise<Uint8Array | undefined> {
     checkKey(key, this.#errors);
-    return this.read((engine) => andThen(engine.get(key), (record) => record && this.#verified(record).value));
+    return this.read((engine) => chainResult(engine.get(key), (record) => record && this.#verified(record).value));
   }
 
   getRange(start: Uint8Array, end: Uint8Array, options: RangeOptions): Promise<KeyValue[]> {
     checkRange(start, end, this.#errors);
     checkLimit(options, this.#errors);
     return this.read((engine) =>
-      andThen(engine.getRange({ start, end }, options), (records) => records.map((record) => this.#verified(record))),
+      chainResult(engine.getRange({ start, end }, options), (records) =>
+        records.map((record) => this.#verified(record)),
+      ),
     );
   }
 
@@ -56,7 +58,7 @@ export class Session<Engine extends StorageEngine> {
     const flush = sync && this.#mayFlush;
     return this.write((engine) => {
       if (ops.length === 0 && !(flush && this.#hasUnsynced)) return;
-      return andThen(engine.write(ops, flush, size), () => {
+      return chainResult(engine.write(ops, flush, size), () => {
         this.#hasUnsynced = !flush;
       });
     });
@@ -65,7 +67,7 @@ export class Session<Engine extends StorageEngine> {
   /** Queues a read. */
   read<T>(task: (engine: Engine) => MaybePromise<T>): Promise<T> {
     return this.#queue.run(() =>
-      explained(
+      translateErrors(
         () => task(this.engine),
         (error) => this.#errors.failed(error),
       ),
@@ -76,7 +78,7 @@ export class Session<Engine extends StorageEngine> {
   write(task: (engine: Engine) => MaybePromise<void>): Promise<void> {
     return this.#queue.run(() => {
       if (this.#failure !== undefined) throw this.#errors.poisoned(this.#failure);
-      return explained(
+      return translateErrors(
         () => task(this.engine),
         (error) => this.#writeFailed(error),
       );
@@ -110,8 +112,8 @@ export class Session<Engine extends StorageEngine> {
   }
 
   /** The problems that a check found, or its error message. */
-  async #findings(look: (engine: Engine) => Promise<readonly string[]>): Promise<readonly string[]> {
-    const [result] = await Promise.allSettled([this.read(look)]);
+  async #findings(inspect: (engine: Engine) => Promise<readonly string[]>): Promise<readonly string[]> {
+    const [result] = await Promise.allSettled([this.read(inspect)]);
     return result.status === 'fulfilled' ? result.value : [RaftError.from(result.reason).message];
   }
 

@@ -3,10 +3,10 @@ import { clock } from '../node/support/clock.js';
 import { placeOf, quick, TestCluster } from '../node/support/cluster.js';
 
 /**
- * Found with real processes: members took the first message of one that had joined later only as an introduction. When that
- * was its request for a vote, a transfer to it came to nothing, and for a whole election nobody led.
+ * Found with real processes: members treated the first message from a later joiner only as an introduction. If that was
+ * its vote request, a transfer to it failed, and there was no leader for an entire election.
  */
-it('the first thing that a member hears of another one counts, also when it is asked for a vote', async () => {
+it('the first message from another member is processed, even if it is a vote request', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 10 });
   const node = cluster.node('a');
   await node.apply({ add: 0 });
@@ -16,7 +16,7 @@ it('the first thing that a member hears of another one counts, also when it is a
     await node.addNode(...placeOf(id));
   }
   await node.removeNode('b');
-  const begun = clock.now();
+  const startedAt = clock.now();
   expect(await node.transferLeadership('e')).toMatchObject({ leader: 'e' });
-  expect(clock.now() - begun).toBeLessThan(quick.electionTimeoutMinMs! / 2);
+  expect(clock.now() - startedAt).toBeLessThan(quick.electionTimeoutMinMs! / 2);
 });

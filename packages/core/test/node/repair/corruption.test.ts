@@ -75,7 +75,7 @@ async function isWell(cluster: TestCluster, id: string, total: number): Promise<
   await until(() => leader.clusterInfo().nodes.every(({ lag, suffrage }) => lag === 0 && suffrage === 'voter'));
   expect((await node.read('total')).value).toBe(total + 1);
   expect(node.state).toBe('running');
-  // Whole again: also the next start finds everything, and the node can lead.
+  // Fully repaired: the next start finds everything too, and the node can become leader.
   await node.stop();
   const again = await cluster.start(id);
   await again.barrier();
@@ -83,7 +83,7 @@ async function isWell(cluster: TestCluster, id: string, total: number): Promise<
   expect((await again.apply({ add: 1 })).value).toBe(total + 2);
 }
 
-describe('a damaged follower is made good by the others', () => {
+describe('a corrupt follower is repaired by the others', () => {
   it.each(Object.entries(harms))('%s', async (_, harm) => {
     await using cluster = await TestCluster.start(three);
     for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
@@ -99,8 +99,8 @@ describe('a damaged follower is made good by the others', () => {
 });
 
 /** Two of three members: neither of them can be elected without the other's vote. */
-describe('a damaged node whose vote is needed', () => {
-  it('gets back what it had from the other, and then votes', async () => {
+describe('a corrupt node whose vote is needed', () => {
+  it('fetches its lost entries from the other, and then votes', async () => {
     await using cluster = await TestCluster.start(three);
     for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
     const leader = await cluster.leader();
@@ -110,7 +110,7 @@ describe('a damaged node whose vote is needed', () => {
     expect((await node.apply({ add: 1 })).value).toBe(10);
   });
 
-  it('votes for nobody when the other does not have it', async () => {
+  it('grants no vote if the other does not have them', async () => {
     await using cluster = await TestCluster.start(three, compacting);
     for (let i = 0; i < 50; i++) await (await cluster.leader()).apply({ add: 1 });
     const leader = await cluster.leader();

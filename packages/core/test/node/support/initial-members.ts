@@ -7,7 +7,7 @@ import { drawBelow } from '../../consensus/harness/random.js';
 import { addressOf } from './cluster.js';
 
 interface Letter {
-  readonly from: Founder;
+  readonly from: InitialMember;
   readonly incarnation: string;
   readonly to: string;
   readonly message: FormationMessage;
@@ -18,8 +18,8 @@ interface Write {
   readonly done: () => void;
 }
 
-/** A node that knows nothing but how clusters are founded: its disk, and what it believes about the others. */
-class Founder {
+/** A node with only the bootstrap protocol: its disk, and its view of the others. */
+class InitialMember {
   formation!: Formation;
   incarnation = '';
   view: readonly PeerAddress[] = [];
@@ -33,11 +33,11 @@ class Founder {
 
   constructor(
     readonly id: string,
-    private readonly world: Founders,
+    private readonly world: InitialMembers,
   ) {}
 
   async start(): Promise<void> {
-    // What the process before had not written never comes to the disk: this one has read it already.
+    // The previous process's unwritten data never reach the disk, which this one has already read.
     this.writes = [];
     this.incarnation = `${this.id}${this.wipes}`;
     const { id, world, incarnation } = this;
@@ -65,7 +65,7 @@ class Founder {
       },
       logger: silentLogger,
       options: { heartbeatIntervalMs: 1, bootstrapExpect: world.expected },
-      founders: () => this.view,
+      initialMembers: () => this.view,
       discoveredPeers: () => world.nodes.map((node) => addressOf(node.id)),
       membersNow: () => [],
       onPromised: () => {},
@@ -108,11 +108,11 @@ class Founder {
   }
 }
 
-/** The founding of a cluster, with everything that can go wrong, in the order that is worst: as a seed draws it. */
-export class Founders {
-  readonly nodes: readonly Founder[];
+/** A bootstrap under seeded random faults and message orders. */
+export class InitialMembers {
+  readonly nodes: readonly InitialMember[];
   readonly letters: Letter[] = [];
-  /** Those that came about. */
+  /** The clusters that were bootstrapped. */
   readonly clusters = new Set<string>();
 
   constructor(
@@ -120,7 +120,7 @@ export class Founders {
     ids: readonly string[],
     readonly expected: number,
   ) {
-    this.nodes = ids.map((id) => new Founder(id, this));
+    this.nodes = ids.map((id) => new InitialMember(id, this));
   }
 
   async start(): Promise<void> {
@@ -164,11 +164,11 @@ export class Founders {
     await turn();
   }
 
-  private someone(): Founder {
+  private someone(): InitialMember {
     return this.nodes[drawBelow(this.random, this.nodes.length)]!;
   }
 
-  /** Any letter, now and then one that arrives again later. */
+  /** Delivers a random message, sometimes leaving a duplicate for later. */
   private draw(): Letter | undefined {
     const at = drawBelow(this.random, this.letters.length);
     const letter = this.letters[at];
@@ -190,7 +190,7 @@ export class Founders {
   }
 }
 
-/** Everything that waits for a promise goes on. */
+/** Runs all pending promise callbacks. */
 async function turn(): Promise<void> {
   for (let i = 0; i < 8; i++) await Promise.resolve();
 }

@@ -23,8 +23,8 @@ function asks(id: string, log: RaftLog, afterMs: number): boolean {
   return asked;
 }
 
-/** The others, who have not heard yet that it was added, said that it is no member, and it ended. */
-it('a node that is being added does not take itself for removed when the leader falls silent', () => {
+/** Peers that had not yet learned of its addition reported it as a non-member, and it stopped. */
+it('a node that is being added does not consider itself removed when the leader goes silent', () => {
   const filled = (...blocks: ReturnType<typeof logOf>): RaftLog => {
     const log = new RaftLog();
     for (const block of blocks) log.append(block);
@@ -37,7 +37,7 @@ it('a node that is being added does not take itself for removed when the leader 
   expect(asks('d', withoutIt, 11 * electionTimeoutMaxMs)).toBe(true);
   expect(configurationOf({ voters }).removed ?? []).toEqual([]);
   expect(asks('a', filled(...logOf([1, 1], { voters, learners: [] })), electionTimeoutMaxMs)).toBe(true);
-  // Other data were removed under its name, and it has them no further than that.
+  // Another incarnation with its id was removed, and its log ends there.
   const removed = (incarnation: string): RaftLog => {
     const before = configurationOf({ voters: [...voters, 'd'] });
     const members = before.members.map((one) => (one.id === 'd' ? { ...one, incarnation } : one));

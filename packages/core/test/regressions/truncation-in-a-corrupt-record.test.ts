@@ -4,8 +4,8 @@ import { logKey } from '../../src/disk/keys.js';
 import { cutAt } from '../../src/node/repair/peer-fetch.js';
 import { TestCluster, until } from '../node/support/cluster.js';
 
-/** The entries that stay were read from the damaged record alone, and the node stopped. */
-it('a node goes on when its log is truncated in the middle of a damaged record', async () => {
+/** The entries that stay were read from the corrupt record alone, and the node stopped. */
+it('a node goes on when its log is truncated in the middle of a corrupt record', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { scrubBytesPerSecond: 0 });
   const { network } = cluster;
   const old = await cluster.leader();
