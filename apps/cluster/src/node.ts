@@ -10,6 +10,7 @@
 import { messageOf, reportToLauncher } from '@raft/cli/launcher';
 import { boundedLogger } from '@raft/core';
 import { httpConfigOf, urlOf } from './config.js';
+import { createApp } from './http/app.js';
 import { kvRoutes } from './http/kv-routes.js';
 import { HttpServer } from './http/server.js';
 import { statusRoutes } from './http/status-routes.js';
@@ -41,9 +42,10 @@ async function run(path: string): Promise<void> {
   const { node, kv } = service;
   const config = httpConfigOf(service.sections);
   const log = logger.child({ node: node.nodeId });
-  const { requestTimeoutMs, maxBodyBytes, host, port } = config;
-  const routes = { ...kvRoutes(kv, requestTimeoutMs), ...statusRoutes(service) };
-  const http = new HttpServer({ routes, maxBodyBytes, logger: boundedLogger(log), nodeId: node.nodeId });
+  const { host, port } = config;
+  const http = new HttpServer(
+    createApp([kvRoutes(kv, config), statusRoutes(service)], boundedLogger(log), node.nodeId),
+  );
 
   const stop = async (why: string, graceful: boolean): Promise<void> => {
     if (stopping) return;

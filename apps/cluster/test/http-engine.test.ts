@@ -1,6 +1,7 @@
 import { RaftError, silentLogger } from '@raft/core';
 import { KvClient, type KvNode } from '@raft/kv';
 import { describe, expect, test } from 'vitest';
+import { createApp } from '../src/http/app.ts';
 import { kvRoutes } from '../src/http/kv-routes.ts';
 import { HttpServer } from '../src/http/server.ts';
 
@@ -14,8 +15,8 @@ interface Answer {
 
 /** A server over a node that does only what a test is about. */
 function serverOver(node: Partial<KvNode>): HttpServer {
-  const routes = kvRoutes(new KvClient(node as KvNode), 60_000);
-  return new HttpServer({ routes, maxBodyBytes, logger: silentLogger });
+  const router = kvRoutes(new KvClient(node as KvNode), { requestTimeoutMs: 60_000, maxBodyBytes });
+  return new HttpServer(createApp([router], silentLogger));
 }
 
 function problem(status: number, code: string): object {

@@ -2,6 +2,7 @@ import { connect } from 'node:net';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, silentLogger } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { createApp } from '../src/http/app.ts';
 import { kvRoutes } from '../src/http/kv-routes.ts';
 import { HttpServer } from '../src/http/server.ts';
 import { statusRoutes } from '../src/http/status-routes.ts';
@@ -16,11 +17,8 @@ const node = new RaftNode({
   transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
 });
 const kv = new KvClient(node);
-const server = new HttpServer({
-  routes: { ...kvRoutes(kv, 5_000), ...statusRoutes({ node, machine, kv }) },
-  maxBodyBytes,
-  logger: silentLogger,
-});
+const routers = [kvRoutes(kv, { requestTimeoutMs: 5_000, maxBodyBytes }), statusRoutes({ node, machine, kv })];
+const server = new HttpServer(createApp(routers, silentLogger));
 let url: string;
 
 interface Answer {
@@ -176,6 +174,26 @@ describe('the HTTP API', () => {
       problem(400, 'RAFT_INVALID_COMMAND'),
     );
     expect((await ask('/kv/bad')).status).toBe(404);
+  });
+
+  test('stores no rounded number, and accepts a byte order mark', async () => {
+    expect(await put('/kv/id', '9007199254740993')).toMatchObject(problem(400, 'RAFT_INVALID_COMMAND'));
+    expect((await put('/kv/id', '\ufeff"9007199254740993"')).status).toBe(201);
+  });
+
+  test('rejects writes from pages of other sites', async () => {
+    const headers = { origin: 'https://other.example', 'content-type': 'text/plain' };
+    const body = '[{"key":"forged","value":1}]';
+    expect(await ask('/kv', { method: 'POST', body, headers })).toMatchObject(problem(403, 'RAFT_FORBIDDEN'));
+    expect((await ask('/kv/forged', { headers })).status).toBe(404);
+    expect((await put('/kv/own', '1', { origin: url })).status).toBe(201);
+  });
+
+  test('keeps slashes and dots in a key as they are sent', async () => {
+    for (const key of ['a//b/', '../x', '/']) {
+      const request = `PUT /kv/${key} HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 1\r\n\r\n1`;
+      expect(await raw(request)).toContain(`"key":"${key}"`);
+    }
   });
 
   test('survives a value that is nested without end', async () => {

@@ -1,80 +1,81 @@
 import { isObject } from '@raft/cli/launcher';
 import type { ApplyOptions, CallOptions, ReadOptions } from '@raft/core';
 import type { JsonValue, KvClient, KvExpectation, KvRange, KvWritten } from '@raft/kv';
-import { HttpProblem, type ProblemDocument, problemDocument } from './problem.js';
-import type { Reply, RouteRequest } from './request.js';
-import type { Routes } from './router.js';
+import { type Request, type Response, Router } from 'express';
+import type { HttpConfig } from '../config.js';
+import { bodyOf, disconnectSignal, queryOf } from './requests.js';
+import { HttpProblem, onlyMethods, type ProblemDocument, problemDocument, sendJson } from './responses.js';
 
-/** The most rows of one bulk request. */
 const maxBulkRows = 1_000;
 
-/** `/kv` and `/kv/KEY`: every node answers all of it. */
-export function kvRoutes(kv: KvClient, requestTimeoutMs: number): Routes {
-  const call = ({ signal }: RouteRequest): CallOptions => ({ signal, timeoutMs: requestTimeoutMs });
-  const write = (request: RouteRequest): ApplyOptions => {
-    const requestId = request.header('x-request-id');
-    return requestId === undefined ? call(request) : { ...call(request), requestId };
-  };
-  const read = (request: RouteRequest): ReadOptions => ({ ...call(request), ...consistencyOf(request) });
+type Query = ReadonlyMap<string, string>;
 
-  return {
-    '/kv': {
-      GET: {
-        query: ['prefix', 'limit', 'after', 'consistency'],
-        handle: async (request) => ({ status: 200, body: await kv.range(rangeOf(request), read(request)) }),
-      },
-      POST: { handle: async (request) => bulk(kv, rowsOf(await request.json()), write(request)) },
-    },
-    '/kv/': {
-      GET: {
-        query: ['consistency'],
-        handle: async (request) => {
-          const entry = await kv.get(request.rest, read(request));
-          if (entry === null) throw new HttpProblem('KEY_NOT_FOUND', `there is no key '${request.rest}'`);
-          return { status: 200, body: entry, headers: etag(entry.version) };
-        },
-      },
-      PUT: {
-        handle: async (request) => {
-          const value = (await request.json()) as JsonValue;
-          const expect = expectationOf(request);
-          const key = request.rest;
-          const written =
-            expect === undefined
-              ? await kv.set(key, value, write(request))
-              : await kv.cas(key, expect, value, write(request));
-          const { version, existed, index } = done(key, written);
-          return { status: existed ? 200 : 201, body: { key, version, index }, headers: etag(version) };
-        },
-      },
-      DELETE: {
-        handle: async (request) => {
-          const expect = expectationOf(request);
-          const options = expect === undefined ? write(request) : { ...write(request), expect };
-          const { existed, index } = done(request.rest, await kv.delete(request.rest, options));
-          return { status: 200, body: { key: request.rest, deleted: existed, index } };
-        },
-      },
-    },
+/** `/kv` and `/kv/KEY`. Any node serves them: the node forwards writes to the leader by itself. */
+export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutMs' | 'maxBodyBytes'>): Router {
+  const { requestTimeoutMs: timeoutMs, maxBodyBytes } = limits;
+  const call = (response: Response): CallOptions => ({ signal: disconnectSignal(response), timeoutMs });
+  const read = (query: Query, response: Response): ReadOptions => ({ ...call(response), ...consistencyOf(query) });
+  const write = (request: Request, response: Response): ApplyOptions => {
+    queryOf(request);
+    const requestId = request.get('x-request-id');
+    return { ...call(response), ...(requestId !== undefined && { requestId }) };
   };
+
+  const router = Router({ strict: true, caseSensitive: true });
+  router
+    .route('/kv')
+    .get(async (request, response) => {
+      const query = queryOf(request, ['prefix', 'limit', 'after', 'consistency']);
+      sendJson(response, await kv.range(rangeOf(query), read(query, response)));
+    })
+    .post(async (request, response) => {
+      const options = write(request, response);
+      await bulk(kv, rowsOf(await bodyOf(request, response, maxBodyBytes)), options, response);
+    })
+    .all(onlyMethods('GET, HEAD, POST'));
+  router
+    .route('/kv/*key')
+    .get(async (request, response) => {
+      const key = request.params.key.join('/');
+      const entry = await kv.get(key, read(queryOf(request, ['consistency']), response));
+      if (entry === null) throw new HttpProblem('KEY_NOT_FOUND', `there is no key '${key}'`);
+      sendJson(response.set(etag(entry.version)), entry);
+    })
+    .put(async (request, response) => {
+      const key = request.params.key.join('/');
+      const options = write(request, response);
+      const value = (await bodyOf(request, response, maxBodyBytes)) as JsonValue;
+      const expect = expectationOf(request);
+      const written = await (expect === undefined ? kv.set(key, value, options) : kv.cas(key, expect, value, options));
+      const { version, existed, index } = succeeded(key, written, response);
+      sendJson(response.status(existed ? 200 : 201).set(etag(version)), { key, version, index });
+    })
+    .delete(async (request, response) => {
+      const key = request.params.key.join('/');
+      const expect = expectationOf(request);
+      const options = { ...write(request, response), ...(expect !== undefined && { expect }) };
+      const { existed, index } = succeeded(key, await kv.delete(key, options), response);
+      sendJson(response, { key, deleted: existed, index });
+    })
+    .all(onlyMethods('GET, HEAD, PUT, DELETE'));
+  return router;
 }
 
-function done(key: string, written: KvWritten): Extract<KvWritten, { ok: true }> {
+function succeeded(key: string, written: KvWritten, response: Response): Extract<KvWritten, { ok: true }> {
   if (written.ok) return written;
   const { current } = written;
+  if (current !== null) response.set(etag(current.version));
   const is = current === null ? 'is absent' : `has version ${current.version}`;
-  throw new HttpProblem('VERSION_MISMATCH', `the key '${key}' ${is}; nothing was changed. Read it and try again`, {
-    details: { current },
-    headers: current === null ? {} : etag(current.version),
-  });
+  const detail = `the key '${key}' ${is}; nothing was changed. Read it and try again`;
+  throw new HttpProblem('VERSION_MISMATCH', detail, { current });
 }
 
 const etag = (version: number): Readonly<Record<string, string>> => ({ etag: `"${version}"` });
 
 /** `If-Match: "7"` asks for that version, `If-None-Match: *` for a key that is absent. */
-function expectationOf(request: RouteRequest): KvExpectation | undefined {
-  const match = request.header('if-match');
-  const noneMatch = request.header('if-none-match');
+function expectationOf(request: Request): KvExpectation | undefined {
+  const match = request.get('if-match');
+  const noneMatch = request.get('if-none-match');
   if (match !== undefined && noneMatch !== undefined) {
     throw new HttpProblem('BAD_REQUEST', 'If-Match and If-None-Match exclude each other');
   }
@@ -89,14 +90,14 @@ function expectationOf(request: RouteRequest): KvExpectation | undefined {
   throw new HttpProblem('BAD_REQUEST', `If-Match must be one version, as in If-Match: "7", not ${match}`);
 }
 
-function consistencyOf({ query }: RouteRequest): Pick<ReadOptions, 'consistency'> {
+function consistencyOf(query: Query): Pick<ReadOptions, 'consistency'> {
   const consistency = query.get('consistency');
   if (consistency === undefined || consistency === 'linearizable') return {};
   if (consistency === 'local') return { consistency };
   throw new HttpProblem('BAD_REQUEST', `consistency must be linearizable or local, not '${consistency}'`);
 }
 
-function rangeOf({ query }: RouteRequest): Omit<KvRange, 'type'> {
+function rangeOf(query: Query): Omit<KvRange, 'type'> {
   const prefix = query.get('prefix');
   const after = query.get('after');
   const limit = query.get('limit');
@@ -125,8 +126,8 @@ function rowsOf(body: unknown): readonly Row[] {
   throw new HttpProblem('BAD_REQUEST', `row ${wrong} must be an object with a key and a value`);
 }
 
-/** All rows in one write. Unless each is written, the answer is the first problem, with what became of the others. */
-async function bulk(kv: KvClient, rows: readonly Row[], options: ApplyOptions): Promise<Reply> {
+/** Writes all rows in one batch. If any fails, responds with the first error and the outcome of each row. */
+async function bulk(kv: KvClient, rows: readonly Row[], options: ApplyOptions, response: Response): Promise<void> {
   const outcomes = await kv.setMany(rows, options);
   const failed: { readonly row: number; readonly problem: ProblemDocument }[] = [];
   let index = 0;
@@ -135,7 +136,7 @@ async function bulk(kv: KvClient, rows: readonly Row[], options: ApplyOptions): 
     else failed.push({ row, problem: problemDocument(outcome.reason) });
   }
   const [first] = failed;
-  if (first === undefined) return { status: 200, body: { written: rows.length, index } };
+  if (first === undefined) return sendJson(response, { written: rows.length, index });
   const problem = {
     ...first.problem,
     // Repeating the whole list is safe only if it is for each row; a set can be repeated in any case.
@@ -144,5 +145,5 @@ async function bulk(kv: KvClient, rows: readonly Row[], options: ApplyOptions): 
     written: rows.length - failed.length,
     failed: failed.map(({ row, problem: { code, detail } }) => ({ row, code, detail })),
   };
-  return { status: problem.status, body: problem, headers: { 'content-type': 'application/problem+json' } };
+  sendJson(response.status(problem.status), problem, 'application/problem+json');
 }

@@ -1,4 +1,4 @@
-import type { ProblemDocument } from '../http/problem.js';
+import type { ProblemDocument } from '../http/responses.js';
 
 /** An answer other than success. */
 export class HttpFailure extends Error {

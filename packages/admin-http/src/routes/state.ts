@@ -32,7 +32,7 @@ export const stateRoutes: readonly Route[] = [
     body: z
       .strictObject({
         command: z.unknown().optional().describe('The command: any JSON value.'),
-        command_base64: bytes.optional().describe('The command as bytes, for a node with `rawCodec`.'),
+        command_base64: bytes.optional().describe('The command as bytes, for a node whose commands are binary.'),
         type: z.string().optional().describe('With `payload`: short for the command `{ type, payload }`.'),
         payload: z.unknown().optional(),
         session: z

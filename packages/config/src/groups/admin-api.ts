@@ -1,6 +1,19 @@
 import { z } from 'zod';
 import { type GroupConfig, group, key, optionalKey, requiredKey, secretFileKey } from '../schema/key.js';
-import { address, choice, flag, list, listeningPort, path, secret, text, word } from '../schema/value-type.js';
+import {
+  address,
+  choice,
+  count,
+  duration,
+  flag,
+  list,
+  listeningPort,
+  path,
+  secret,
+  size,
+  text,
+  word,
+} from '../schema/value-type.js';
 
 const tokensMust = 'a list of tokens, each with token and role';
 
@@ -49,6 +62,10 @@ export const adminApi = group('The HTTP interface for operators.', {
   allow_unauthenticated: key('Required to listen on a non-loopback address without `enable_auth`.', flag(), false),
   dashboard: key("Serve the operators' web page, below the prefix at `/dashboard`.", flag(), true),
   cors_origins: key('The origins allowed to make cross-origin requests (CORS).', list(text()), []),
+  max_body_size: key('The largest request body.', size({ min: 1 }), 2 * 1024 * 1024),
+  max_event_streams: key('The maximum number of open `/events` streams.', count({ min: 1 }), 1_024),
+  headers_timeout: key('The time in which a client must send the headers of a request.', duration({ min: 1 }), 10_000),
+  request_timeout: key('The time in which a client must send a whole request.', duration({ min: 1 }), 60_000),
 });
 
 export type AdminAPIConfig = GroupConfig<typeof adminApi>;

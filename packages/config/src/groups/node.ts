@@ -25,6 +25,10 @@ export const nodeKeys = {
   advertise_port: optionalKey('The port at which other nodes reach this one.', port(), {
     otherwise: "this node's entry in `peers`, else `bind_port`",
   }),
+  app_url: optionalKey(
+    "The origin at which the other members reach this node's application. `@raft/middleware` routes requests to it.",
+    word('a URL without a path, such as http://node-1.example:3000', /^https?:\/\/[^\s/?#@]+\/?$/),
+  ),
   peers: key(
     'The initial members, including this node; the same list on every node. Used only at bootstrap: afterwards the ' +
       'stored membership applies. Empty: wait to be added to an existing cluster.',

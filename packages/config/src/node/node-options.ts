@@ -56,6 +56,7 @@ function identityOf(config: ResolvedConfig) {
     ...(bootstrapExpect !== undefined && { bootstrapExpect }),
     autoJoin: config.discovery.auto_join,
     ...(adminUrl !== undefined && { adminUrl }),
+    ...(config.app_url !== undefined && { appUrl: config.app_url }),
     silentEvents: silentEvents(config),
   };
 }

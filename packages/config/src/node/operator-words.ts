@@ -26,6 +26,8 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['clusterSecret', 'security.cluster_secret'],
   ['skipVerify', 'security.skip_verify'],
   ['allowUnauthenticated', 'admin_api.allow_unauthenticated'],
+  ['appUrl', 'app_url'],
+  ['maxEventStreams', 'admin_api.max_event_streams'],
   ['corsOrigins', 'admin_api.cors_origins'],
   ['previousKeys', 'security.previous_encryption_keys'],
 ]);
@@ -37,6 +39,7 @@ const phrases: readonly (readonly [string, string])[] = [
   ['make a new RaftNode over its storage to run it again', 'start its process again'],
   ['make a new RaftNode', 'restart its process'],
   ['encryptedStorage(storage, { key }), or ', ''],
+  ['raise maxStalenessMs', 'allow more staleness'],
   ['the option access', 'admin_api.enable_auth'],
 ];
 

@@ -1,3 +1,5 @@
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 import type { AdminAPIConfig } from '@raft/config';
 import { expect } from 'vitest';
 import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js';
@@ -7,6 +9,16 @@ import { problemsOf } from '../support/problems.js';
 import { type Observation, type Observations, readsSecret } from './observation.js';
 
 const withoutToken = 401;
+
+function timesOut(key: 'headers_timeout' | 'request_timeout'): Observation {
+  return [
+    'a slow client is disconnected',
+    async () => {
+      const { url } = await serving({ [key]: '50ms' });
+      expect(await text(connect(Number(new URL(url!).port), '127.0.0.1'))).toContain('within 50 ms');
+    },
+  ];
+}
 
 export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
   enabled: [
@@ -87,6 +99,24 @@ export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
       expect(await statusOf(`${(await serving({ dashboard: false })).url}/dashboard`)).toBe(404);
     },
   ],
+  max_body_size: [
+    'a larger body is rejected',
+    async () => {
+      const { url } = await serving({ max_body_size: 10 });
+      expect((await fetch(`${url}/read`, { method: 'POST', body: ' '.repeat(11) })).status).toBe(413);
+    },
+  ],
+  max_event_streams: [
+    'a further stream is rejected',
+    async () => {
+      const { url } = await serving({ max_event_streams: 1 });
+      const first = await fetch(`${url}/events`);
+      expect(await (await fetch(`${url}/events`)).text()).toContain('raise admin_api.max_event_streams');
+      await first.body?.cancel();
+    },
+  ],
+  headers_timeout: timesOut('headers_timeout'),
+  request_timeout: timesOut('request_timeout'),
   cors_origins: [
     'pages of these origins may call',
     async () => {

@@ -12,6 +12,7 @@ type NodeKeys = Pick<
   | 'bind_port'
   | 'advertise_addr'
   | 'advertise_port'
+  | 'app_url'
   | 'peers'
   | 'bootstrap_expect'
 >;
@@ -20,6 +21,13 @@ const peer = (id: string, port: number) => ({ id, address: 'memory', port });
 
 export const node: Observations<NodeKeys> = {
   node_id: ['the node has that name', async () => expect((await Cluster.of(1)).nodes[0]?.nodeId).toBe('a')],
+  app_url: [
+    'the node advertises it',
+    async () => {
+      const cluster = await Cluster.of(1, { app_url: 'http://a.example:3000' });
+      expect(cluster.nodes[0]?.clusterInfo().nodes[0]?.appUrl).toBe('http://a.example:3000');
+    },
+  ],
   cluster_id: [
     'a node of another cluster is no member',
     async () => {

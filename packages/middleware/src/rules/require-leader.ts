@@ -22,7 +22,7 @@ export interface RequireLeaderOptions {
 
 function withoutUrl(node: ConsensusNode, error: RaftError, { mode, urlOf }: RequireLeaderOptions): RaftError {
   const leader = node.clusterInfo().nodes.find(({ id }) => id === node.leader);
-  const unset = 'it has no application URL. Set the option appUrl (app_url in a file) on every node';
+  const unset = 'it has no application URL. Set the option appUrl on every node';
   const byDefault = leader?.version == null ? 'its appUrl is not known yet. Try again' : unset;
   const cause = urlOf === undefined ? byDefault : 'urlOf returned null for it';
   const message = `${node.nodeId} cannot ${mode} the request to the leader, ${node.leader}: ${cause}`;
