@@ -83,7 +83,7 @@ function readOptions(): Options | undefined {
   };
 }
 
-/** Runs everything in a folder and on ports of its own, and leaves neither files nor processes behind. */
+/** Runs the demo in its own folder and on its own ports, and leaves no files or processes behind. */
 async function demo({ rows: count, timeoutMs, json }: Options): Promise<DemoReport> {
   const deadline = setTimeout(() => {
     ending.abort(new Error(`it was not done after ${timeoutMs / 1_000} seconds`));
@@ -116,13 +116,13 @@ async function demo({ rows: count, timeoutMs, json }: Options): Promise<DemoRepo
   }
 }
 
-/** Rejects as soon as the signal fires, whatever the work is waiting for. */
+/** Rejects as soon as the signal aborts, whatever the work is waiting for. */
 async function raceWith<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   const aborted = new Promise<never>((_, reject) => {
     if (signal.aborted) reject(signal.reason as Error);
     else signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true });
   });
-  // Rejects at the end of every demo, when nobody races any more.
+  // It also rejects at the end of every demo, when nothing awaits it.
   aborted.catch(() => undefined);
   return Promise.race([work, aborted]);
 }

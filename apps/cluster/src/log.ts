@@ -1,6 +1,6 @@
 import { type Logger, type LogMethod, RaftError } from '@raft/core';
 
-/** Writes a JSON object a line: time, level, message, then the fields. Which levels there are is up to who calls it. */
+/** Writes one JSON object per line: time, level, message, then the fields. It does not filter by level. */
 export function jsonLogger(write: (line: string) => void, bindings: Readonly<Record<string, unknown>> = {}): Logger {
   const method = (level: string): LogMethod => {
     return (fields, message) => {

@@ -54,7 +54,7 @@ describe('an error of the engine', () => {
     [new RaftError('RAFT_COMMAND_TOO_LARGE', 'large'), 413, false, false],
     [new RaftError('RAFT_COMMAND_REJECTED', 'no', { details: { index: 3 } }), 422, false, false],
     [new RaftError('RAFT_STOPPED', 'gone'), 503, false, false],
-  ])('is told as it is: %s', async (error, status, retryable, indeterminate) => {
+  ])('keeps its status and flags: %s', async (error, status, retryable, indeterminate) => {
     const expected = {
       ...problem(status, error.code),
       body: { status, code: error.code, detail: error.message, retryable, indeterminate },
@@ -63,7 +63,7 @@ describe('an error of the engine', () => {
     expect(await answered(error, '/kv/a', {})).toMatchObject(expected);
   });
 
-  test('in some rows of a list is told with what became of the others', async () => {
+  test('in some rows of a list is reported with the outcome of the others', async () => {
     const rows = JSON.stringify([1, 2, 3].map((value) => ({ key: `k${value}`, value })));
     const lost = new RaftError('RAFT_LEADERSHIP_LOST', 'lost');
     expect(await answered(lost, '/kv', { method: 'POST', body: rows })).toMatchObject({
@@ -72,7 +72,7 @@ describe('an error of the engine', () => {
     });
   });
 
-  test('that is none of its own is an internal one, and says so', async () => {
+  test('that is not a RaftError is an internal error', async () => {
     expect(await answered(new TypeError('oops'), '/kv/a', {})).toMatchObject({
       ...problem(500, 'RAFT_INTERNAL'),
       body: { detail: 'oops', retryable: false },
@@ -80,8 +80,8 @@ describe('an error of the engine', () => {
   });
 });
 
-describe('a client that goes away', () => {
-  test('ends what was under way for it', async () => {
+describe('a client that disconnects', () => {
+  test('aborts its pending request', async () => {
     let seen: AbortSignal | undefined;
     const waiting: Partial<KvNode> = {
       read: (_query, options) => {
@@ -102,7 +102,7 @@ describe('a client that goes away', () => {
 });
 
 describe('a server that stops', () => {
-  test('answers what is under way first, and accepts nothing more', async () => {
+  test('finishes pending requests first, and accepts no more', async () => {
     let answer: (() => void) | undefined;
     const waiting: Partial<KvNode> = {
       read: () =>

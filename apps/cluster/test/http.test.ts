@@ -111,7 +111,7 @@ describe('the HTTP API', () => {
     [{ 'if-match': '"1", "2"' }],
     [{ 'if-none-match': '"1"' }],
     [{ 'if-match': '"1"', 'if-none-match': '*' }],
-  ])('refuses the condition %j', async (headers) => {
+  ])('rejects the condition %j', async (headers) => {
     expect(await put('/kv/x', '1', headers as Record<string, string>)).toMatchObject(problem(400, 'BAD_REQUEST'));
   });
 
@@ -151,7 +151,7 @@ describe('the HTTP API', () => {
     ['/kv/%ff', 'BAD_REQUEST'],
     ['/kv/%ED%A0%80', 'BAD_REQUEST'],
     [`/kv/${'k'.repeat(4_097)}`, 'RAFT_INVALID_COMMAND'],
-  ])('answers 400 to GET %s', async (path, code) => {
+  ])('responds with 400 to GET %s', async (path, code) => {
     expect(await ask(path)).toMatchObject(problem(400, code));
   });
 
@@ -160,13 +160,13 @@ describe('the HTTP API', () => {
     ['half an object', '{"a":'],
     ['a word', 'hello'],
     ['two values', '1 2'],
-  ])('answers 400 to a body with %s', async (_what, body) => {
+  ])('responds with 400 to a body with %s', async (_what, body) => {
     const answer = await put('/kv/bad', body);
     expect(answer).toMatchObject(problem(400, 'BAD_JSON'));
     expect(answer.body).toMatchObject({ retryable: false, indeterminate: false });
   });
 
-  test('answers 400 to bytes that are not UTF-8, and to what JSON cannot keep', async () => {
+  test('responds with 400 to bytes that are not UTF-8, and to what JSON cannot keep', async () => {
     const answer = await ask('/kv/bad', { method: 'PUT', body: Buffer.from([0x22, 0xff, 0x22]) });
     expect(answer).toMatchObject(problem(400, 'BAD_JSON'));
     expect(await put('/kv/bad', '1e999')).toMatchObject(problem(400, 'RAFT_INVALID_COMMAND'));
@@ -202,7 +202,7 @@ describe('the HTTP API', () => {
     expect((await ask('/healthz')).status).toBe(200);
   });
 
-  test('answers 413 to a body that is too large, with or without its length, and goes on with the connection', async () => {
+  test('responds with 413 to a body that is too large, with or without its length, and goes on with the connection', async () => {
     const large = JSON.stringify('x'.repeat(maxBodyBytes));
     expect(await put('/kv/large', large)).toMatchObject(problem(413, 'BODY_TOO_LARGE'));
     const chunk = 'x'.repeat(16_384);
@@ -222,7 +222,7 @@ describe('the HTTP API', () => {
     ['/status/', 'GET'],
     ['/toString', 'GET'],
     ['/__proto__', 'GET'],
-  ])('answers 404 to %s', async (path, method) => {
+  ])('responds with 404 to %s', async (path, method) => {
     expect(await ask(path, { method })).toMatchObject(problem(404, 'NOT_FOUND'));
   });
 
@@ -232,7 +232,7 @@ describe('the HTTP API', () => {
     ['/kv/a', 'PATCH', 'GET, HEAD, PUT, DELETE'],
     ['/status', 'PUT', 'GET, HEAD'],
     ['/healthz', 'OPTIONS', 'GET, HEAD'],
-  ])('answers 405 to %s with %s, and says what there is', async (path, method, allow) => {
+  ])('responds with 405 to %s with %s, and says what there is', async (path, method, allow) => {
     expect(await ask(path, { method })).toMatchObject({ ...problem(405, 'METHOD_NOT_ALLOWED'), allow });
   });
 
@@ -249,12 +249,12 @@ describe('the HTTP API', () => {
     ['a row without a value', '[{"key":"a"}]'],
     ['a row that is no object', '[["a",1]]'],
     ['too many rows', JSON.stringify(Array.from({ length: 1_001 }, (_, i) => ({ key: `${i}`, value: 1 })))],
-  ])('answers 400 to a list with %s, and writes none of it', async (_what, body) => {
+  ])('responds with 400 to a list with %s, and writes none of it', async (_what, body) => {
     expect(await ask('/kv', { method: 'POST', body })).toMatchObject(problem(400, 'BAD_REQUEST'));
     expect((await ask('/kv/a')).status).toBe(404);
   });
 
-  test('refuses a list with a row that is no valid command as a whole', async () => {
+  test('rejects a list with a row that is no valid command as a whole', async () => {
     const rows = [
       { key: 'bulk/1', value: 1 },
       { key: '', value: 1 },

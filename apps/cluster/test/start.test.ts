@@ -71,7 +71,7 @@ describe('npm start', () => {
     });
   });
 
-  test('refuses a second run on the same data, also a fresh one, and the first goes on', async () => {
+  test('rejects a second run on the same data, also a fresh one, and the first goes on', async () => {
     await inFolder(async (folder) => {
       const first = startNew(folder);
       await first.prints(serving);
@@ -91,7 +91,7 @@ describe('npm start', () => {
     });
   });
 
-  test('tells which node has ended and whether the others go on, and ends when none is left', async () => {
+  test('reports which node has exited and whether the others continue, and exits when none is left', async () => {
     await inFolder(async (folder) => {
       const program = startNew(folder);
       await program.prints(serving);
@@ -164,7 +164,7 @@ describe('npm start', () => {
     });
   });
 
-  test('refuses a change of the ports of existing data', async () => {
+  test('rejects a change of the ports of existing data', async () => {
     await inFolder(async (folder) => {
       const first = startNew(folder);
       await first.prints(serving);
@@ -191,14 +191,14 @@ describe('npm start', () => {
   test.each([
     ['HTTP', 2],
     ['node-to-node', 103],
-  ])('refuses a busy %s port by its number', async (_what, offset) => {
+  ])('rejects a busy %s port by its number', async (_what, offset) => {
     await inFolder(async (folder) => {
       const program = start(folder, '--port', String(busyPort - offset));
       expect(await refused(program, folder)).toMatch(new RegExp(`\\b${busyPort}\\b.* in use by another program`));
     });
   });
 
-  test('refuses a folder that cannot be written', async () => {
+  test('rejects a folder that cannot be written', async () => {
     await inFolder(async (folder) => {
       await writeFile(join(folder, 'file'), '');
       const program = run('start', ['--data', join(folder, 'file', 'data')]);
@@ -208,7 +208,7 @@ describe('npm start', () => {
     });
   });
 
-  test.each([[['--fresh']], [[]]])('refuses a folder with other things in it and touches none (%j)', async (more) => {
+  test.each([[['--fresh']], [[]]])('rejects a folder with other things in it and touches none (%j)', async (more) => {
     await inFolder(async (folder) => {
       await mkdir(join(folder, 'data'));
       await writeFile(join(folder, 'data', 'thesis.txt'), 'years of work');
@@ -217,7 +217,7 @@ describe('npm start', () => {
     });
   });
 
-  test('refuses a damaged description of its data', async () => {
+  test('rejects a corrupt description of its data', async () => {
     await inFolder(async (folder) => {
       await mkdir(join(folder, 'data'));
       await appendFile(join(folder, 'data', 'cluster.json'), '{"format":"raft-clu');
@@ -225,7 +225,7 @@ describe('npm start', () => {
     });
   });
 
-  test('goes on with deleting that was cut short', async () => {
+  test('finishes an interrupted deletion', async () => {
     await inFolder(async (folder) => {
       const data = join(folder, 'data');
       await mkdir(join(data, 'node-1'), { recursive: true });
@@ -238,7 +238,7 @@ describe('npm start', () => {
     });
   });
 
-  test.each([[['--nope']], [['--port', 'x']], [['--nodes', '10']]])('refuses the arguments %j', async (args) => {
+  test.each([[['--nope']], [['--port', 'x']], [['--nodes', '10']]])('rejects the arguments %j', async (args) => {
     const program = run('start', args);
     expect((await program.exited).code).toBe(1);
     expect(program.stderr).not.toMatch(/\n\s+at /);

@@ -10,7 +10,7 @@ const tokens = (['read', 'write', 'admin'] as const).map((role) => ({
   name: role,
 }));
 
-it('each role may do what it may, and the audit log names every change', async () => {
+it('each role has its permissions, and the audit log names every change', async () => {
   const audit: AuditRecord[] = [];
   const access = accessControl({
     authenticator: tokenAuthenticator({ tokens }),
@@ -45,7 +45,7 @@ it('each role may do what it may, and the audit log names every change', async (
   expect(await ask('4', 'GET', '/status')).toBe(429);
 });
 
-it('does not listen beyond this machine for everybody, unless that is said', async () => {
+it('does not listen beyond loopback without authentication, unless that is allowed', async () => {
   await using cluster = await Cluster.start(['a']);
   const { node } = cluster.leader;
   expect(() => adminServer(node, { host: '0.0.0.0' })).toThrow(/allowUnauthenticated/);
@@ -60,7 +60,7 @@ it('does not listen beyond this machine for everybody, unless that is said', asy
   await open.stop();
 });
 
-it('pages of other sites change nothing, and names that were made to lead here are refused', async () => {
+it('rejects cross-site writes and DNS rebinding', async () => {
   await using cluster = await Cluster.start(['a']);
   const { node, server } = cluster.leader;
   const { port, host } = new URL(server.url);
@@ -84,7 +84,7 @@ it('pages of other sites change nothing, and names that were made to lead here a
   await open.stop();
 });
 
-it('a look at the headers of a stream leaves nothing open', async () => {
+it('HEAD on a stream leaves nothing open', async () => {
   await using cluster = await Cluster.start(['a']);
   const { url } = cluster.leader.server;
   const intervals = (): number => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length;

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { adminClient } from '../src/index.js';
 import { Cluster } from './support/cluster.js';
 
-it('the error page of a proxy is no answer of a node, least of all a backup', async () => {
+it("a proxy's error page is not taken for a response or a backup", async () => {
   const proxy = createServer((_, response) =>
     response.writeHead(502, { 'Content-Type': 'text/html' }).end('<h1>Bad Gateway</h1>'),
   );
@@ -20,7 +20,7 @@ it('the error page of a proxy is no answer of a node, least of all a backup', as
   proxy.close();
 });
 
-it('events are told as they come, also where none are kept', async () => {
+it('events are streamed even with a history of 0', async () => {
   await using cluster = await Cluster.start(['a'], { eventHistory: 0 });
   const { client, node } = cluster.leader;
   const told = client.events();

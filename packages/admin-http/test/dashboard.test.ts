@@ -32,7 +32,7 @@ describe.skipIf(missing !== undefined)('in a browser', () => {
   }, 120_000);
   afterAll(() => browser[Symbol.asyncDispose]());
 
-  it('the page says how the cluster is, and leadership is handed over with the keyboard alone', async () => {
+  it("the page shows the cluster's state, and leadership is transferred with the keyboard alone", async () => {
     await using cluster = await Cluster.start(['a', 'b', 'c']);
     const before = cluster.leader;
     const page = await browser.open(`${before.server.url}/dashboard`);
@@ -73,7 +73,7 @@ describe.skipIf(missing !== undefined)('in a browser', () => {
     await page.close();
   }, 180_000);
 
-  it('a lost quorum, and a node that does not answer, are what is seen first', async () => {
+  it('a lost quorum and an unreachable node are shown first', async () => {
     await using cluster = await Cluster.start(['a', 'b', 'c']);
     const { leader } = cluster;
     const page = await browser.open(`${leader.server.url}/dashboard`);

@@ -23,7 +23,7 @@ async function ask(method: string, path: string, body?: unknown, of = cluster.fo
   return { status: response.status, headers: response.headers, body: isJson ? JSON.parse(text) : text };
 }
 
-describe('what a node says about itself', () => {
+describe('status routes', () => {
   it.each([
     '/livez',
     '/readyz',
@@ -93,7 +93,7 @@ describe('commands and queries', () => {
   });
 });
 
-describe('refusals', () => {
+describe('errors', () => {
   it.each([
     ['an unknown field', 400, 'POST', '/nodes/remove', { node_id: 'z', force: true }, /force/],
     ['a missing field', 400, 'POST', '/nodes/add', { node_id: 'z' }, /address/],

@@ -9,7 +9,7 @@ import { Cluster, portOf } from './support/cluster.js';
 import { frameworks } from './support/frameworks.js';
 
 describe.each(Object.entries(frameworks))('%s', (_, start) => {
-  it('passes writes on to the leader, answers reads, and says in headers who answered', async () => {
+  it('forwards writes to the leader, serves reads, and names the node in headers', async () => {
     await using cluster = await Cluster.start();
     const { urlOf } = cluster;
     await cluster.serve((member) => {
@@ -41,7 +41,7 @@ it('requests of HTTP/2 are read like others', async () => {
   server.close();
 });
 
-it('a request that is none goes to the handler of errors', async () => {
+it('a malformed request goes to the error handler', async () => {
   const errors: unknown[] = [];
   const handle = toExpress(() => undefined);
   const server = createServer((request, response) => {
@@ -58,7 +58,7 @@ it('a request that is none goes to the handler of errors', async () => {
   server.close();
 });
 
-it('an answer that the leader has compressed all the same arrives readable', async () => {
+it('a compressed response of the leader arrives readable', async () => {
   await using cluster = await Cluster.start();
   const { urlOf, leader, follower } = cluster;
   const answer = gzipSync('in short');

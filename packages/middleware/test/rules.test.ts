@@ -70,7 +70,7 @@ describe('requireLeader', () => {
     expect(response?.headers.get('location')).toBe(`http://${cluster.leader.node.nodeId}.test:8080//evil.test/a`);
   });
 
-  it('does not pass on what was passed on already', async () => {
+  it('does not forward a request twice', async () => {
     const init = { headers: { 'x-raft-forwarded-by': 'z' } };
     const outcome = await run(requireLeader(cluster.follower.node, { mode: 'forward', urlOf }), '/', init);
     expect(await problem(outcome)).toMatchObject({ code: 'RAFT_NOT_LEADER' });
@@ -114,7 +114,7 @@ describe('requireLeader', () => {
 
 describe('consistency', () => {
   const levels = ['strong', 'linearizable', 'bounded', 'bounded-staleness', 'weak', 'eventual'] as ConsistencyLevel[];
-  it.each(levels)('%s is met before the application looks', async (level) => {
+  it.each(levels)('%s is met before the application reads', async (level) => {
     const { value, index } = await cluster.leader.node.apply({ type: 'add', payload: 1 });
     const { follower } = cluster;
     expect((await run(consistency(follower.node, level, { maxStalenessMs: 0 }))).response).toBeUndefined();
@@ -123,7 +123,7 @@ describe('consistency', () => {
     expect(follower.node.stats().lastApplied).toBeGreaterThanOrEqual(index);
   });
 
-  it('can be asked for by header or query, and refuses what it does not know', async () => {
+  it('can be chosen by header or query, and rejects unknown levels', async () => {
     const strict = consistency(cluster.follower.node);
     expect((await run(strict, '/?consistency=weak')).response).toBeUndefined();
     const odd = await problem(await run(strict, '/?consistency=sometimes'));
@@ -147,7 +147,7 @@ it('a client sees its own writes on another node when it sends the index back', 
   expect(await problem(await run(readYourWrites(follower.node), '/', odd))).toMatchObject({ status: 400 });
 });
 
-it('the index of a leader that has answered through a follower stays: the write is up to there', async () => {
+it("keeps the leader's index in a forwarded response", async () => {
   const changes: ((headers: Headers) => void)[] = [];
   await readYourWrites(cluster.follower.node)(new Request('http://here/'), { onResponse: (one) => changes.push(one) });
   const headers = new Headers({ 'x-consensus-index': '1000000' });
@@ -155,7 +155,7 @@ it('the index of a leader that has answered through a follower stays: the write 
   expect(headers.get('x-consensus-index')).toBe('1000000');
 });
 
-it('says who leads', async () => {
+it('names the leader in headers', async () => {
   const { headers } = await run(addLeaderHeader(cluster.leader.node));
   expect(Object.fromEntries(headers)).toEqual({
     'x-consensus-leader': 'true',
@@ -163,7 +163,7 @@ it('says who leads', async () => {
   });
 });
 
-it('refuses without a quorum, and without a leader', async () => {
+it('rejects without a quorum, and without a leader', async () => {
   await using lonely = await Cluster.start();
   const { leader } = lonely;
   expect((await run(requireQuorum(leader.node))).response).toBeUndefined();

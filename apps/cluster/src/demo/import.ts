@@ -3,24 +3,24 @@ import { HttpFailure, requestJson } from '../launcher/http-client.js';
 import type { Row } from './cities.js';
 
 const maxBatchRows = 50;
-/** So that few rows still make enough requests for something to happen between them. */
+/** Keeps a small import from fitting into too few requests. */
 const minBatches = 20;
-/** Between two rounds through all nodes that none of them could serve. */
+/** The pause after every node has failed a request. */
 const pauseMs = 50;
 
 export interface ImportOptions {
   readonly rows: readonly Row[];
-  /** Any of them takes any row. */
+  /** Any node accepts any row. */
   readonly urls: readonly string[];
   readonly signal: AbortSignal;
-  /** Awaited before the row at this place is sent. */
+  /** Awaited before the row at this position is sent. */
   before(row: number): Promise<unknown>;
   onAcknowledged(total: number): void;
 }
 
 /**
- * Writes rows through all nodes. A request that fails in a way that may pass is sent again, to the next node: writing a
- * row twice does no harm, so it does not matter whether the first attempt was carried out.
+ * Writes rows through all nodes. A request that fails temporarily is retried on the next node. Writing a row twice is
+ * harmless, so it does not matter whether the first attempt was applied.
  */
 export class Import {
   /** The rows whose write was acknowledged, by key. */
@@ -34,7 +34,7 @@ export class Import {
     this.#options = options;
   }
 
-  /** Imports what nobody else has begun, batch by batch, through node number `preferred` while that answers. */
+  /** Imports the unclaimed batches, through node number `preferred` while it responds. */
   async work(preferred: number): Promise<void> {
     const { rows, before } = this.#options;
     const batchRows = Math.min(maxBatchRows, Math.ceil(rows.length / minBatches));
@@ -82,7 +82,7 @@ export class Import {
   }
 }
 
-/** Whether the same write may succeed later or elsewhere: no answer, or one that says so. */
+/** Whether a retry may succeed: there was no response, or the response says so. */
 function mayPass(error: unknown): boolean {
   if (!(error instanceof HttpFailure)) return true;
   const { retryable, indeterminate, status } = error.problem;

@@ -1,14 +1,14 @@
-/** Tells a person how far the demo is. */
+/** Shows the progress of the demo. */
 export interface Progress {
-  /** A line of its own. */
+  /** Prints a line. */
   note(text: string): void;
-  /** So many rows of all are done. */
+  /** Reports how many rows are done. */
   advance(done: number): void;
   /** After the last `advance`. */
   finish(): void;
 }
 
-/** For machines: says nothing. */
+/** Prints nothing, for `--json`. */
 export const noProgress: Progress = { note: () => undefined, advance: () => undefined, finish: () => undefined };
 
 const barWidth = 40;

@@ -5,7 +5,7 @@ import { Import } from './import.js';
 import type { Progress } from './progress.js';
 import { caughtUp, type NodeVerdict, verifyNode } from './verify.js';
 
-/** What the demo found. */
+/** The result of the demo. */
 export interface DemoReport {
   /** Every acknowledged row is on each node, and the nodes' states are the same. */
   readonly ok: boolean;
@@ -21,18 +21,18 @@ export interface DemoReport {
   /** From the kill to the acknowledgement of a write that was sent after it. */
   readonly failoverMs: number;
   readonly newLeader: string;
-  /** How long the restarted node took, from its start to having all that the leader had at the end of the import. */
+  /** From the restart until the node has applied what the leader had at the end of the import. */
   readonly catchUpMs: number;
   readonly statesEqual: boolean;
   readonly nodes: readonly NodeVerdict[];
 }
 
 const workersPerNode = 2;
-/** Parts of the import after which the leader is killed, and after which it is started again. */
+/** The fractions of the import at which the leader is killed and restarted. */
 const killAfter = 0.4;
 const restartAfter = 0.7;
 
-/** Imports, kills the leader on the way, starts it again, and compares what each node has. */
+/** Imports, kills and restarts the leader meanwhile, and compares the nodes' states. */
 export async function runStory(
   cluster: LocalCluster,
   rows: readonly Row[],
@@ -116,7 +116,7 @@ async function killLeader(
   const acknowledgedAtKill = importing.acknowledged.size;
   const failoverMs = importing.nextAcknowledgement();
   const gone = victim.kill();
-  // The other workers wait for answers to what they sent before: this one asks the survivors from the first moment on.
+  // The other workers still wait for earlier responses. This one sends to the surviving nodes at once.
   const extraWork = importing.work(survivor);
   await gone;
   progress.note(`killed the leader ${victim.id} with SIGKILL after ${acknowledgedAtKill} rows`);
@@ -125,7 +125,7 @@ async function killLeader(
     progress.note(`${id} leads; the first write after the kill was acknowledged ${Math.round(ms)} ms after it`);
     return id;
   });
-  // Whoever needs it awaits it; until then, a failure of the import is the one to report.
+  // Awaited later. Until then, a failure of the import is reported first.
   newLeader.catch(() => undefined);
   return { victim, acknowledgedAtKill, failoverMs, newLeader, extraWork };
 }
@@ -137,23 +137,23 @@ async function restart(victim: MemberProcess, progress: Progress): Promise<numbe
   return startedAt;
 }
 
-/** A promise of something that is begun later, once. */
+/** A promise for work that is started later, once. */
 class Deferred<T> {
   readonly promise: Promise<T>;
   #settle: (outcome: Promise<T>) => void = () => undefined;
-  #begun = false;
+  #hasStarted = false;
 
   constructor() {
     this.promise = new Promise((resolve) => {
       this.#settle = resolve;
     });
-    // Whoever needs it awaits it, perhaps after it has failed.
+    // It may be awaited only after it has failed.
     this.promise.catch(() => undefined);
   }
 
   begin(action: () => Promise<T>): void {
-    if (this.#begun) return;
-    this.#begun = true;
+    if (this.#hasStarted) return;
+    this.#hasStarted = true;
     this.#settle(action());
   }
 }

@@ -1,6 +1,6 @@
 import type { ProblemDocument } from '../http/responses.js';
 
-/** An answer other than success. */
+/** An error response. */
 export class HttpFailure extends Error {
   readonly problem: ProblemDocument;
 
@@ -21,7 +21,7 @@ export interface HttpRequest {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Throws `HttpFailure` for an answer other than success, and whatever `fetch` throws when there is none. */
+/** Throws `HttpFailure` for an error response, and the error of `fetch` if there is no response. */
 export async function requestJson(url: string, request: HttpRequest = {}): Promise<unknown> {
   const { method = 'GET', body, headers = {}, timeoutMs = 15_000, signal } = request;
   const late = AbortSignal.timeout(timeoutMs);
@@ -32,7 +32,7 @@ export async function requestJson(url: string, request: HttpRequest = {}): Promi
     ...(body !== undefined && { body: JSON.stringify(body) }),
   });
   const answer: unknown = await response.json();
-  // Every other answer of a node is a problem document.
+  // A node's error responses are problem documents.
   if (!response.ok) throw new HttpFailure(url, answer as ProblemDocument);
   return answer;
 }

@@ -7,7 +7,7 @@ import { getJson } from './http-client.js';
 import { storageTypeFor } from './storage-type.js';
 
 export interface LocalClusterOptions extends ProcessClusterOptions {
-  /** More of a member's configuration. Default: every default. */
+  /** Additional configuration for a member. */
   consensus?(memberId: string): Partial<Config>;
 }
 

@@ -2,7 +2,7 @@ import { freeBaseFor, type MemberConfig } from '@raft/cli/launcher';
 
 export { busyPorts } from '@raft/cli/launcher';
 
-/** The members of a cluster on this machine: HTTP on `base` + 1, + 2, …, the nodes' own protocol a hundred higher, the operators' interface two hundred. */
+/** The members of a local cluster: HTTP on `base` + 1, + 2, …, Raft 100 higher, and the admin API 200 higher. */
 export function localMembers(count: number, base: number): MemberConfig[] {
   return Array.from({ length: count }, (_, i) => ({
     id: `node-${i + 1}`,
