@@ -54,6 +54,6 @@ export function doubtsAboutText(text: string, { secret }: KeyInfo['type'], isFro
 
 export const lineEndDoubt: Doubt = {
   found: 'comes from a variable whose line end is ignored',
-  must: 'be written "${NAME}\\n" if nodes of version 0.1.0, which keep the line end, share this secret',
+  must: 'be written "${NAME}\\n" on a new node that joins nodes of version 0.1.0, which keep the line end',
   severity: 'note',
 };

@@ -37,3 +37,12 @@ export function proofOf(secret: string, prover: Prover, hello: Uint8Array, reply
 export function isProof(proof: Uint8Array, expected: Uint8Array): boolean {
   return proof.length === expected.length && timingSafeEqual(proof, expected);
 }
+
+/**
+ * The secret as it is, and with each other line end. Version 0.1.0 kept a line end that came from an environment variable, so
+ * the nodes of a cluster that is being upgraded can differ in that.
+ */
+export function spellingsOf(secret: string): string[] {
+  const bare = secret.replace(/[\r\n]+$/, '');
+  return [...new Set([secret, bare, `${bare}\n`, `${bare}\r\n`, `${bare}\r`])];
+}

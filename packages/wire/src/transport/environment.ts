@@ -16,6 +16,8 @@ export interface Environment {
   readonly circuits: Circuits;
   readonly traffic: TrafficCounter;
   readonly peerLimits: PeerLimitsTable;
+  /** By peer, the spelling of the cluster secret that it has proved; see `spellingsOf`. */
+  readonly peerSecrets: Map<string, string>;
   readonly throttle: LogThrottle;
   /** Random per start. Tells peers that connections to an earlier process are dead. */
   readonly session: string;

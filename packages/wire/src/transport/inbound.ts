@@ -126,8 +126,9 @@ export class Inbound implements ConnectionEvents {
     } else if (clusterSecret === undefined) {
       this.accept(hello);
     } else {
-      this.write(FrameKind.proof, proofOf(clusterSecret, 'acceptor', payload, reply));
-      this.unproved = { hello, expected: proofOf(clusterSecret, 'dialler', payload, reply) };
+      const secret = this.environment.peerSecrets.get(hello.nodeId) ?? clusterSecret;
+      this.write(FrameKind.proof, proofOf(secret, 'acceptor', payload, reply));
+      this.unproved = { hello, expected: proofOf(secret, 'dialler', payload, reply) };
     }
   }
 

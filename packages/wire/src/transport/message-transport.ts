@@ -196,6 +196,7 @@ export class MessageTransport implements AdjustableTransport {
       circuits,
       traffic,
       peerLimits: this.limits,
+      peerSecrets: new Map(),
       throttle: new LogThrottle(context.clock, context.logger),
       compressor: new Compressor(carrier, settings.compression),
       session: `${context.clock.wallNow().toString(36)}-${context.random().toString(36).slice(2)}`,

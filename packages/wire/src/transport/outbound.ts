@@ -1,7 +1,7 @@
 import { type PeerAddress, RaftError, type RaftErrorCode, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
 import type { Handshake, HandshakeReply } from '../handshake/handshake.js';
-import { isProof, proofOf } from '../handshake/proof.js';
+import { isProof, proofOf, spellingsOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
 import { hostAndPort } from './address.js';
@@ -149,12 +149,15 @@ export class Outbound implements DialEvents {
 
   private onProof(kind: FrameKind, payload: Buffer, { reply, bytes }: NonNullable<typeof this.unproved>): void {
     const { clusterSecret = '' } = this.environment.settings;
-    const expected = proofOf(clusterSecret, 'acceptor', this.helloBytes, bytes);
-    if (kind !== FrameKind.proof || !isProof(payload, expected)) {
+    const secret = spellingsOf(clusterSecret).find((one) =>
+      isProof(payload, proofOf(one, 'acceptor', this.helloBytes, bytes)),
+    );
+    if (kind !== FrameKind.proof || secret === undefined) {
       this.fail('RAFT_UNAUTHENTICATED', 'it has a different cluster secret (clusterSecret)');
       return;
     }
-    this.write(FrameKind.proof, proofOf(clusterSecret, 'dialler', this.helloBytes, bytes));
+    this.environment.peerSecrets.set(this.peer.id, secret);
+    this.write(FrameKind.proof, proofOf(secret, 'dialler', this.helloBytes, bytes));
     this.up(reply);
   }
 
