@@ -8,7 +8,8 @@ export default defineConfig({
       'tooling/vitest.config.ts',
       'tooling/*/vitest.config.ts',
     ],
-    maxWorkers: 2,
+    // One more than CI has cores: tests of real processes and sockets mostly wait.
+    maxWorkers: 3,
     passWithNoTests: true,
   },
 });

@@ -18,7 +18,7 @@ export default defineConfig({
     pool: 'forks',
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    maxWorkers: 2,
+    maxWorkers: 3,
     passWithNoTests: true,
     restoreMocks: true,
   },
