@@ -4,21 +4,21 @@ import { RaftError } from '@raft/core';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';
 
-/** A cluster by name: where it is, and what opens it. */
+/** The saved endpoints and credentials of a cluster. */
 export interface Context {
   readonly endpoint: readonly string[];
   readonly token?: string;
 }
 
 export interface Contexts {
-  /** The one that commands use when they name none. */
+  /** The default context. */
   readonly current: string | null;
   readonly contexts: Readonly<Record<string, Context>>;
 }
 
 const none: Contexts = { current: null, contexts: {} };
 
-/** The file in the user's folder for configuration; null where there is no user. */
+/** The file in the user's configuration directory; null without a home directory. */
 function fileOf({ XDG_CONFIG_HOME: xdg, APPDATA: windows, HOME: home }: Io['env']): string | null {
   const folder = xdg || windows || (home && join(home, '.config'));
   return folder ? join(folder, 'raft', 'contexts.json') : null;
@@ -54,7 +54,7 @@ export async function contextsToChange(env: Io['env']): Promise<Contexts> {
   return readContexts(env);
 }
 
-/** Tokens are in it: only the user may read the file, which is replaced as a whole. */
+/** Replaces the file atomically. It holds tokens, so only the user may read it. */
 export function writeContexts(env: Io['env'], contexts: Contexts): void {
   const file = requiredFileOf(env);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -63,7 +63,7 @@ export function writeContexts(env: Io['env'], contexts: Contexts): void {
   renameSync(next, file);
 }
 
-/** The context of this name. */
+/** Throws for an unknown name. */
 export function contextNamed({ contexts }: Contexts, name: string): Context {
   const found = Object.hasOwn(contexts, name) ? contexts[name] : undefined;
   if (found !== undefined) return found;

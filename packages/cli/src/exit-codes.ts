@@ -1,16 +1,16 @@
 import { isNoLeaderError, isNoQuorumError, RaftError } from '@raft/core';
 
-/** What the exit code of every command means. */
+/** The exit codes of all commands. */
 export const ExitCode = Object.freeze({
   /** Done, and the cluster is healthy. */
   healthy: 0,
   /** The command failed. */
   error: 1,
-  /** Works, but somebody should look: a member is away, or a check found something. */
+  /** The cluster works, but a member is unreachable or a check found a problem. */
   degraded: 2,
   /** Nothing can be written. */
   noQuorum: 3,
-  /** No node answered. */
+  /** No node responded. */
   unreachable: 4,
 } as const);
 

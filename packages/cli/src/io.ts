@@ -1,15 +1,15 @@
 /** Where a command reads and writes: the terminal, a pipe, or a test. */
 export interface Io {
-  /** Data: what another program may read. */
+  /** Standard output: data. */
   readonly out: (text: string) => void;
-  /** Notes to whoever sits there. */
+  /** Standard error: diagnostics. */
   readonly note: (text: string) => void;
-  /** How far long work is, in one line that the next one replaces; an empty one removes it. Only somebody at a terminal sees it. */
+  /** Shows a progress line, on a terminal only. Each call replaces the line; an empty one removes it. */
   readonly progress: (line: string) => void;
-  /** Whether data go to a terminal: then there are colours, unless `NO_COLOR` is set. */
+  /** Whether standard output is a terminal, which enables colours unless `NO_COLOR` is set. */
   readonly isTerminal: boolean;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Asks a question; what is typed comes back. Rejects where nobody can answer. */
+  /** Prompts for a line of input. Rejects if there is no terminal. */
   readonly ask: (question: string) => Promise<string>;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;

@@ -16,9 +16,9 @@ import { addStartCommand } from './commands/start.js';
 import { addStateCommands } from './commands/state.js';
 import { addStorageCommands } from './commands/storage.js';
 import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
+import { defaultEndpoint } from './invocation.js';
 import type { Io } from './io.js';
 import { formats } from './output/printer.js';
-import { defaultEndpoint } from './session.js';
 import type { Shell } from './shell.js';
 import { cliVersion } from './version.js';
 

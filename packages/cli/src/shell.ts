@@ -1,10 +1,10 @@
 import type { ExitCode } from './exit-codes.js';
 import type { Io } from './io.js';
 
-/** What commands are made with. */
+/** The dependencies of command definitions. */
 export interface Shell {
   readonly io: Io;
-  /** Makes an action out of work whose result is the exit code. */
+  /** Wraps a function that returns an exit code as a commander action. */
   readonly act: <A extends unknown[]>(
     work: (...args: A) => ExitCode | Promise<ExitCode>,
   ) => (...args: A) => Promise<void>;

@@ -1,20 +1,22 @@
 import { RaftError } from '@raft/core';
 import { type ExitCode, exitCodeOf } from './exit-codes.js';
-import type { Session } from './session.js';
+import type { Invocation } from './invocation.js';
 
-/** Once, or every so many seconds until Ctrl-C: then a look that fails is shown and followed by the next one. */
+/**
+ * Runs `poll` once, or every so many seconds until Ctrl-C. In that case a failure is printed, and polling continues.
+ */
 export async function repeated(
-  { io }: Session,
+  { io }: Invocation,
   every: string | true | undefined,
-  look: () => Promise<ExitCode>,
+  poll: () => Promise<ExitCode>,
 ): Promise<ExitCode> {
-  if (every === undefined) return look();
+  if (every === undefined) return poll();
   const seconds = every === true ? 2 : Number(every);
   if (!(seconds > 0)) throw new RaftError('RAFT_VALIDATION', `--watch '${every}' must be a number of seconds`);
   let code: ExitCode;
   do {
     if (io.isTerminal) io.out('\u001b[H\u001b[2J');
-    code = await look().catch((error: unknown) => {
+    code = await poll().catch((error: unknown) => {
       io.note(`${RaftError.from(error).message}\n`);
       return exitCodeOf(error);
     });

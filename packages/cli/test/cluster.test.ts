@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
 
-describe('looking', () => {
+describe('inspecting', () => {
   it('status finds all members from one of them', async () => {
     await expect.poll(async () => (await raft(['status'], env)).code, { timeout: 30_000 }).toBe(0);
     const { out, notes } = await raft(['status', '-o', 'wide'], env);
@@ -22,7 +22,7 @@ describe('looking', () => {
     expect(notes).toContain(`led by ${cluster.leader.node.nodeId}`);
   });
 
-  it('data are for programs, versioned, and notes go elsewhere', async () => {
+  it('data goes to stdout with a version, and diagnostics to stderr', async () => {
     const { out } = await raft(['members', '-o', 'json'], env);
     expect(JSON.parse(out)).toMatchObject({
       version: 1,
@@ -38,7 +38,7 @@ describe('looking', () => {
 });
 
 describe('an interrupt', () => {
-  it('ends a command that waits for an answer, and the pause between two looks', async () => {
+  it('aborts a pending request, and the pause between two polls', async () => {
     const silent = createServer(() => {});
     await once(silent.listen(0, '127.0.0.1'), 'listening');
     const { port } = silent.address() as AddressInfo;
@@ -56,13 +56,13 @@ describe('an interrupt', () => {
   });
 });
 
-it('without a quorum every look at the cluster says so by its exit code', async () => {
+it('without a quorum the exit code of status and health says so', async () => {
   await using lonely = await Cluster.start(['a', 'b', 'c']);
   const [left, ...others] = lonely.members;
   await Promise.all(others.map(({ node }) => node.stop({ graceful: false })));
   const there = { RAFT_ENDPOINT: left!.server.url };
-  for (const look of ['status', 'health'])
-    await expect.poll(async () => (await raft([look], there)).code, { timeout: 30_000 }).toBe(3);
+  for (const poll of ['status', 'health'])
+    await expect.poll(async () => (await raft([poll], there)).code, { timeout: 30_000 }).toBe(3);
 }, 60_000);
 
 describe('changing', () => {
@@ -74,7 +74,7 @@ describe('changing', () => {
     expect((await raft(['snapshot'], env)).out).toMatch(/snapshot of entry \d+/);
   });
 
-  it('asks first, and --dry-run only says what would happen', async () => {
+  it('prompts for confirmation, and --dry-run only prints the action', async () => {
     const before = cluster.leader.node.nodeId;
     const target = cluster.members.find(({ node }) => !node.isLeader)!.node.nodeId;
     expect((await raft(['leader', 'transfer', '--to', target], env, ['no'])).code).toBe(0);
@@ -99,7 +99,7 @@ describe('changing', () => {
     expect(cluster.leader.node.stats()).toMatchObject({ lastLogIndex, snapshotIndex });
   });
 
-  it('a member that is none cannot be replaced', async () => {
+  it('a non-member cannot be replaced', async () => {
     const mistaken = await raft(['member', 'replace', 'aa', 'd', '127.0.0.1:9', '-y'], env);
     expect([mistaken.code, mistaken.notes]).toEqual([
       1,
@@ -108,7 +108,7 @@ describe('changing', () => {
     expect((await raft(['members'], env)).out).not.toMatch(/^d /m);
   });
 
-  it('refusals say why, with the exit code of an error', async () => {
+  it('a rejection prints its reason and exits with 1', async () => {
     const unknown = await raft(['member', 'promote', 'z', '-y'], env);
     expect([unknown.code, unknown.out]).toEqual([1, '']);
     expect(unknown.notes).toContain("'z'");
@@ -119,7 +119,7 @@ describe('changing', () => {
   });
 });
 
-it('the exit code says how the cluster is, also without a leader', async () => {
+it('the exit code reflects the state of the cluster, also without a leader', async () => {
   await using lonely = await Cluster.start(['a', 'b', 'c']);
   const { leader } = lonely;
   const [gone, ...others] = lonely.members.filter((member) => member !== leader);

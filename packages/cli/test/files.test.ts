@@ -52,7 +52,7 @@ it('the disk is measured', async () => {
   expect((await raft(['check', 'disk', folder])).out).toMatch(/^(PASS|FAIL): a synced write takes [\d.]+ ms/);
 });
 
-it('shells learn the commands', async () => {
+it('completion scripts list the commands', async () => {
   for (const shell of ['bash', 'zsh', 'fish']) expect((await raft(['completion', shell])).out).toContain('member');
   expect((await raft(['completion', 'cmd'])).code).toBe(1);
 });

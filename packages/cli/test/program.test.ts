@@ -26,7 +26,7 @@ afterAll(async () => {
   await cluster[Symbol.asyncDispose]();
 });
 
-/** Waits until what the program has printed passes. */
+/** Waits until the program's output satisfies `isEnough`. */
 async function until(child: ChildProcess, isEnough: (text: string) => boolean): Promise<void> {
   let text = '';
   for (const stream of [child.stdout, child.stderr]) {
@@ -80,7 +80,7 @@ async function stoppedNode(): Promise<string> {
   return file;
 }
 
-it('in a pipe: a table without colours, and a reader that has seen enough is no error', async () => {
+it('in a pipe: prints a table without colours, and ignores a closed pipe', async () => {
   const { stdout } = await run(process.execPath, [program.file, 'members'], { env });
   expect(stdout).toMatch(/^ID +ROLE/);
   expect(stdout).not.toContain('\u001b');
@@ -88,18 +88,18 @@ it('in a pipe: a table without colours, and a reader that has seen enough is no 
   expect((await run('bash', ['-o', 'pipefail', '-c', line], { env })).stderr).not.toContain('EPIPE');
 }, 120_000);
 
-it('in a terminal: looks again and again until Ctrl-C', async () => {
+it('in a terminal: status --watch refreshes until Ctrl-C', async () => {
   // exec: a shell in between would answer Ctrl-C itself.
   const command = `exec "${process.execPath}" "${program.file}" status --watch 0.2`;
   const terminal = spawn('script', ['-qefc', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'pipe'] });
-  // Each look begins with an empty screen.
+  // Each refresh clears the screen.
   await until(terminal, (text) => text.split('\u001b[2J').filter((screen) => screen.includes('leader')).length >= 2);
   terminal.stdin.write('\u0003');
   const [code] = await once(terminal, 'exit');
   expect(code).toBe(0);
 }, 120_000);
 
-it('start runs a node out of a configuration file, and stops it in order', async () => {
+it('start runs a node from a configuration file, and stops it gracefully', async () => {
   const file = join(folder, 'raft.yaml');
   const text = `consensus:
   node_id: solo
@@ -117,7 +117,7 @@ it('start runs a node out of a configuration file, and stops it in order', async
   expect(code).toBe(0);
 }, 120_000);
 
-it('the log of a stopped node is shown and checked, and a damaged one is not believed', async () => {
+it('the log of a stopped node is shown and verified, and corruption is reported', async () => {
   const config = ['-c', await stoppedNode()];
   const inspected = await inPipe(['log', 'inspect', ...config, '-o', 'json']);
   const { lastIndex, ...found } = JSON.parse(inspected.text).data;
@@ -152,7 +152,7 @@ it('the log of a stopped node is shown and checked, and a damaged one is not bel
   });
 }, 120_000);
 
-it('a terminal shows colours and how far long work is, unless it is asked for none', async () => {
+it('a terminal shows progress, and colours unless NO_COLOR is set', async () => {
   const backup = join(folder, 'a.backup');
   const shown = await inTerminal(['backup', backup]);
   const steps = shown.text.split('\u001b[K');
@@ -162,7 +162,7 @@ it('a terminal shows colours and how far long work is, unless it is asked for no
   expect((await inTerminal(['members'])).text).not.toContain('\u001b');
 }, 120_000);
 
-it('clusters have names, whose tokens nobody else reads', async () => {
+it('contexts name clusters, in a file that only the user can read', async () => {
   const { RAFT_ENDPOINT: url } = env;
   const home = { XDG_CONFIG_HOME: join(folder, 'home'), RAFT_ENDPOINT: undefined };
   expect(await inPipe(['status'], home)).toMatchObject({ code: 4 });

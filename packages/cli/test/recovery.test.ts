@@ -17,7 +17,7 @@ function configuration(id: string): string {
   return file;
 }
 
-it('what a cluster holds goes into a file, and from there into the storage of a new one', async () => {
+it('a backup of a cluster is restored into the storage of a new one', async () => {
   await using cluster = await Cluster.start(['a', 'b', 'c']);
   const env = { RAFT_ENDPOINT: cluster.members[0]!.server.url };
   await expect.poll(async () => (await raft(['apply', 'set', '{"key":"x","value":7}'], env)).code).toBe(0);

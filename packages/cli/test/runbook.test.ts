@@ -71,7 +71,7 @@ function printed(command, id) {
   });
 }
 
-/** Exit codes of a command whose verdict depends on how busy this machine is. */
+/** Exit codes of a command whose result depends on the load of this machine. */
 const anyVerdict = expect.toBeOneOf([0, 2]);
 
 async function run(command, id = 'n1', code = 0) {

@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
 
-/** Options, files or keys that cannot be used as they are. `what` begins with whose they are. */
+/** The error for unusable options, files or keys. `what` names them. */
 export function invalid(what: string, problems: readonly string[], cause?: unknown): RaftError {
   return new RaftError('RAFT_INVALID_CONFIG', `${what}: ${problems.join('; ')}`, { cause, details: { problems } });
 }

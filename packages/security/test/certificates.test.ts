@@ -16,7 +16,7 @@ import { sharedAuthority, sharedNode } from './support/authority.js';
 import { temporaryDirectory } from './support/directory.js';
 import { handshake } from './support/handshake.js';
 
-// Making keys takes as long as it takes.
+// Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 const day = 24 * 60 * 60 * 1000;
@@ -36,7 +36,7 @@ function ellipticAuthority(): { cert: string; key: string } {
 }
 
 describe('an authority', () => {
-  it('signs itself, for ten years', async () => {
+  it('is self-signed and valid for ten years', async () => {
     const { cert, key } = await sharedAuthority();
     const [details] = inspectCertificates(cert);
     expect(details).toMatchObject({
@@ -51,7 +51,7 @@ describe('an authority', () => {
     expect(key).toMatch(/^-----BEGIN PRIVATE KEY-----\n/);
   });
 
-  it('is refused with every problem of its options', async () => {
+  it('is rejected with a list of all invalid options', async () => {
     await expect(createAuthority({ name: ' ', days: 0, keyBits: 1024 as 2048 })).rejects.toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
       details: {
@@ -66,7 +66,7 @@ describe('an authority', () => {
 });
 
 describe('the certificate of a node', () => {
-  it('is good whatever letters its authority is called in', async () => {
+  it('is valid when the name of its authority is not ASCII', async () => {
     const authority = await createAuthority({ name: 'Łódź 東京', keyBits: 2048 });
     const node = await issueCertificate({ authority, nodeId: 'node-1' });
     expect(inspectCertificates(node.cert)).toMatchObject([{ issuer: 'CN=Łódź 東京' }]);
@@ -101,14 +101,14 @@ describe('the certificate of a node', () => {
     expect(seen.client.subject.CN).toBe(nodeId);
   });
 
-  it('is refused under another name', async () => {
+  it('is rejected under another name', async () => {
     const credentials = await sharedNode();
     await expect(handshake(credentials, credentials, 'node-2')).rejects.toMatchObject({
       code: 'ERR_TLS_CERT_ALTNAME_INVALID',
     });
   });
 
-  it('ends with its authority at the latest', async () => {
+  it('expires no later than its authority', async () => {
     const authority = await createAuthority({ days: 10, keyBits: 2048 });
     const { cert } = await issueCertificate({ authority, nodeId: 'node-1' });
     expect(new X509Certificate(cert).validTo).toBe(new X509Certificate(authority.cert).validTo);
@@ -130,7 +130,7 @@ describe('the certificate of a node', () => {
     expect(execFileSync('openssl', command, { cwd: directory, encoding: 'utf8' })).toBe('node.crt: OK\n');
   });
 
-  it('is refused with every problem of its options', async () => {
+  it('is rejected with a list of all invalid options', async () => {
     const authority = await sharedAuthority();
     const options = { authority, nodeId: 'node 1', hosts: ['a:7000', 'ok', 'https://a', '1.2.3.4'], days: Number.NaN };
     await expect(issueCertificate(options)).rejects.toMatchObject({
@@ -150,24 +150,22 @@ describe('the certificate of a node', () => {
 describe('an authority that cannot sign', () => {
   const nodeId = 'node-1';
 
-  it('is refused when it is a node', async () => {
-    await expect(issueCertificate({ authority: await sharedNode(), nodeId })).rejects.toThrow(
-      'not one of an authority',
-    );
+  it('is rejected when it is a node certificate', async () => {
+    await expect(issueCertificate({ authority: await sharedNode(), nodeId })).rejects.toThrow('not a CA certificate');
   });
 
-  it('is refused when the key is that of another', async () => {
+  it('is rejected when the key does not match', async () => {
     const authority = { cert: (await sharedAuthority()).cert, key: (await sharedNode()).key };
     await expect(issueCertificate({ authority, nodeId })).rejects.toThrow('its key belongs to another');
   });
 
-  it('is refused when it has expired', async () => {
+  it('is rejected when it has expired', async () => {
     const notBefore = new Date(Date.now() - 3 * day);
     const authority = await createAuthority({ days: 1, notBefore, keyBits: 2048 });
     await expect(issueCertificate({ authority, nodeId })).rejects.toThrow('it has expired on');
   });
 
-  it('is refused when it is no PEM', async () => {
+  it('is rejected when it is not PEM', async () => {
     const authority = { cert: 'certificate', key: 'key' };
     await expect(issueCertificate({ authority, nodeId })).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
   });
@@ -183,14 +181,14 @@ describe('an authority that cannot sign', () => {
 });
 
 describe('the certificate of a client', () => {
-  it('carries its role, and is no node whatever the name', async () => {
+  it('carries its role, and never passes for a node', async () => {
     const client = await issueClientCertificate({ authority: await sharedAuthority(), name: 'node-1', role: 'write' });
     const seen = await handshake(await sharedNode(), client, 'node-1');
     expect(seen.client.subject.CN).toBe('client:node-1');
     expect(roleOfCertificate(seen.client)).toBe('write');
     expect(roleOfCertificate(seen.server)).toBeUndefined();
     expect(inspectCertificates(client.cert)).toMatchObject([{ nodeId: undefined, role: 'write', hosts: [] }]);
-    // Nor does it open a port in a node's name.
+    // It is not valid as a server certificate either.
     await expect(handshake(client, client, 'node-1')).rejects.toMatchObject({ code: 'INVALID_PURPOSE' });
   });
 
@@ -201,7 +199,7 @@ describe('the certificate of a client', () => {
     [{ CN: 'a', OU: ['databases', 'raft-read'] }, 'read'],
     [undefined, undefined],
   ])('named %j has the role %s', (subject, role) => {
-    // What a certificate of any authority may bring along.
+    // Subjects that other authorities may issue.
     expect(roleOfCertificate({ subject } as unknown as Parameters<typeof roleOfCertificate>[0])).toBe(role);
   });
 });
@@ -223,7 +221,7 @@ describe('renewing', () => {
     expect(inspectCertificates(cert)).toMatchObject([{ commonName: 'client:alice', role: 'admin', hosts: [] }]);
   });
 
-  it('of a node whose certificate says its name alone makes one that a server can show', async () => {
+  it('adds the DNS name to a node certificate that has only a common name', async () => {
     const authority = await sharedAuthority();
     const old = await issueTo({ commonName: 'node-1', hosts: [] }, { authority });
     const renewed = await renewCertificate({ authority, cert: old.cert });
@@ -231,7 +229,7 @@ describe('renewing', () => {
     await handshake(renewed, renewed, 'node-1');
   });
 
-  it('refuses an authority, and says how to replace one', async () => {
+  it('rejects an authority, and explains how to replace one', async () => {
     const authority = await sharedAuthority();
     await expect(renewCertificate({ authority, cert: authority.cert })).rejects.toThrow('have the nodes trust both');
   });
@@ -247,7 +245,7 @@ describe('inspecting', () => {
   it.each([
     ['', 'there is none'],
     ['-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----', 'it is damaged'],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => inspectCertificates(text)).toThrow(message);
   });
 });

@@ -6,7 +6,7 @@ import { sharedAuthority, sharedNode } from './support/authority.js';
 import { temporaryDirectory } from './support/directory.js';
 import { handshake } from './support/handshake.js';
 
-// Making keys takes as long as it takes.
+// Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000 });
 
 const guide = readFileSync(new URL('../../../docs/security.md', import.meta.url), 'utf8');
@@ -34,7 +34,7 @@ it('the programs of the guide make certificates that nodes accept, and renew one
   expect(seen.client.subject.CN).toBe('node-2');
 });
 
-it('the authority can be changed in the steps of the guide, and nodes understand each other at each', async () => {
+it('nodes can connect at each step of changing the authority', async () => {
   const [old, authority] = [await sharedNode(), await createAuthority({ keyBits: 2048 })];
   const both = `${(await sharedAuthority()).cert}${authority.cert}`;
   const trustsBoth = { ...old, ca: both };

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryDirectory } from './support/directory.js';
 
-// Making keys takes as long as it takes.
+// Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000 });
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');

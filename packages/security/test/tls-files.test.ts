@@ -18,7 +18,7 @@ import { sharedAuthority, sharedNode } from './support/authority.js';
 import { temporaryDirectory } from './support/directory.js';
 import { recordingLogger } from './support/logger.js';
 
-// Making keys takes as long as it takes.
+// Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 const day = 24 * 60 * 60 * 1000;
@@ -59,17 +59,17 @@ function opened(options: TlsFilesOptions): TlsFiles {
 const eventually = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 60_000, interval: 5 });
 
 describe('certificate files', () => {
-  it('are written with a key for its owner alone', async () => {
+  it('are written with the key readable by its owner only', async () => {
     const files = await place();
     expect(statSync(files.keyFile).mode & 0o777).toBe(0o600);
     expect(readFileSync(files.caFile, 'utf8')).toBe(first.ca);
   });
 
-  it('are not overwritten unless that is asked for', async () => {
+  it('are overwritten only with replace', async () => {
     const files = await place();
     await expect(writeCertificateFiles(files, second)).rejects.toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
-      message: expect.stringContaining(`${files.keyFile} is there already`),
+      message: expect.stringContaining(`${files.keyFile} already exists`),
     });
     expect(readFileSync(files.keyFile, 'utf8')).toBe(first.key);
     await writeCertificateFiles(files, second, replace);
@@ -79,7 +79,7 @@ describe('certificate files', () => {
 });
 
 describe('credentials from files', () => {
-  it('are there at once, with their expiry', async () => {
+  it('are loaded synchronously, with their expiry', async () => {
     const source = opened(await place());
     expect(source.current).toEqual(first);
     expect(source.problem).toBeUndefined();
@@ -89,7 +89,7 @@ describe('credentials from files', () => {
     ]);
   });
 
-  it('follow files that are replaced, and tell who listens', async () => {
+  it('are reloaded when the files are replaced, and notify listeners', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 10 });
     const told = vi.fn();
@@ -112,11 +112,11 @@ describe('credentials from files', () => {
     await eventually(() => expect(source.current).toEqual(second));
   });
 
-  it('stay as they are while key and certificate do not fit together', async () => {
+  it('stay in use while the new key does not match the certificate', async () => {
     const files = await place();
     const logger = recordingLogger();
     const source = opened({ ...files, checkIntervalMs: 10, logger });
-    // At once: half a file would be another complaint.
+    // Atomically: a partial file would give another error.
     writeFileSync(`${files.keyFile}.new`, second.key);
     renameSync(`${files.keyFile}.new`, files.keyFile);
     await eventually(() => expect(source.problem).toBeDefined());
@@ -129,12 +129,12 @@ describe('credentials from files', () => {
     await eventually(() => expect(source.current).toEqual(second));
     expect(source.problem).toBeUndefined();
     expect(logger.lines).toEqual([
-      expect.stringMatching(/^error: TLS credentials: the key in .* does not belong .* in use stay in use$/),
-      'info: TLS credentials were replaced by what their files contain now',
+      expect.stringMatching(/^error: TLS credentials: the key in .* does not belong .* credentials stay in use$/),
+      'info: TLS credentials were reloaded',
     ]);
   });
 
-  it('stay as they are when TLS refuses the new ones, here for a key that is too small', async () => {
+  it('stay in use when OpenSSL rejects the new key as too small', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 0 });
     const content = { subject: nameFields('node-1'), extensions: [], ...validityOf({}, 1) };
@@ -157,15 +157,15 @@ describe('credentials from files', () => {
     expect(source.current).toEqual(second);
   });
 
-  it('are not replaced by expired ones while they are good', async () => {
+  it('are not replaced by expired ones while they are valid', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 0 });
     await writeCertificateFiles(files, expired, replace);
-    await expect(source.reload()).rejects.toThrow('the one in use is still good');
+    await expect(source.reload()).rejects.toThrow('the current one is still valid');
     expect(source.current).toEqual(first);
   });
 
-  it('may have expired at the start, which is said, and are replaced by good ones', async () => {
+  it('are logged if expired at start, and replaced by valid ones', async () => {
     const files = await place(expired);
     const logger = recordingLogger();
     const source = opened({ ...files, checkIntervalMs: 0, logger });
@@ -175,7 +175,7 @@ describe('credentials from files', () => {
     expect(await source.reload()).toBe(true);
   });
 
-  it('tell every listener that is still there, whatever another one throws', async () => {
+  it('notify every subscribed listener, even if one throws', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 0 });
     const [gone, told] = [vi.fn(), vi.fn()];
@@ -190,7 +190,7 @@ describe('credentials from files', () => {
     expect(told).toHaveBeenCalledTimes(1);
   });
 
-  it('stay as they are once closed, and hold up no process before', async () => {
+  it('are not reloaded after close, and never keep the process alive', async () => {
     const files = await place();
     const timers = (): number => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length;
     const before = timers();
@@ -202,7 +202,7 @@ describe('credentials from files', () => {
     expect(closed.current).toEqual(first);
   });
 
-  it('are refused at the start when a file is missing, by its name', async () => {
+  it('are rejected at start when a file is missing, with its path', async () => {
     const files = await place();
     expect(() => tlsFiles({ ...files, keyFile: '/nowhere/tls.key' })).toThrow('/nowhere/tls.key');
   });

@@ -13,7 +13,7 @@ import {
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
-import { isDry, Session } from '../session.js';
+import { Invocation, isDry } from '../invocation.js';
 import type { Shell } from '../shell.js';
 
 interface Folder {
@@ -86,7 +86,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     .action(
       act(async (file: string, _, command: Command) => {
         const found = inspectCertificates(await readFile(file, 'utf8'));
-        Session.of(command, io).print.rows('certificates', found, {
+        Invocation.of(command, io).print.rows('certificates', found, {
           columns: { subject: ({ subject }) => subject, 'days left': ({ daysLeft }) => Math.floor(daysLeft) },
           wide: { issuer: ({ issuer }) => issuer },
         });

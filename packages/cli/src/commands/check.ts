@@ -5,11 +5,11 @@ import type { Command } from 'commander';
 import { checkAcceptsWrites } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
+import { Invocation, isDry } from '../invocation.js';
 import { painted } from '../output/colours.js';
-import { isDry, Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
-interface Verdict {
+interface CheckResult {
   readonly pass: boolean;
   readonly text: string;
 }
@@ -28,25 +28,25 @@ async function timed(times: number, work: () => Promise<unknown>): Promise<numbe
   return durations;
 }
 
-/** Slower than this, a disk limits a cluster to less than a hundred writes in a row per second. */
+/** A slower disk limits a cluster to fewer than a hundred sequential writes per second. */
 const slowSyncMs = 10;
-/** A heartbeat takes 150 ms by default, and an election a second: an answer has to fit in. */
-const slowAnswerMs = 100;
+/** A response must fit within the default heartbeat interval of 150 ms. */
+const slowResponseMs = 100;
 const largeSkewMs = 1_000;
 
 const clients = 16;
 const writesPerClient = 20;
-/** What the clients get when every write takes as long as a slow answer. */
-const fewWrites = (clients * 1_000) / slowAnswerMs;
-/** Half of the time after which followers look for another leader by default. */
+/** The throughput if every write takes as long as a slow response. */
+const fewWrites = (clients * 1_000) / slowResponseMs;
+/** Half of the default election timeout. */
 const slowWriteMs = 500;
 
-/** Whether the surroundings are good enough: a line with PASS or FAIL for each. */
+/** Commands that test the environment, and print PASS or FAIL for each check. */
 export function addCheckCommands(program: Command, { io, act }: Shell): void {
   const check = program.command('check').description('check disk, network, clock and write performance');
-  const tell = (verdicts: readonly Verdict[]): ExitCode => {
-    for (const { pass, text } of verdicts) io.out(`${painted(pass ? 'PASS' : 'FAIL', io)}: ${text}\n`);
-    return verdicts.every(({ pass }) => pass) ? ExitCode.healthy : ExitCode.degraded;
+  const report = (results: readonly CheckResult[]): ExitCode => {
+    for (const { pass, text } of results) io.out(`${painted(pass ? 'PASS' : 'FAIL', io)}: ${text}\n`);
+    return results.every(({ pass }) => pass) ? ExitCode.healthy : ExitCode.degraded;
   };
   check
     .command('disk')
@@ -64,7 +64,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
             await file.datasync();
           };
           const ms = median(await timed(100, write));
-          return tell([
+          return report([
             { pass: ms <= slowSyncMs, text: `a synced write takes ${ms.toFixed(2)} ms (up to ${slowSyncMs} is good)` },
           ]);
         } finally {
@@ -78,23 +78,23 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     .description('measure the response time of each member')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const { status } = await session.anyNode();
-        const verdicts = status.cluster.nodes.map(async ({ id, adminUrl }) => {
+        const invocation = Invocation.of(command, io);
+        const { status } = await invocation.anyNode();
+        const results = status.cluster.nodes.map(async ({ id, adminUrl }) => {
           if (adminUrl === null) return { pass: false, text: `${id}: its URL is not known` };
-          if ((await session.statusOf({ id, adminUrl })) === null) {
+          if ((await invocation.statusOf({ id, adminUrl })) === null) {
             return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           }
-          const client = session.client(adminUrl);
+          const client = invocation.client(adminUrl);
           const times = await timed(10, () => client.send('GET', '/livez')).catch(() => null);
           if (times === null) return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           const ms = median(times);
           return {
-            pass: ms <= slowAnswerMs,
-            text: `${id} responds in ${ms.toFixed(1)} ms (up to ${slowAnswerMs} is good)`,
+            pass: ms <= slowResponseMs,
+            text: `${id} responds in ${ms.toFixed(1)} ms (up to ${slowResponseMs} is good)`,
           };
         });
-        return tell(await Promise.all(verdicts));
+        return report(await Promise.all(results));
       }),
     );
   check
@@ -102,13 +102,13 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     .description('measure the clock skew between the node and this machine')
     .action(
       act(async (_, command: Command) => {
-        const { client } = await Session.of(command, io).anyNode();
+        const { client } = await Invocation.of(command, io).anyNode();
         const before = Date.now();
         const answer = await client.send('GET', '/livez');
         const there = Date.parse(answer.headers.get('date') ?? '');
-        // The header counts whole seconds.
+        // The Date header has a resolution of one second.
         const skewMs = Math.max(0, before - (there + 999), there - Date.now());
-        return tell([
+        return report([
           { pass: skewMs <= largeSkewMs, text: `the clocks differ by ${skewMs} ms (up to ${largeSkewMs} is good)` },
         ]);
       }),
@@ -118,17 +118,17 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     .description('measure write throughput with empty entries, which change no state')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const { client, status } = await session.anyNode();
-        if (session.options.dryRun) await checkAcceptsWrites(client, status);
-        if (session.isDry(`write ${clients * writesPerClient} empty entries`)) return ExitCode.healthy;
+        const invocation = Invocation.of(command, io);
+        const { client, status } = await invocation.anyNode();
+        if (invocation.options.dryRun) await checkAcceptsWrites(client, status);
+        if (invocation.isDry(`write ${clients * writesPerClient} empty entries`)) return ExitCode.healthy;
         const startedAt = performance.now();
         const each = Array.from({ length: clients }, () => timed(writesPerClient, () => client.barrier()));
         const times = (await Promise.all(each)).flat();
         const perSecond = Math.round((times.length * 1_000) / (performance.now() - startedAt));
         const slowest = Math.max(...times);
         const rate = `${perSecond} writes per second from ${clients} clients (${fewWrites} or more is good)`;
-        return tell([
+        return report([
           { pass: perSecond >= fewWrites, text: rate },
           {
             pass: slowest <= slowWriteMs,

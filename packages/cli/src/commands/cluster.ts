@@ -3,11 +3,11 @@ import { forOperators } from '@raft/config';
 import type { NodeInfo } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
-import { Session } from '../session.js';
+import { Invocation } from '../invocation.js';
 import type { Shell } from '../shell.js';
 import { repeated } from '../watch.js';
 
-/** A member as the cluster sees it, and as it sees itself. */
+/** A member as the cluster reports it, with its own status. */
 interface MemberRow extends NodeInfo {
   readonly own: NodeStatus | null;
 }
@@ -31,15 +31,15 @@ const memberView = {
   },
 };
 
-/** Every member, asked itself where its URL is known: one endpoint is enough to find them all. */
-async function everybody(
-  session: Session,
+/** Queries every member whose URL is known. One endpoint is enough to find them all. */
+async function queryMembers(
+  invocation: Invocation,
 ): Promise<{ readonly status: NodeStatus; readonly rows: readonly MemberRow[]; readonly client: AdminClient }> {
-  const { status, client } = await session.anyNode();
+  const { status, client } = await invocation.anyNode();
   const leader = status.cluster.nodes.find(({ id }) => id === status.node.leader);
-  const best = (leader === undefined ? null : await session.statusOf(leader)) ?? status;
+  const best = (leader === undefined ? null : await invocation.statusOf(leader)) ?? status;
   const rows = best.cluster.nodes.map(async (member) => {
-    const own = member.id === status.node.nodeId ? status : await session.statusOf(member);
+    const own = member.id === status.node.nodeId ? status : await invocation.statusOf(member);
     return { ...member, own };
   });
   return { status: best, rows: await Promise.all(rows), client };
@@ -49,8 +49,8 @@ function codeOf({ cluster }: NodeStatus, rows: readonly MemberRow[]): ExitCode {
   if (!cluster.hasQuorum) return ExitCode.noQuorum;
   if (rows.some(({ own }) => own?.cluster.warnings?.some(({ level }) => level === 'degraded')))
     return ExitCode.degraded;
-  const isWell = ({ status, own }: MemberRow): boolean => own !== null || status === 'active' || status === null;
-  return rows.every(isWell) ? ExitCode.healthy : ExitCode.degraded;
+  const isReachable = ({ status, own }: MemberRow): boolean => own !== null || status === 'active' || status === null;
+  return rows.every(isReachable) ? ExitCode.healthy : ExitCode.degraded;
 }
 
 function summaryOf({ cluster }: NodeStatus): string {
@@ -61,7 +61,7 @@ function summaryOf({ cluster }: NodeStatus): string {
   return `${led}; ${healthyNodes} of ${clusterSize} voters reachable, ${healthyNodes - quorumSize} more may fail`;
 }
 
-/** Commands that look at the cluster. */
+/** Commands that show the state of the cluster. */
 export function addClusterCommands(program: Command, { io, act }: Shell): void {
   program
     .command('status')
@@ -69,9 +69,9 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .option('--watch [seconds]', 'refresh periodically')
     .action(
       act((options: { watch?: string | true }, command: Command) => {
-        const session = Session.of(command, io);
-        return repeated(session, options.watch, async () => {
-          const { status, rows, client } = await everybody(session);
+        const invocation = Invocation.of(command, io);
+        return repeated(invocation, options.watch, async () => {
+          const { status, rows, client } = await queryMembers(invocation);
           io.note(`cluster ${status.cluster.id}: ${summaryOf(status)}\n`);
           if (!status.cluster.hasQuorum) io.note(`${forOperators(await client.why())}\n`);
           for (const { id, own } of rows) {
@@ -80,13 +80,13 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
                 `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}\n`,
               );
           }
-          session.print.rows('members', rows, memberView);
-          if (rows.some(({ own, status: heard }) => own === null && heard === null))
+          invocation.print.rows('members', rows, memberView);
+          if (rows.some(({ own, status: reported }) => own === null && reported === null))
             io.note(
               'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint\n',
             );
-          session.exitCode = codeOf(status, rows);
-          return session.exitCode;
+          invocation.exitCode = codeOf(status, rows);
+          return invocation.exitCode;
         });
       }),
     );
@@ -95,8 +95,8 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .description('list the members of the cluster')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        session.print.rows('members', (await everybody(session)).rows, memberView);
+        const invocation = Invocation.of(command, io);
+        invocation.print.rows('members', (await queryMembers(invocation)).rows, memberView);
         return ExitCode.healthy;
       }),
     );
@@ -105,10 +105,10 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .description('show the health checks of the node')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const { client, status: node } = await session.anyNode();
+        const invocation = Invocation.of(command, io);
+        const { client, status: node } = await invocation.anyNode();
         const { checks, status } = await client.health();
-        session.print.rows('checks', checks, {
+        invocation.print.rows('checks', checks, {
           columns: {
             check: ({ name }) => name,
             level: ({ level }) => level,
@@ -129,9 +129,9 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .description('explain why the node is not ready, is not the leader or rejects writes')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const why = forOperators(await (await session.anyNode()).client.why());
-        session.print.one('why', { why }, why);
+        const invocation = Invocation.of(command, io);
+        const why = forOperators(await (await invocation.anyNode()).client.why());
+        invocation.print.one('why', { why }, why);
         return ExitCode.healthy;
       }),
     );
@@ -141,16 +141,16 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .option('--follow', 'stream new events until Ctrl-C', false)
     .action(
       act(async ({ follow }: { follow: boolean }, command: Command) => {
-        const session = Session.of(command, io);
-        const { client } = await session.anyNode();
+        const invocation = Invocation.of(command, io);
+        const { client } = await invocation.anyNode();
         const events = follow ? client.events(io.signal) : client.recentEvents();
         try {
           for await (const { type, nodeId, timestamp, data } of events) {
-            if (session.options.output === 'json') io.out(`${JSON.stringify({ type, nodeId, timestamp, data })}\n`);
+            if (invocation.options.output === 'json') io.out(`${JSON.stringify({ type, nodeId, timestamp, data })}\n`);
             else io.out(`${new Date(timestamp).toISOString()}  ${nodeId}  ${type}  ${JSON.stringify(data)}\n`);
           }
         } catch (error) {
-          // Ctrl-C is how one ends this.
+          // Ctrl-C is the normal way to stop.
           if (!io.signal.aborted) throw error;
         }
         return ExitCode.healthy;
@@ -161,7 +161,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     .description('print the metrics of the node in Prometheus format')
     .action(
       act(async (_, command: Command) => {
-        io.out(await (await Session.of(command, io).anyNode()).client.metrics());
+        io.out(await (await Invocation.of(command, io).anyNode()).client.metrics());
         return ExitCode.healthy;
       }),
     );

@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { unlessNoRoute } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
+import { Invocation } from '../invocation.js';
 import type { Io } from '../io.js';
-import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
 function printWarnings(warnings: readonly ConfigProblem[], io: Io): void {
@@ -23,7 +23,7 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
       act(async (file: string, { strict = false }: { strict?: boolean }, command: Command) => {
         const { warnings } = await loadConfig(file, { env: io.env, checkFiles: 'note' });
         printWarnings(warnings, io);
-        Session.of(command, io).print.one('validation', { file, valid: true, warnings }, `${file} is valid`);
+        Invocation.of(command, io).print.one('validation', { file, valid: true, warnings }, `${file} is valid`);
         return warnings.some(({ severity }) => strict || severity !== 'note') ? ExitCode.degraded : ExitCode.healthy;
       }),
     );
@@ -36,7 +36,7 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
         const loaded = await loadConfig(file, { env: io.env });
         printWarnings(loaded.warnings, io);
         const shown = describeConfig(loaded.config);
-        const { output } = Session.of(command, io).options;
+        const { output } = Invocation.of(command, io).options;
         io.out(output === 'json' ? `${JSON.stringify(shown, null, 2)}\n` : stringify(shown));
         return ExitCode.healthy;
       }),
@@ -55,11 +55,11 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     .description('reload the configuration of the node')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const { client } = await session.anyNode();
-        const result = await (session.options.dryRun ? client.checkReload().catch(unlessNoRoute) : client.reload());
-        session.isDry('reload the configuration of the node');
-        if (result !== undefined) session.print.one('reload', result as object);
+        const invocation = Invocation.of(command, io);
+        const { client } = await invocation.anyNode();
+        const result = await (invocation.options.dryRun ? client.checkReload().catch(unlessNoRoute) : client.reload());
+        invocation.isDry('reload the configuration of the node');
+        if (result !== undefined) invocation.print.one('reload', result as object);
         return ExitCode.healthy;
       }),
     );

@@ -2,10 +2,10 @@ import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { contextNamed, contextsToChange, readContexts, writeContexts } from '../contexts.js';
 import { ExitCode } from '../exit-codes.js';
-import { type Flags, isDry, Session } from '../session.js';
+import { type Flags, Invocation, isDry } from '../invocation.js';
 import type { Shell } from '../shell.js';
 
-/** Commands for the names of clusters: they change a file of the user's, and no cluster. */
+/** Commands for contexts. They change only the user's contexts file. */
 export function addContextCommands(program: Command, { io, act }: Shell): void {
   const context = program.command('context').description('manage contexts: saved endpoints and tokens');
   context
@@ -49,7 +49,7 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
         const rows = Object.entries(contexts).map(([name, { endpoint, token }]) => {
           return { name, current: name === current, endpoint, hasToken: token !== undefined };
         });
-        Session.of(command, io).print.rows('contexts', rows, {
+        Invocation.of(command, io).print.rows('contexts', rows, {
           columns: {
             current: (row) => (row.current ? '*' : ''),
             name: ({ name }) => name,

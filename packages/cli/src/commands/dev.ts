@@ -1,8 +1,8 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { devCluster } from '../dev/cluster.js';
 import { ExitCode } from '../exit-codes.js';
+import { isDry } from '../invocation.js';
 import { launch, limits } from '../launcher/launch.js';
-import { isDry } from '../session.js';
 import type { Shell } from '../shell.js';
 
 interface DevFlags {
@@ -26,7 +26,7 @@ function folder(text: string): string {
   return text;
 }
 
-/** A cluster on this machine, to try things out. */
+/** Runs a local cluster for development. */
 export function addDevCommand(program: Command, { io, act }: Shell): void {
   const ports = `the admin API on BASE, BASE + 1, …, Raft on BASE + 100, … (default: ${devCluster.defaultBase})`;
   program

@@ -3,9 +3,9 @@ import { EntryType, RaftNode, type Storage, type StoredEntry, type StoredNode } 
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
+import { Invocation } from '../invocation.js';
 import type { Io } from '../io.js';
 import { painted } from '../output/colours.js';
-import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
 interface WithConfig {
@@ -20,12 +20,12 @@ interface DumpOptions extends WithConfig {
 
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
-/** The storage of a node that does not run, and has run. */
+/** The existing storage of a stopped node. */
 async function stored(path: string, { env }: Io): Promise<Storage> {
   return (await createStorage(path, { env, existing: true })).storage;
 }
 
-/** What is wrong with a storage, a sentence each. */
+/** The problems of a storage, one sentence each. */
 export function problemsOf({ damaged, lostUpTo, lastIndex, nodeId }: StoredNode): string[] {
   if (nodeId === null && damaged.length === 0) return ['the storage holds no node data'];
   const records = damaged.map((name) => `damaged: ${name}`);
@@ -33,7 +33,7 @@ export function problemsOf({ damaged, lostUpTo, lastIndex, nodeId }: StoredNode)
   return [...records, `the log can be read up to entry ${lastIndex}, but extended to entry ${lostUpTo}`];
 }
 
-/** Text where the bytes are text, as commands in JSON are; else in hexadecimal. */
+/** Decodes UTF-8, or falls back to hexadecimal. */
 function readable(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
@@ -42,7 +42,7 @@ function readable(bytes: Uint8Array): string {
   }
 }
 
-/** An entry as it is shown. What commands say can be nobody's business: it is left out unless it is asked for. */
+/** Formats an entry. Commands may be confidential, so they are included only on request. */
 function shown({ command, configuration, session, ...entry }: StoredEntry, withCommands: boolean) {
   const { index, term, type, data, wallTime, trace } = entry;
   return {
@@ -58,7 +58,7 @@ function shown({ command, configuration, session, ...entry }: StoredEntry, withC
   };
 }
 
-/** Commands for the log of a node that does not run: they change nothing. */
+/** Read-only commands for the log of a stopped node. */
 export function addLogCommands(program: Command, { io, act }: Shell): void {
   const log = program.command('log').description('inspect the log of a stopped node (read-only)');
   const configured = (name: string): Command => {
@@ -73,7 +73,7 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
         const found = await RaftNode.inspect(await stored(config, io));
         const { configuration, snapshot, damaged, ...others } = found;
         const { voters, learners } = configuration;
-        Session.of(command, io).print.one('log', {
+        Invocation.of(command, io).print.one('log', {
           ...others,
           snapshotIndex: snapshot?.index ?? null,
           snapshotBytes: snapshot?.size ?? null,

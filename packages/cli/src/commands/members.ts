@@ -3,7 +3,7 @@ import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
-import { Session } from '../session.js';
+import { Invocation } from '../invocation.js';
 import type { Shell } from '../shell.js';
 
 /** `host:port`, also with an IPv6 address in brackets. */
@@ -29,12 +29,12 @@ function notAMember(id: string, { cluster }: NodeStatus): RaftError | null {
 
 /** Makes a change once it is confirmed; with `--dry-run`, has the leader check it. Null when nothing was changed. */
 async function change<T>(
-  session: Session,
+  invocation: Invocation,
   what: string,
   call: (guard: { dryRun: boolean }) => Promise<T>,
 ): Promise<T | null> {
-  if (session.options.dryRun) await call({ dryRun: true });
-  return (await session.confirms(what)) ? call({ dryRun: false }) : null;
+  if (invocation.options.dryRun) await call({ dryRun: true });
+  return (await invocation.confirms(what)) ? call({ dryRun: false }) : null;
 }
 
 /** Commands that change the cluster membership. */
@@ -55,13 +55,13 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
           { learner, wait = false }: Waiting & { learner?: boolean },
           command: Command,
         ) => {
-          const session = Session.of(command, io);
+          const invocation = Invocation.of(command, io);
           const target = { id, ...addressOf(where), ...(learner === true && { learner }) };
-          const { client } = await session.anyNode();
-          const done = await change(session, `add ${id} at ${where}`, (guard) =>
+          const { client } = await invocation.anyNode();
+          const done = await change(invocation, `add ${id} at ${where}`, (guard) =>
             client.addNode(target, { ...guard, wait }),
           );
-          if (done !== null) session.print.one('change', done, `${id} is a member`);
+          if (done !== null) invocation.print.one('change', done, `${id} is a member`);
           return ExitCode.healthy;
         },
       ),
@@ -73,18 +73,18 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .description('change the address of a member')
     .action(
       act(async (id: string, where: string, _, command: Command) => {
-        const session = Session.of(command, io);
+        const invocation = Invocation.of(command, io);
         const target = { id, ...addressOf(where) };
-        const { client, status } = await session.anyNode();
-        const holder = status.cluster.nodes.find(
+        const { client, status } = await invocation.anyNode();
+        const occupant = status.cluster.nodes.find(
           (one) => one.id !== id && one.address === target.address && one.port === target.port,
         );
-        if (holder !== undefined && (await session.statusOf(holder)) !== null) {
-          const next = `give the address of ${id}, or move ${holder.id} first`;
-          throw new RaftError('RAFT_INVALID_PEER', `${holder.id} runs at ${where}, and nothing was changed: ${next}`);
+        if (occupant !== undefined && (await invocation.statusOf(occupant)) !== null) {
+          const next = `give the address of ${id}, or move ${occupant.id} first`;
+          throw new RaftError('RAFT_INVALID_PEER', `${occupant.id} runs at ${where}, and nothing was changed: ${next}`);
         }
-        const done = await change(session, `move ${id} to ${where}`, (guard) => client.updateNode(target, guard));
-        if (done !== null) session.print.one('change', done, `${id} is at ${where}`);
+        const done = await change(invocation, `move ${id} to ${where}`, (guard) => client.updateNode(target, guard));
+        if (done !== null) invocation.print.one('change', done, `${id} is at ${where}`);
         return ExitCode.healthy;
       }),
     );
@@ -100,19 +100,19 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
       .description(description)
       .action(
         act(async (id: string, _, command: Command) => {
-          const session = Session.of(command, io);
-          const { client, status } = await session.anyNode();
+          const invocation = Invocation.of(command, io);
+          const { client, status } = await invocation.anyNode();
           const unknown = notAMember(id, status);
           if (unknown !== null) {
             if (name !== 'remove') throw unknown;
             // A repeated removal succeeds. The index guards against a node whose view is out of date.
             const { index: expectedIndex } = await client.configuration();
-            const same = await client.removeNode(id, { expectedIndex, dryRun: session.options.dryRun });
-            session.print.one('change', same, unknown.message);
+            const same = await client.removeNode(id, { expectedIndex, dryRun: invocation.options.dryRun });
+            invocation.print.one('change', same, unknown.message);
             return ExitCode.healthy;
           }
-          const done = await change(session, what(id), (guard) => client[method](id, guard));
-          if (done !== null) session.print.one('change', done, `${id} ${text}`);
+          const done = await change(invocation, what(id), (guard) => client[method](id, guard));
+          if (done !== null) invocation.print.one('change', done, `${id} ${text}`);
           return ExitCode.healthy;
         }),
       );
@@ -126,30 +126,30 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .description('reset a member that has lost its disk, or add a member and then remove another')
     .action(
       act(async (old: string, id: string, where: string, { wait = false }: Waiting, command: Command) => {
-        const session = Session.of(command, io);
+        const invocation = Invocation.of(command, io);
         const target = { id, ...addressOf(where) };
-        const { client, status } = await session.anyNode();
+        const { client, status } = await invocation.anyNode();
         const unknown = notAMember(old, status);
         if (unknown !== null) throw unknown;
         if (old === id) {
-          const reset = await change(session, `reset ${id} for empty storage at ${where}`, (guard) =>
+          const reset = await change(invocation, `reset ${id} for empty storage at ${where}`, (guard) =>
             client.replaceNode(target, { ...guard, wait }),
           );
           const next = reset?.pending ? `: start it at ${where} with empty storage, and it becomes a voter again` : '';
-          if (reset !== null) session.print.one('change', reset, `${id} was reset${next}`);
+          if (reset !== null) invocation.print.one('change', reset, `${id} was reset${next}`);
           return ExitCode.healthy;
         }
         if (status.cluster.nodes.some((one) => one.id === id && one.suffrage === 'voter')) {
           const next = `to shrink the cluster, run \`raft member remove ${old}\``;
           throw new RaftError('RAFT_INVALID_PEER', `${id} is a voter already, and nothing was changed: ${next}`);
         }
-        const done = await change(session, `replace ${old} by ${id} at ${where}`, async (guard) => {
+        const done = await change(invocation, `replace ${old} by ${id} at ${where}`, async (guard) => {
           const added = await client.addNode(target, { ...guard, wait });
           if (guard.dryRun) return added;
           io.note(`${id} is a voter; removing ${old}\n`);
           return client.removeNode(old);
         });
-        if (done !== null) session.print.one('change', done, `${id} has replaced ${old}`);
+        if (done !== null) invocation.print.one('change', done, `${id} has replaced ${old}`);
         return ExitCode.healthy;
       }),
     );
@@ -172,31 +172,31 @@ function addLeaderCommands(program: Command, { io, act }: Shell): void {
     .description('show the leader')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const found = await (await session.anyNode()).client.leader();
-        session.print.one('leader', found, found.leaderId);
+        const invocation = Invocation.of(command, io);
+        const found = await (await invocation.anyNode()).client.leader();
+        invocation.print.one('leader', found, found.leaderId);
         return ExitCode.healthy;
       }),
     );
-  const handOver = async (session: Session, to: string | undefined): Promise<ExitCode> => {
-    const { client, status } = await session.anyNode();
-    if (session.options.dryRun) {
+  const transfer = async (invocation: Invocation, to: string | undefined): Promise<ExitCode> => {
+    const { client, status } = await invocation.anyNode();
+    if (invocation.options.dryRun) {
       await checkRole(client, 'admin');
       checkTransfer(status, to);
     }
-    if (!(await session.confirms(`transfer leadership to ${to ?? 'the most up-to-date member'}`)))
+    if (!(await invocation.confirms(`transfer leadership to ${to ?? 'the most up-to-date member'}`)))
       return ExitCode.healthy;
     const result = await client.transferLeadership(to);
-    session.print.one('leader', result, `${result.leader} is the leader`);
+    invocation.print.one('leader', result, `${result.leader} is the leader`);
     return ExitCode.healthy;
   };
   leader
     .command('transfer')
     .option('--to <id>', 'the new leader (default: the most up-to-date member)')
     .description('transfer leadership')
-    .action(act((options: { to?: string }, command: Command) => handOver(Session.of(command, io), options.to)));
+    .action(act((options: { to?: string }, command: Command) => transfer(Invocation.of(command, io), options.to)));
   leader
     .command('stepdown')
     .description('transfer leadership to the most up-to-date member')
-    .action(act((_, command: Command) => handOver(Session.of(command, io), undefined)));
+    .action(act((_, command: Command) => transfer(Invocation.of(command, io), undefined)));
 }

@@ -9,8 +9,8 @@ import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace, checkWritable } from '../files.js';
+import { Invocation } from '../invocation.js';
 import { withProgress } from '../output/progress.js';
-import { Session } from '../session.js';
 import type { Shell } from '../shell.js';
 
 interface WithConfig {
@@ -20,7 +20,7 @@ interface WithConfig {
 const configFlag = '-c, --config <file>';
 const configHelp = 'the configuration file of the node, which must be stopped';
 
-/** Commands for the day on which something is gone. */
+/** Commands for backup, restore and disaster recovery. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
   const backups = program
     .command('backup')
@@ -28,13 +28,13 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .description('write the replicated state to a file, while the cluster runs')
     .action(
       act(async (file: string, _, command: Command) => {
-        const session = Session.of(command, io);
-        const { client } = await session.anyNode();
+        const invocation = Invocation.of(command, io);
+        const { client } = await invocation.anyNode();
         await checkWritable(dirname(file));
         if (existsSync(file) && (await stat(file)).isDirectory())
           throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
-        if (session.options.dryRun) await checkRole(client, 'admin');
-        if (session.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
+        if (invocation.options.dryRun) await checkRole(client, 'admin');
+        if (invocation.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
         const partial = `${file}.part`;
         try {
           await pipeline(
@@ -60,7 +60,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         const info = await RaftNode.verifyBackup(withProgress(createReadStream(file), io, size));
         const made = new Date(info.created).toISOString();
         const text = `${file} is intact: cluster ${info.clusterId}, entry ${info.index}, made ${made}`;
-        Session.of(command, io).print.one('backup', info, text);
+        Invocation.of(command, io).print.one('backup', info, text);
         return ExitCode.healthy;
       }),
     );
@@ -71,14 +71,14 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
       act(async (file: string, { config: path }: WithConfig, command: Command) => {
-        const session = Session.of(command, io);
+        const invocation = Invocation.of(command, io);
         const { size } = await stat(file);
         const configured = await createStorage(path, { env: io.env });
         const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
         const options = { nodeId, clusterId, ...reachedAt };
         await checkStoragePlace(configured);
-        if (session.options.dryRun) {
+        if (invocation.options.dryRun) {
           // Opening a store that does not exist would create it.
           const isNew = configured.path !== undefined && !existsSync(configured.path);
           await RaftNode.restore(createReadStream(file), isNew ? memoryStorage() : storage, {
@@ -86,10 +86,10 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
             dryRun: true,
           });
         }
-        if (!(await session.confirms(`restore ${file} into the storage of ${nodeId}`))) return ExitCode.healthy;
+        if (!(await invocation.confirms(`restore ${file} into the storage of ${nodeId}`))) return ExitCode.healthy;
         const backup = withProgress(createReadStream(file), io, size);
         const result = await RaftNode.restore(backup, storage, options);
-        session.print.one(
+        invocation.print.one(
           'restore',
           result,
           `${nodeId} has the state of entry ${result.index}: start it. Restore the same backup on its peers, or add them empty`,
@@ -103,7 +103,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .description('after permanent loss of a majority: continue with this member alone, and report what may be lost')
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
-        const session = Session.of(command, io);
+        const invocation = Invocation.of(command, io);
         const { storage, config, reachedAt } = await createStorage(path, { env: io.env, existing: true });
         const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
         const found = await RaftNode.recoverCluster({ ...which, dryRun: true });
@@ -111,17 +111,21 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
           `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}\n`,
         );
         for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.note(`- ${forOperators(sentence)}\n`);
-        if (session.options.dryRun) return ExitCode.degraded;
-        await confirmByName(session, config.node_id);
+        if (invocation.options.dryRun) return ExitCode.degraded;
+        await confirmByName(invocation, config.node_id);
         const report = await RaftNode.recoverCluster(which);
-        session.print.one('recovery', report, `${config.node_id} is a cluster of one: start it, and add empty nodes`);
+        invocation.print.one(
+          'recovery',
+          report,
+          `${config.node_id} is a cluster of one: start it, and add empty nodes`,
+        );
         return ExitCode.healthy;
       }),
     );
 }
 
-/** What cannot be taken back takes more than one key. */
-async function confirmByName({ io, options }: Session, nodeId: string): Promise<void> {
+/** An irreversible action is confirmed by typing the node's id. */
+async function confirmByName({ io, options }: Invocation, nodeId: string): Promise<void> {
   if (options.yes) return;
   const typed = await io.ask(`This cannot be undone. Type the node's id to continue: `).catch(() => '');
   if (typed.trim() === nodeId) return;

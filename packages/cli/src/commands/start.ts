@@ -4,7 +4,7 @@ import { KvStateMachine } from '@raft/kv';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace } from '../files.js';
-import { type Flags, isDry } from '../session.js';
+import { type Flags, isDry } from '../invocation.js';
 import type { Shell } from '../shell.js';
 
 /** A node in this process, with a replicated map as its state machine. */

@@ -2,7 +2,7 @@ import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { checkAcceptsWrites, checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
-import { Session } from '../session.js';
+import { Invocation } from '../invocation.js';
 import type { Shell } from '../shell.js';
 
 /** JSON, or the text itself where it is none. */
@@ -20,7 +20,7 @@ function example(line: string): string {
 
 const levels = ['linearizable', 'lease', 'bounded', 'local'] as const;
 
-/** Commands for what is replicated. */
+/** Commands for the state machine. */
 export function addStateCommands(program: Command, { io, act }: Shell): void {
   program
     .command('apply')
@@ -30,13 +30,13 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
     .addHelpText('after', example(`raft apply set '{"key":"greeting","value":"hello"}'`))
     .action(
       act(async (type: string, payload: string | undefined, _, command: Command) => {
-        const session = Session.of(command, io);
+        const invocation = Invocation.of(command, io);
         const value = payload === undefined ? undefined : parsed(payload);
-        const { client, status } = await session.anyNode();
-        if (session.options.dryRun) await checkAcceptsWrites(client, status);
-        if (session.isDry(`apply ${type} ${payload ?? ''}`)) return ExitCode.healthy;
+        const { client, status } = await invocation.anyNode();
+        if (invocation.options.dryRun) await checkAcceptsWrites(client, status);
+        if (invocation.isDry(`apply ${type} ${payload ?? ''}`)) return ExitCode.healthy;
         const result = await client.apply({ type, payload: value });
-        session.print.one('result', result, JSON.stringify(result.value));
+        invocation.print.one('result', result, JSON.stringify(result.value));
         return ExitCode.healthy;
       }),
     );
@@ -52,10 +52,10 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
         if (consistency === undefined) {
           throw new RaftError('RAFT_VALIDATION', `--consistency must be one of ${levels.join(', ')}`);
         }
-        const session = Session.of(command, io);
-        const { client } = await session.anyNode();
+        const invocation = Invocation.of(command, io);
+        const { client } = await invocation.anyNode();
         const result = await client.read(query === undefined ? null : parsed(query), { consistency });
-        session.print.one('answer', result, JSON.stringify(result.value));
+        invocation.print.one('answer', result, JSON.stringify(result.value));
         return ExitCode.healthy;
       }),
     );
@@ -64,12 +64,12 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
     .description('take a snapshot on the node, and compact its log')
     .action(
       act(async (_, command: Command) => {
-        const session = Session.of(command, io);
-        const { client } = await session.anyNode();
-        if (session.options.dryRun) await checkRole(client, 'admin');
-        if (session.isDry('take a snapshot')) return ExitCode.healthy;
+        const invocation = Invocation.of(command, io);
+        const { client } = await invocation.anyNode();
+        if (invocation.options.dryRun) await checkRole(client, 'admin');
+        if (invocation.isDry('take a snapshot')) return ExitCode.healthy;
         const { index, bytes, ...rest } = await client.snapshot();
-        session.print.one('snapshot', { index, bytes, ...rest }, `snapshot of entry ${index}, ${bytes} bytes`);
+        invocation.print.one('snapshot', { index, bytes, ...rest }, `snapshot of entry ${index}, ${bytes} bytes`);
         return ExitCode.healthy;
       }),
     );

@@ -2,7 +2,7 @@ import { createStorage, forOperators } from '@raft/config';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
-import { isDry } from '../session.js';
+import { isDry } from '../invocation.js';
 import type { Shell } from '../shell.js';
 import { problemsOf } from './log.js';
 
@@ -10,17 +10,20 @@ interface WithConfig {
   readonly config: string;
 }
 
-/** What some stores can do besides the contract. */
-interface Upkeep {
+/** Optional maintenance methods of a store. */
+interface Maintenance {
   check?(): Promise<readonly string[]>;
   compact?(): Promise<void>;
   rekey?(): Promise<unknown>;
 }
 
-/** Commands for the storage of a node that does not run. */
+/** Commands for the storage of a stopped node. */
 export function addStorageCommands(program: Command, { io, act }: Shell): void {
   const storage = program.command('storage').description('maintain the storage of a stopped node');
-  const withStore = async (path: string, work: (store: Storage & Upkeep) => Promise<ExitCode>): Promise<ExitCode> => {
+  const withStore = async (
+    path: string,
+    work: (store: Storage & Maintenance) => Promise<ExitCode>,
+  ): Promise<ExitCode> => {
     const { storage: store } = await createStorage(path, { env: io.env, existing: true });
     await store.open();
     try {
@@ -73,7 +76,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
       }),
     );
 
-  /** What the store itself finds, and then what the node's records say. */
+  /** The store's own findings, followed by those in the node's records. */
   async function withStoreProblems(path: string): Promise<readonly string[]> {
     const found: string[] = [];
     await withStore(path, async (store) => {

@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { type AdminClient, adminClient } from '@raft/admin-http';
 import type { Config } from '@raft/config';
+import { defaultEndpoint } from '../invocation.js';
 import type { ClusterKind, Running } from '../launcher/launch.js';
 import type { MemberProcess } from '../launcher/member-process.js';
 import { isObject } from '../launcher/members.js';
 import { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from '../launcher/process-cluster.js';
-import { defaultEndpoint } from '../session.js';
 
 const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
 const clientOf = (member: MemberProcess): AdminClient => adminClient({ url: endpointOf(member), timeoutMs: 15_000 });
@@ -34,7 +34,7 @@ class DevCluster extends ProcessCluster {
   }
 }
 
-/** The cluster of `raft dev`. By default its first node is where the other commands look for one. */
+/** The cluster of `raft dev`. By default its first node is at the default endpoint. */
 export const devCluster: ClusterKind<DevCluster> = {
   format: 'raft-dev',
   defaultBase: Number(new URL(defaultEndpoint).port),

@@ -29,7 +29,7 @@ try {
   };
   process.on('SIGTERM', () => stop(true));
   process.on('SIGINT', () => stop(true));
-  // The whole cluster stops then, so there is nobody to transfer leadership to.
+  // The whole cluster is stopping, so leadership is not transferred.
   process.on('disconnect', () => stop(false));
   node.on('node.failed', ({ data }) => {
     if (data.nodeId === node.nodeId) void fail(node.failure);

@@ -5,7 +5,7 @@ import { levelStorage } from '@raft/storage-level';
 import { isMember, isObject, type MemberConfig } from './members.js';
 import { messageOf } from './report.js';
 
-/** What the folder was made for: it is there in every folder of ours, and in no other. */
+/** The marker file, which identifies a data folder and describes its cluster. */
 interface Marker {
   readonly format: string;
   readonly version: 1;
@@ -16,7 +16,7 @@ interface Marker {
 const markerName = 'cluster.json';
 const lockName = 'launcher.lock';
 
-/** The data of a cluster on this machine, held so that no second launcher uses it. */
+/** The data of a local cluster, locked against a second launcher. */
 export interface DataFolder {
   readonly path: string;
   readonly clusterId: string;
@@ -30,16 +30,16 @@ export interface DataFolderOptions {
   readonly path: string;
   /** Names the command that the folder belongs to. */
   readonly format: string;
-  /** Delete what is there. */
+  /** Delete existing data. */
   readonly fresh: boolean;
   /**
-   * Gives the members of a new cluster, or accepts those of an existing one, which keeps them: addresses are part of its
-   * replicated state. Rejects when they cannot be started.
+   * Returns the members of a new cluster, or validates those of an existing one, whose addresses are part of its
+   * replicated state. Rejects if they cannot be started.
    */
   chooseMembers(existing: readonly MemberConfig[] | undefined): Promise<readonly MemberConfig[]>;
 }
 
-/** Opens or makes the folder. Throws a sentence for the user when it cannot be had; nothing is changed then. */
+/** Opens or creates the folder. On failure it throws a message for the user, and changes nothing. */
 export async function openDataFolder(options: DataFolderOptions): Promise<DataFolder> {
   const path = resolve(options.path);
   await makeFolder(path);
@@ -86,12 +86,12 @@ function reasonOf(error: unknown): string {
   }
 }
 
-/** Deleting is for what this program has made: an empty folder, or one with its marker. */
+/** Only an empty folder, or one with this program's marker, may be deleted. */
 async function requireOurs(path: string, format: string): Promise<void> {
   const names = (await readdir(path)).filter((name) => !name.startsWith(lockName));
   if (names.length === 0) return;
   if (names.includes(markerName)) {
-    // Its beginning is enough, so that a damaged marker still tells whose it is.
+    // The prefix is enough, so that a corrupt marker is still recognized.
     const text = await readFile(join(path, markerName), 'utf8');
     const found = /^\s*\{\s*"format":\s*"(raft-[^"]*)("?)/.exec(text);
     if (text === '' || (found !== null && (found[2] === '' || found[1] === format))) return;
@@ -106,7 +106,7 @@ async function requireOurs(path: string, format: string): Promise<void> {
   );
 }
 
-/** Held until this process ends, however it ends: a storage's own lock, which the system releases. */
+/** Uses a storage's file lock, which the system releases however this process exits. */
 async function lock(path: string): Promise<() => Promise<void>> {
   const storage = levelStorage({ path: join(path, `${lockName}.d`) });
   try {
@@ -120,7 +120,7 @@ async function lock(path: string): Promise<() => Promise<void>> {
   return () => storage.close();
 }
 
-/** Deletes everything; when that is cut short, the marker without members says so, and the next run goes on with it. */
+/** Deletes everything. If interrupted, a marker without members remains, and the next run finishes the deletion. */
 async function empty(path: string, format: string): Promise<void> {
   await writeMarker(path, format, []);
   for (const name of await readdir(path)) {
@@ -156,7 +156,7 @@ function parsed(text: string): Marker | undefined {
   }
 }
 
-/** All of it or nothing: a marker in part would be a damaged one. */
+/** Atomic, because a partial marker would be corrupt. */
 async function writeMarker(path: string, format: string, members: readonly MemberConfig[]): Promise<Marker> {
   const clusterId = `kv-${randomBytes(4).toString('hex')}`;
   const marker: Marker = { format, version: 1, clusterId, members };

@@ -4,7 +4,7 @@
  */
 
 export { type ClusterKind, type LaunchOptions, launch, limits, type Running } from './launch.js';
-export { lastWords } from './log-tail.js';
+export { exitReasonIn } from './log-tail.js';
 export type { MemberProcess } from './member-process.js';
 export { busyPorts, freeBaseFor, isObject, type MemberConfig } from './members.js';
 export { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from './process-cluster.js';

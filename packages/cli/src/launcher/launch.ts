@@ -32,7 +32,7 @@ export interface ClusterKind<Cluster extends ProcessCluster> {
   create(options: ProcessClusterOptions): Cluster;
   /** Writes `value` through `writer`, and returns what `reader` then reads. */
   writeAndRead(writer: MemberProcess, reader: MemberProcess, value: string, signal: AbortSignal): Promise<unknown>;
-  /** What is printed once the cluster serves. */
+  /** The text to print once the cluster serves. */
   describe(running: Running<Cluster>): string | Promise<string>;
 }
 
@@ -86,7 +86,7 @@ async function open(
   { data, fresh, base, nodes, check }: LaunchOptions,
 ): Promise<DataFolder> {
   const count = nodes ?? defaultNodes;
-  // Nobody connects to a check that keeps no data, so it can run beside another cluster.
+  // A check with temporary data needs no known ports, so it can run beside another cluster.
   const newBase = base ?? (check && data === undefined ? await freeBaseFor(layout, count) : defaultBase);
   return openDataFolder({
     path,

@@ -3,12 +3,12 @@ import { isObject } from './members.js';
 
 const tailBytes = 16 * 1024;
 
-/** The last thing in a node's log that tells why it ended: its last error, or else its last line. */
-export async function lastWords(path: string): Promise<string> {
+/** The likely reason why a node exited: the last error in its log, or else the last line. */
+export async function exitReasonIn(path: string): Promise<string> {
   const lines = (await tail(path)).split('\n').filter((line) => line.trim() !== '');
   for (const line of lines.toReversed()) {
     const entry = parsed(line);
-    // A line that is no JSON was printed by Node itself, as for an error that nobody caught.
+    // A line that is not JSON comes from Node itself, as for an uncaught error.
     if (entry === undefined && /(?:^|\s)\w*Error\b/.test(line)) return line.trim();
     if (entry?.level === 'error') return String(entry.message);
   }

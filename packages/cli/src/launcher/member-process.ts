@@ -1,16 +1,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import { lastWords } from './log-tail.js';
+import { exitReasonIn } from './log-tail.js';
 import type { MemberConfig } from './members.js';
 import type { NodeReport } from './report.js';
 import { settlesWithin } from './wait.js';
 
 const startTimeoutMs = 30_000;
-/** Longer than a node gives itself to stop in order. */
+/** Longer than a node's own timeout for a graceful stop. */
 const stopTimeoutMs = 12_000;
 
 export interface MemberFiles {
-  /** The folder with everything of this member. */
+  /** The folder with this member's files. */
   readonly folder: string;
   readonly config: string;
   readonly log: string;
@@ -26,7 +26,7 @@ export class MemberProcess {
   #child: ChildProcess | undefined;
   #exited: Promise<unknown> = Promise.resolve();
   #serving = false;
-  /** Whether it is meant to end. */
+  /** Whether an exit is expected. */
   #ending = false;
   #failure: string | undefined;
 
@@ -55,12 +55,12 @@ export class MemberProcess {
     return this.#child !== undefined;
   }
 
-  /** Resolves when it serves requests; when it fails to, rejects with the reason once it has ended. */
+  /** Resolves when the member serves requests. If it fails to start, rejects with the reason after it has exited. */
   async start(): Promise<void> {
     if (this.#child !== undefined) throw new Error(`${this.id} runs already`);
     const { config, log } = this.files;
     const output = openSync(log, 'a');
-    // A process group of its own: Ctrl-C in a terminal reaches this process, which then stops its members in order.
+    // A separate process group: Ctrl-C reaches only the launcher, which then stops its members gracefully.
     const child = spawn(process.execPath, [this.#program, config], {
       stdio: ['ignore', output, output, 'ipc'],
       detached: true,
@@ -82,7 +82,7 @@ export class MemberProcess {
         resolve(false);
       });
     });
-    // Not `close`, which does not come when this side closes the channel.
+    // Not `close`, which is not emitted when this side closes the channel.
     this.#exited = new Promise((resolve) => {
       child.once('exit', resolve);
       child.once('error', resolve);
@@ -96,17 +96,17 @@ export class MemberProcess {
     throw new Error(`${this.id} did not start: ${reason}`);
   }
 
-  /** Ends it at once, as a power cut would. Resolves when it is gone. */
+  /** Kills the process, and resolves when it has exited. */
   async kill(): Promise<void> {
     this.#ending = true;
     this.#child?.kill('SIGKILL');
     await this.#exited;
   }
 
-  /** Lets it stop in order, and kills it when that takes too long. Resolves when it is gone. */
+  /** Stops gracefully, or kills after a timeout. Resolves when the process has exited. */
   async stop(): Promise<void> {
     this.#ending = true;
-    // The end of the channel is the order to stop, on every system.
+    // Closing the IPC channel requests a stop on every platform.
     if (this.#child?.connected === true) this.#child.disconnect();
     if (!(await settlesWithin(this.#exited, stopTimeoutMs))) await this.kill();
   }
@@ -121,6 +121,6 @@ export class MemberProcess {
   async #reason({ exitCode, signalCode }: ChildProcess): Promise<string> {
     if (this.#failure !== undefined) return this.#failure;
     if (signalCode !== null) return `it was ended by ${signalCode}`;
-    return `it exited with code ${exitCode}; ${await lastWords(this.files.log)}`;
+    return `it exited with code ${exitCode}; ${await exitReasonIn(this.files.log)}`;
   }
 }

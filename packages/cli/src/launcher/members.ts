@@ -35,7 +35,7 @@ export async function busyPorts(members: readonly MemberConfig[]): Promise<numbe
   return states.flat();
 }
 
-/** A base whose ports are all free now: below those that the system hands out by itself, so that they stay free. */
+/** Finds a base whose ports are all free, below the ephemeral range so that they stay free. */
 export async function freeBaseFor(layout: Layout, count: number): Promise<number> {
   for (let attempt = 0; attempt < 100; attempt++) {
     const base = 10_000 + 300 * Math.floor(Math.random() * 66);

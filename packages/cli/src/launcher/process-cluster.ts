@@ -6,11 +6,11 @@ import type { MemberConfig } from './members.js';
 import { until } from './wait.js';
 
 export interface ProcessClusterOptions {
-  /** The folder under which each member has one of its own. */
+  /** The parent of the members' folders. */
   readonly folder: string;
   readonly clusterId: string;
   readonly members: readonly MemberConfig[];
-  /** A member ended that was not told to. */
+  /** Called when a member exits unexpectedly. */
   onUnexpectedExit?(member: MemberProcess, reason: string): void;
 }
 
@@ -42,7 +42,7 @@ export abstract class ProcessCluster {
     return member;
   }
 
-  /** Writes the configuration of every member, for those who start them one by one. */
+  /** Writes every member's configuration, so that they can be started individually. */
   async configure(): Promise<void> {
     await Promise.all(this.members.map((member) => this.#writeConfig(member)));
   }
@@ -51,7 +51,7 @@ export abstract class ProcessCluster {
   async start(signal?: AbortSignal): Promise<void> {
     await this.configure();
     signal?.throwIfAborted();
-    // The first failure in time: what follows are members that were stopped because of it.
+    // Report the earliest failure: later ones are members that were stopped because of it.
     const failures: unknown[] = [];
     await Promise.all(
       this.members.map(async (member) => {
@@ -68,7 +68,7 @@ export abstract class ProcessCluster {
     throw failures[0];
   }
 
-  /** Stops all members in order. */
+  /** Stops all members gracefully. */
   async stop(): Promise<void> {
     await Promise.all(this.members.map((member) => member.stop()));
   }

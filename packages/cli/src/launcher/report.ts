@@ -1,11 +1,11 @@
-/** What a node tells the process that started it. */
+/** A message from a node to its launcher. */
 export type NodeReport =
-  /** It takes part and answers requests; a leader may not be elected yet. */
+  /** The node serves requests; a leader may not be elected yet. */
   | { readonly type: 'serving' }
-  /** It cannot go on, and exits. */
+  /** The node has failed, and exits. */
   | { readonly type: 'failed'; readonly message: string };
 
-/** Tells the process that started this one, if there is such a process and it still listens. */
+/** Sends a report to the launcher, if one is connected. */
 export function reportToLauncher(what: NodeReport): Promise<void> {
   return new Promise((resolve) => {
     if (process.send === undefined || !process.connected) resolve();

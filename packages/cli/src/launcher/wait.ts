@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Asks again and again until there is an answer; throws `what` once `timeoutMs` have passed without one. */
+/** Polls until there is a result; throws `what` after `timeoutMs`. */
 export async function until<T>(
   what: string,
   ask: () => T | undefined | Promise<T | undefined>,

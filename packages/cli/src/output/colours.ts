@@ -4,14 +4,14 @@ const green = 32;
 const yellow = 33;
 const red = 31;
 
-/** Words that somebody looks for, and their colours: each still says the same without. */
+/** Status words and their colours. The colour adds no information. */
 const colours = new Map([
   ...['healthy', 'active', 'PASS'].map((word) => [word, green] as const),
   ...['degraded', 'inactive', 'suspected'].map((word) => [word, yellow] as const),
   ...['unhealthy', 'failed', 'silent', 'FAIL'].map((word) => [word, red] as const),
 ]);
 
-/** Colours a text by what it says: on a terminal, unless `NO_COLOR` is set. */
+/** Colours a status word on a terminal, unless `NO_COLOR` is set. */
 export function painted(text: string, { isTerminal, env }: Pick<Io, 'isTerminal' | 'env'>): string {
   const colour = colours.get(text.trim());
   if (!isTerminal || env.NO_COLOR || colour === undefined) return text;

@@ -3,7 +3,7 @@ import type { Io } from '../io.js';
 const everyMs = 100;
 const barWidth = 30;
 
-/** How much of a stream has gone by; a bar where it is known how much there is. */
+/** Reports the progress of a stream, with a bar if the total is known. */
 export async function* withProgress(
   stream: AsyncIterable<Uint8Array>,
   { progress }: Pick<Io, 'progress'>,

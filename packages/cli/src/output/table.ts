@@ -1,4 +1,4 @@
-/** Columns under each other, as wide as their widest cell. */
+/** Formats aligned columns. */
 export function table(
   head: readonly string[],
   rows: readonly (readonly unknown[])[],

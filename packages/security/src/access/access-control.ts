@@ -7,48 +7,51 @@ import { includesRole, type Role } from './roles.js';
 import type { Principal, TokenAuthenticator } from './token-authenticator.js';
 
 export interface AccessControlOptions {
-  /** Knows callers by their tokens. Default: no token is accepted. */
+  /** Authenticates callers by token. Default: no token is accepted. */
   readonly authenticator?: TokenAuthenticator;
-  /** What callers may do who show neither a token nor a certificate with a role. Default: nothing. */
+  /** The role of callers with neither a token nor a certificate with a role. Default: they are rejected. */
   readonly anonymousRole?: Role;
-  /** Wrong tokens that an address may show within the window before it has to wait. Default 10. */
+  /** Wrong tokens allowed per address and window before it is rate-limited. Default 10. */
   readonly maxFailures?: number;
-  /** Milliseconds from an address's first wrong token until all are forgotten. Default 60,000. */
+  /** The window in milliseconds, counted from an address's first wrong token. Default 60,000. */
   readonly failureWindowMs?: number;
-  /** Addresses whose failures are remembered; past it the oldest is forgotten. Default 10,000. */
+  /** The number of addresses tracked; beyond it the oldest is evicted. Default 10,000. */
   readonly maxFailingAddresses?: number;
-  /** Called with every refusal, and with the outcome of everything that `perform` does. */
+  /** Called for every rejection, and with the result of every `perform`. */
   readonly onAudit?: (record: AuditRecord) => void;
-  /** Gets the audit records, too, at level info; of a flood of refusals, at most 200 in 10 s. Default: silent. */
+  /** Also receives the audit records, at level info; at most 200 rejections in 10 s. Default: silent. */
   readonly logger?: LoggerLike;
   /** Default: the system's. */
   readonly clock?: Pick<Clock, 'now' | 'wallNow'>;
 }
 
-/** Somebody wants something. */
+/** A request to authorize. */
 export interface AccessRequest {
-  /** What, in the words of the audit log: `POST /nodes/remove`. */
+  /** The action as the audit log names it: `POST /nodes/remove`. */
   readonly action: string;
-  /** The role that it takes. */
+  /** The required role. */
   readonly role: Role;
-  /** The caller's IP address. Behind a proxy: what that proxy says, and never a header that anybody can send. */
+  /**
+   * The caller's IP address. Behind a proxy, use the address that the proxy reports, never a header that clients can
+   * set.
+   */
   readonly address: string;
-  /** The token that the caller shows. */
+  /** The caller's token. */
   readonly token?: string | undefined;
-  /** The caller's certificate, once TLS has verified it. Looked at when there is no token. */
+  /** The caller's certificate, verified by TLS. Used when there is no token. */
   readonly certificate?: Pick<PeerCertificate, 'subject'> | undefined;
 }
 
-/** Decides who may do what, and says who did. */
+/** Authorizes requests and audits them. */
 export interface AccessControl {
   /**
-   * Who asks. Refusals are audited.
+   * Returns the caller. Rejections are audited.
    *
-   * @throws {RaftError} `RAFT_UNAUTHENTICATED` when nobody known does, `RAFT_FORBIDDEN` when the role is not enough,
-   * `RAFT_RATE_LIMITED` with `details.retryAfterMs` after too many wrong tokens.
+   * @throws {RaftError} `RAFT_UNAUTHENTICATED` for missing or invalid credentials, `RAFT_FORBIDDEN` for an insufficient
+   * role, `RAFT_RATE_LIMITED` with `details.retryAfterMs` after too many wrong tokens.
    */
   authorize(request: AccessRequest): Principal;
-  /** Authorizes, runs `operation`, and audits its outcome, which is passed on. */
+  /** Authorizes, runs `operation`, audits its result and returns it. */
   perform<T>(request: AccessRequest, operation: (principal: Principal) => T | Promise<T>): Promise<T>;
 }
 
@@ -81,7 +84,7 @@ class Access implements AccessControl {
       const principal = this.#identify(request);
       who = principal.name;
       if (includesRole(principal.role, role)) return principal;
-      throw new RaftError('RAFT_FORBIDDEN', `'${who}' has the role ${principal.role}, and '${what}' takes ${role}`);
+      throw new RaftError('RAFT_FORBIDDEN', `'${who}' has the role ${principal.role}, and '${what}' requires ${role}`);
     } catch (error) {
       this.#audit.rejected({ who, what, from }, error);
       throw error;
@@ -107,20 +110,20 @@ class Access implements AccessControl {
     if (certified !== undefined) return { name: String(certificate?.subject.CN), role: certified };
     const { anonymousRole } = this.#options;
     if (anonymousRole !== undefined) return { name: 'anonymous', role: anonymousRole };
-    const message = `'${action}' takes the role ${role}: show a token, or a client certificate that has it`;
+    const message = `'${action}' requires the role ${role}: send a token or a client certificate with that role`;
     throw new RaftError('RAFT_UNAUTHENTICATED', message);
   }
 
   #byToken(token: string, address: string): Principal {
-    const refusedMs = this.#limiter.refusedMs(address);
-    if (refusedMs > 0) throw rateLimited(refusedMs);
+    const blockedMs = this.#limiter.blockedMs(address);
+    if (blockedMs > 0) throw rateLimited(blockedMs);
     const principal = this.#options.authenticator?.authenticate(token);
     if (principal !== undefined) return principal;
     const waitMs = this.#limiter.failed(address, token);
     if (waitMs > 0) throw rateLimited(waitMs);
-    throw new RaftError('RAFT_UNAUTHENTICATED', 'the token is not known here. Was it replaced?');
+    throw new RaftError('RAFT_UNAUTHENTICATED', 'the token is not valid on this node; check whether it was replaced');
   }
 }
 
-/** Roles, tokens, client certificates and the audit log, for whatever takes requests: it knows no HTTP. */
+/** Creates access control with roles, tokens, client certificates and an audit log. It is independent of HTTP. */
 export const accessControl = (options: AccessControlOptions = {}): AccessControl => new Access(options);

@@ -14,7 +14,7 @@ export interface AuditRecord {
   readonly time: number;
   /** The name of the token or certificate; `null` when none was accepted. */
   readonly who: string | null;
-  /** What was asked for. */
+  /** The requested action. */
   readonly what: string;
   /** The caller's address. */
   readonly from: string;
@@ -30,10 +30,10 @@ export interface AuditOptions {
   readonly clock: Pick<Clock, 'now' | 'wallNow'>;
 }
 
-/** Hands out what was done, and what was refused. */
+/** Reports operations and rejections to the listener and the log. */
 export class Audit {
   readonly #options: AuditOptions;
-  /** For rejections: anybody can cause them. */
+  /** Rate-limited, because any client can cause rejections. */
   readonly #bounded: Logger;
 
   constructor(options: AuditOptions) {
@@ -41,7 +41,7 @@ export class Audit {
     this.#bounded = boundedLogger(toLogger(options.logger), options.clock);
   }
 
-  /** An authorized operation, which is always logged. `error`: why it failed; `undefined` when it was done. */
+  /** Records an authorized operation, which is always logged. `error` is `undefined` on success. */
   record(entry: Entry, error?: unknown): void {
     this.#write(entry, error, this.#options.logger);
   }
@@ -55,12 +55,15 @@ export class Audit {
     const { listener, clock } = this.#options;
     const result = error === undefined ? 'ok' : RaftError.from(error).code;
     const record: AuditRecord = { time: clock.wallNow(), ...entry, result };
-    logger.info({ audit: record }, `audit: ${entry.who ?? 'somebody'} at ${entry.from}: ${entry.what}: ${result}`);
+    logger.info(
+      { audit: record },
+      `audit: ${entry.who ?? 'unauthenticated'} at ${entry.from}: ${entry.what}: ${result}`,
+    );
     try {
       listener?.(record);
     } catch (thrown) {
-      // What was done is done: its caller must not be told otherwise.
-      logger.error({ err: thrown, audit: record }, 'the listener to audit records has failed');
+      // The operation has taken effect, so a failing listener must not turn it into an error.
+      logger.error({ err: thrown, audit: record }, 'the audit listener failed');
     }
   }
 }

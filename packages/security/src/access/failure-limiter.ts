@@ -3,30 +3,29 @@ import type { Clock } from '@raft/core';
 import { networkOf } from './network.js';
 
 export interface FailureLimits {
-  /** Wrong tokens that an address may show within a window. */
+  /** Wrong tokens allowed per address and window. */
   readonly maxFailures: number;
-  /** Milliseconds from the first wrong token until all are forgotten. */
+  /** The window in milliseconds, counted from the first wrong token. */
   readonly windowMs: number;
-  /** Addresses that are remembered; past it the oldest is forgotten. */
+  /** The number of addresses tracked; beyond it the oldest is evicted. */
   readonly maxAddresses: number;
 }
 
 interface Failures {
   readonly until: number;
   count: number;
-  /** The different tokens among them, as short digests. */
+  /** Short digests of the distinct wrong tokens. */
   readonly guesses: Set<string>;
 }
 
 /**
- * Slows down who guesses tokens. An address that has shown many *different* wrong ones is refused whatever it shows next,
- * or a guess that is right would stand out. One that shows the same wrong one again and again, a program with an old
- * token, shuts nobody else out who shares its address.
+ * Rate-limits token guessing. After many *distinct* wrong tokens, an address is blocked even for a valid token, or a
+ * correct guess would stand out. A program that repeats one outdated token does not lock out others at its address.
  */
 export class FailureLimiter {
   readonly #limits: FailureLimits;
   readonly #clock: Pick<Clock, 'now'>;
-  /** In the order of their beginning, which is that of their end. */
+  /** In insertion order, which is also the order of expiry. */
   readonly #byNetwork = new Map<string, Failures>();
 
   constructor(limits: FailureLimits, clock: Pick<Clock, 'now'>) {
@@ -34,14 +33,14 @@ export class FailureLimiter {
     this.#clock = clock;
   }
 
-  /** Milliseconds for which nothing from this address is looked at; 0 when it may try. */
-  refusedMs(address: string): number {
+  /** Milliseconds for which this address is blocked; 0 if it is not. */
+  blockedMs(address: string): number {
     const failures = this.#find(networkOf(address));
     if (failures === undefined || failures.guesses.size < this.#limits.maxFailures) return 0;
     return failures.until - this.#clock.now();
   }
 
-  /** Counts a wrong token. Answers after how many milliseconds to come again; 0 while there are few. */
+  /** Counts a wrong token. Returns the milliseconds to wait; 0 while under the limit. */
   failed(address: string, token: string): number {
     const network = networkOf(address);
     const failures = this.#find(network) ?? this.#begin(network);

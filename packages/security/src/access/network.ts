@@ -3,8 +3,8 @@ import { isIPv6 } from 'node:net';
 const mappedIPv4 = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i;
 
 /**
- * What one caller can choose its addresses from: an IPv4 address, or the first 64 bits of an IPv6 one. Anything else
- * stands for itself.
+ * The unit of rate limiting: an IPv4 address, or the /64 network of an IPv6 address, within which a caller can choose
+ * freely. Other text is returned unchanged.
  */
 export function networkOf(address: string): string {
   const mapped = mappedIPv4.exec(address)?.[1];

@@ -2,15 +2,15 @@ import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { invalid } from '../errors.js';
 import { isRole, type Role, roles } from './roles.js';
 
-/** Who asks, and what they may do. */
+/** An authenticated caller. */
 export interface Principal {
-  /** As the audit log names them. */
+  /** The name in the audit log. */
   readonly name: string;
   readonly role: Role;
 }
 
 export interface AccessToken extends Principal {
-  /** The secret that the caller shows. Make it long and random: `openssl rand -base64 32`. */
+  /** The secret. Make it long and random: `openssl rand -base64 32`. */
   readonly token: string;
 }
 
@@ -21,14 +21,14 @@ export interface TokenOptions {
   readonly tokens?: readonly AccessToken[];
 }
 
-/** Knows callers by their tokens. */
+/** Authenticates callers by token. */
 export interface TokenAuthenticator {
-  /** Whose token this is; `undefined` when nobody's. Takes as long for a token that is almost right as for any other. */
+  /** The token's owner; `undefined` for an unknown token. Compares in constant time. */
   authenticate(token: string): Principal | undefined;
   /**
-   * Puts other tokens in the place of all that there were, at once.
+   * Replaces all tokens atomically.
    *
-   * @throws {RaftError} `RAFT_INVALID_CONFIG`; the old ones stay then.
+   * @throws {RaftError} `RAFT_INVALID_CONFIG`; the old tokens then stay valid.
    */
   replace(options: TokenOptions): void;
 }
@@ -50,7 +50,7 @@ function* problemsOf(tokens: readonly AccessToken[]): Generator<string> {
 }
 
 class Tokens implements TokenAuthenticator {
-  /** Another one in every process: digests are of no use elsewhere. */
+  /** Random for each instance, so that the digests are useless elsewhere. */
   readonly #secret = randomBytes(32);
   #known: readonly KnownToken[] = [];
 
@@ -61,7 +61,7 @@ class Tokens implements TokenAuthenticator {
   authenticate(token: string): Principal | undefined {
     const digest = this.#digestOf(token);
     let found: Principal | undefined;
-    // All of them, whatever is found: the time tells nothing.
+    // No early exit: the time must not depend on the match.
     for (const known of this.#known) if (timingSafeEqual(known.digest, digest)) found = known;
     return found && { name: found.name, role: found.role };
   }
@@ -73,15 +73,15 @@ class Tokens implements TokenAuthenticator {
     this.#known = all.map(({ token, name, role }) => ({ name, role, digest: this.#digestOf(token) }));
   }
 
-  /** Digests have one length, which `timingSafeEqual` needs, and hide that of the tokens. */
+  /** Digests have a fixed length, which `timingSafeEqual` needs and which hides the length of the tokens. */
   #digestOf(token: string): Buffer {
     return createHmac('sha256', this.#secret).update(token).digest();
   }
 }
 
 /**
- * Knows callers by secret tokens, which are compared in constant time and can be replaced while in use.
+ * Authenticates callers by secret tokens, which are compared in constant time and can be replaced at run time.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, with every problem and no token.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG`, listing every problem without revealing a token.
  */
 export const tokenAuthenticator = (options: TokenOptions): TokenAuthenticator => new Tokens(options);

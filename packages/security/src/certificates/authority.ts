@@ -4,9 +4,9 @@ import { nameFields } from './name-fields.js';
 import { makeCertificate } from './sign.js';
 import { type ValidityOptions, validityOf, validityProblems } from './validity.js';
 
-/** What `createAuthority` takes. `days` is 3,650 by default. */
+/** Options of `createAuthority`. `days` is 3,650 by default. */
 export interface AuthorityOptions extends ValidityOptions {
-  /** Common name, shown by whoever lists certificates. Default `Raft authority`. */
+  /** The common name. Default `Raft authority`. */
   readonly name?: string;
   /** Size of the RSA key. Default 3072. */
   readonly keyBits?: RsaKeyBits;
@@ -14,7 +14,7 @@ export interface AuthorityOptions extends ValidityOptions {
 
 export const rsaKeyBits = [2048, 3072, 4096] as const;
 
-/** The keys that can be made are RSA ones, of these sizes. */
+/** The supported sizes of RSA keys. */
 export type RsaKeyBits = (typeof rsaKeyBits)[number];
 
 export function* keyProblems(keyBits: unknown): Generator<string> {
@@ -23,10 +23,10 @@ export function* keyProblems(keyBits: unknown): Generator<string> {
 }
 
 /**
- * Makes a certificate authority: an RSA key and the certificate that every node of a cluster trusts. Whoever has the key
- * can make nodes and administrators, so keep it off the nodes.
+ * Creates a certificate authority: an RSA key and the certificate that every node of a cluster trusts. The key can
+ * issue node and administrator certificates, so keep it off the nodes.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, with every problem of the options.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG`, listing every invalid option.
  */
 export async function createAuthority(options: AuthorityOptions = {}): Promise<CertificateAndKey> {
   const { name = 'Raft authority', keyBits = 3072 } = options;

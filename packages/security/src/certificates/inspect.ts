@@ -6,14 +6,14 @@ import { certificatesIn } from './pem.js';
 import { isNodeId } from './subject.js';
 import { daysUntil } from './validity.js';
 
-/** What a certificate says, as plain data. */
+/** The content of a certificate, as plain data. */
 export interface CertificateDetails {
-  /** The whole name: `CN=node-1`. */
+  /** The distinguished name, such as `CN=node-1`. Empty if the certificate has only alternative names. */
   readonly subject: string;
   readonly commonName: string;
-  /** The node that the holder may be; `undefined` for authorities and clients. */
+  /** The common name, if it is a valid node id; `undefined` for authorities and clients. */
   readonly nodeId: string | undefined;
-  /** What the holder may do at the admin API. */
+  /** The holder's role at the admin API. */
   readonly role: Role | undefined;
   /** DNS names and IP addresses. */
   readonly hosts: readonly string[];
@@ -24,7 +24,7 @@ export interface CertificateDetails {
   readonly daysLeft: number;
   /** `RSA 2048`, `EC prime256v1`, `ED25519`. */
   readonly keyType: string;
-  /** The name of who signed it. */
+  /** The issuer's distinguished name. */
   readonly issuer: string;
   readonly serialNumber: string;
   /** SHA-256 over the certificate, as `openssl x509 -fingerprint -sha256` shows it. */
@@ -33,7 +33,7 @@ export interface CertificateDetails {
 
 const oneLine = (name: string): string => name.split('\n').join(', ');
 
-/** The names in OpenSSL's list: `DNS:node-1, IP Address:127.0.0.1`. What could be mistaken for the list itself is quoted. */
+/** Parses OpenSSL's list, `DNS:node-1, IP Address:127.0.0.1`. A name that contains a separator is a JSON string. */
 function hostsOf({ subjectAltName = '' }: X509Certificate): string[] {
   const names = subjectAltName.matchAll(/(?:^|, )(DNS|IP Address|[^:,"]+):("(?:[^"\\]|\\.)*"|[^,]*)/g);
   return [...names].flatMap(([, type, name = '']) => {
@@ -69,10 +69,9 @@ function detailsOf(certificate: X509Certificate): CertificateDetails {
 }
 
 /**
- * What the certificates in a PEM text say, in their order: a file can hold a node's and those above it. Reads keys of
- * every type.
+ * Describes each certificate in a PEM text, in order. Supports every key type.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG` when there is none, or one is damaged.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` when there is none, or one is corrupt.
  */
 export function inspectCertificates(pem: string): CertificateDetails[] {
   let certificates: X509Certificate[];

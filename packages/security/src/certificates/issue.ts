@@ -10,28 +10,28 @@ import { makeCertificate } from './sign.js';
 import { type CertificateSubject, clientPrefix, nameProblems } from './subject.js';
 import { type ValidityOptions, validityOf, validityProblems } from './validity.js';
 
-/** What all certificates that an authority signs have in common. `days` is 365 by default. */
+/** Options common to all issued certificates. `days` is 365 by default. */
 export interface IssueOptions extends ValidityOptions {
-  /** Who signs: what `createAuthority` gave, or any other authority with an RSA key. */
+  /** The signer: the result of `createAuthority`, or any other authority with an RSA key. */
   readonly authority: CertificateAndKey;
   /** Size of the new RSA key. Default 2048. */
   readonly keyBits?: RsaKeyBits;
 }
 
 export interface NodeCertificateOptions extends IssueOptions {
-  /** Under which other nodes accept the holder: common name and first DNS name. */
+  /** The node's id. It becomes the common name and the first DNS name. */
   readonly nodeId: string;
   /**
-   * DNS names and IP addresses under which clients reach the node, for its admin API. Other nodes accept the holder under
-   * each DNS name, too: never give it the id of another one. Default: none.
+   * DNS names and IP addresses at which clients reach the node's admin API. Peers also accept each DNS name as the
+   * holder's id, so never list another node's id. Default: none.
    */
   readonly hosts?: readonly string[];
 }
 
 export interface ClientCertificateOptions extends IssueOptions {
-  /** Who the client is, for the audit log. */
+  /** The client's name in the audit log. */
   readonly name: string;
-  /** What it may do at the admin API. */
+  /** The client's role at the admin API. */
   readonly role: Role;
 }
 
@@ -41,7 +41,7 @@ function alternativeNames(hosts: readonly string[]): object {
   return { name: 'subjectAltName', altNames };
 }
 
-/** Signs a certificate for a subject that was checked, with a new key. */
+/** Issues a certificate with a new key. The subject must have been validated. */
 export async function issueTo(subject: CertificateSubject, options: IssueOptions): Promise<TlsCredentials> {
   const issuer = issuerFrom(options.authority);
   const isServer = subject.hosts.length > 0;
@@ -63,10 +63,9 @@ export async function issueTo(subject: CertificateSubject, options: IssueOptions
 }
 
 /**
- * Makes a key and a certificate for a node, good for both ends of a connection. The result is what transports take as
- * credentials.
+ * Issues a node's key and certificate, valid for server and client authentication, as credentials for a transport.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, with every problem of the options, or when the authority cannot sign.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` for invalid options, or when the authority cannot sign.
  */
 export async function issueCertificate(options: NodeCertificateOptions): Promise<TlsCredentials> {
   const { nodeId, hosts = [] } = options;
@@ -80,10 +79,10 @@ export async function issueCertificate(options: NodeCertificateOptions): Promise
 }
 
 /**
- * Makes a key and a certificate with which an operator or a program signs in at the admin API. No node accepts it as a
- * peer's.
+ * Issues a key and certificate with which an operator or a program authenticates at the admin API. Nodes do not accept
+ * it from a peer.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, with every problem of the options, or when the authority cannot sign.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` for invalid options, or when the authority cannot sign.
  */
 export async function issueClientCertificate(options: ClientCertificateOptions): Promise<TlsCredentials> {
   const { name, role } = options;

@@ -3,10 +3,10 @@ import forge from 'node-forge';
 import { invalid, reasonOf } from '../errors.js';
 import type { CertificateAndKey } from './certificate-and-key.js';
 
-/** An authority that was checked, as node-forge takes it. */
+/** A validated authority, in the form that node-forge needs. */
 export interface Issuer {
   readonly subject: forge.pki.CertificateField[];
-  /** Bytes that tell its key from others of the same name; `undefined` when its certificate states none. */
+  /** The subject key identifier; `undefined` if the certificate has none. */
   readonly keyIdentifier: string | undefined;
   readonly notAfter: Date;
   /** PEM, RSA. */
@@ -16,7 +16,7 @@ export interface Issuer {
 function* authorityProblems({ cert, key }: CertificateAndKey): Generator<string> {
   const certificate = new X509Certificate(cert);
   const type = certificate.publicKey.asymmetricKeyType;
-  if (!certificate.ca) yield 'its certificate is not one of an authority';
+  if (!certificate.ca) yield 'its certificate is not a CA certificate';
   if (type !== 'rsa') yield `its key is of type ${type}, and only RSA keys can sign here. Use openssl for others`;
   if (!certificate.checkPrivateKey(createPrivateKey(key))) yield 'its key belongs to another certificate';
   if (Date.parse(certificate.validTo) < Date.now()) yield `it has expired on ${certificate.validTo}. Make a new one`;
@@ -28,7 +28,7 @@ function keyIdentifierOf(certificate: forge.pki.Certificate): string | undefined
   return forge.util.hexToBytes(String(extension.subjectKeyIdentifier));
 }
 
-/** Forge reads text as its bytes, and makes bytes of it when it writes. */
+/** Forge parses UTF-8 names as raw bytes but encodes them when writing, so they must be decoded in between. */
 function readName({ attributes }: forge.pki.Certificate['subject']): forge.pki.CertificateField[] {
   return attributes.map((field) => {
     const isUtf8 = (field.valueTagClass as unknown) === forge.asn1.Type.UTF8;
@@ -36,7 +36,7 @@ function readName({ attributes }: forge.pki.Certificate['subject']): forge.pki.C
   });
 }
 
-/** Reads the one who signs. Throws `RAFT_INVALID_CONFIG` when it cannot. */
+/** Validates and parses an authority. Throws `RAFT_INVALID_CONFIG` if it cannot sign. */
 export function issuerFrom(authority: CertificateAndKey): Issuer {
   const problems: string[] = [];
   try {

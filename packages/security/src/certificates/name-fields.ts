@@ -2,9 +2,9 @@ import forge from 'node-forge';
 import { unitOf } from '../access/certificate-role.js';
 import type { Role } from '../access/roles.js';
 
-/** Text as UTF-8: the default of forge, PrintableString, has no underscore. */
+/** Encodes as UTF8String: forge's default, PrintableString, has no underscore. */
 function field(name: string, value: string): forge.pki.CertificateField {
-  // The types ask for a class here, the code for a type.
+  // Forge's typings declare a tag class here, but its code expects a tag type.
   return { name, value, valueTagClass: forge.asn1.Type.UTF8 as unknown as forge.asn1.Class };
 }
 

@@ -11,10 +11,10 @@ export interface RenewOptions extends IssueOptions {
 }
 
 /**
- * Makes a key and a certificate for the same holder, names and role as `cert`. The old one stays good until it expires. A
- * node's new one names it among its hosts, also if the old one did not.
+ * Issues a new key and certificate with the names and role of `cert`, which stays valid until it expires. A node's id
+ * is added to the DNS names if it was only the common name.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, with every problem of the options, or when the authority cannot sign.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` for invalid options, or when the authority cannot sign.
  */
 export async function renewCertificate(options: RenewOptions): Promise<TlsCredentials> {
   const problems = [...validityProblems(options), ...keyProblems(options.keyBits)];

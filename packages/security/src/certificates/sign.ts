@@ -5,7 +5,7 @@ import type { CertificateAndKey } from './certificate-and-key.js';
 import type { Issuer } from './issuer.js';
 import type { Validity } from './validity.js';
 
-/** All that is in a certificate besides keys and signature. */
+/** The content of a certificate, except for its key and signature. */
 export interface CertificateContent extends Validity {
   readonly subject: forge.pki.CertificateField[];
   readonly extensions: readonly object[];
@@ -13,27 +13,24 @@ export interface CertificateContent extends Validity {
 
 const newKeyPair = promisify(generateKeyPair);
 
-/** 127 random bits, never negative: unique without keeping count. */
+/** Random and positive, so unique without a counter. */
 function newSerialNumber(): string {
   const bytes = forge.random.getBytesSync(16);
   return forge.util.bytesToHex(String.fromCharCode((bytes.charCodeAt(0) & 0x3f) | 0x40) + bytes.slice(1));
 }
 
-/**
- * Signs what forge has put together. OpenSSL makes the signature, in a thread: forge's own arithmetic would hold up the
- * loop for hundreds of milliseconds.
- */
+/** Signs with OpenSSL in a worker thread: forge's own RSA would block the event loop for hundreds of milliseconds. */
 async function signWith(key: string, certificate: forge.pki.Certificate): Promise<string> {
-  // Forge asks nothing else of the key; this call fixes the algorithm and the bytes to sign.
-  const nobody = { sign: () => '' } as unknown as forge.pki.rsa.PrivateKey;
-  certificate.sign(nobody, forge.md.sha256.create());
+  // Signing with a dummy key makes forge set the algorithm and build the bytes to sign.
+  const dummyKey = { sign: () => '' } as unknown as forge.pki.rsa.PrivateKey;
+  certificate.sign(dummyKey, forge.md.sha256.create());
   const content = Buffer.from(forge.asn1.toDer(certificate.tbsCertificate).getBytes(), 'latin1');
   const signature = await promisify(sign)('sha256', content, key);
   certificate.signature = signature.toString('latin1');
   return forge.pki.certificateToPem(certificate).replaceAll('\r\n', '\n');
 }
 
-/** Makes a key pair of `keyBits`, and a certificate for it. Without an issuer it signs itself. */
+/** Generates a key pair and its certificate, which is self-signed without an issuer. */
 export async function makeCertificate(
   content: CertificateContent,
   keyBits: number,

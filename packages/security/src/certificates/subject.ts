@@ -1,19 +1,16 @@
 import { isIP } from 'node:net';
 import type { Role } from '../access/roles.js';
 
-/** Whom a certificate speaks for. */
+/** The identity in a certificate. */
 export interface CertificateSubject {
   readonly commonName: string;
-  /** What the holder may do at the admin API; `undefined` for a node. */
+  /** The role at the admin API; `undefined` for a node. */
   readonly role?: Role | undefined;
-  /** DNS names and IP addresses that the holder answers under; none for one that only asks. */
+  /** DNS names and IP addresses; none for a client. */
   readonly hosts: readonly string[];
 }
 
-/**
- * Stands before the name of a client. No node's id has a colon, so what was issued to a client never passes for a node,
- * whatever the client is called.
- */
+/** The prefix of a client's common name. Node ids have no colon, so a client can never pass for a node. */
 export const clientPrefix = 'client:';
 
 const idPattern = /^[A-Za-z0-9._-]{1,128}$/;
@@ -32,7 +29,7 @@ function isHost(value: unknown): boolean {
   );
 }
 
-/** What is wrong with the names that a certificate is asked for. */
+/** Validates the names for a new certificate. */
 export function* nameProblems(option: string, name: unknown, hosts: readonly unknown[] = []): Generator<string> {
   if (!isNodeId(name)) yield `${option}: must be 1 to 128 of A-Z a-z 0-9 . _ -, not ${JSON.stringify(name)}`;
   for (const host of hosts) {

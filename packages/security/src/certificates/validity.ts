@@ -1,11 +1,11 @@
 const dayMs = 24 * 60 * 60 * 1000;
 const clockDifferenceMs = 60 * 60 * 1000;
 
-/** How long a new certificate is good for. */
+/** The validity period of a new certificate. */
 export interface ValidityOptions {
-  /** Days from the beginning on; more than 0, at most 36,500. A certificate ends with its authority at the latest. */
+  /** Days of validity; more than 0, at most 36,500. A certificate expires no later than its authority. */
   readonly days?: number;
-  /** The first moment. Default: an hour ago, for nodes whose clocks are behind. */
+  /** The start of the period. Default: an hour ago, to allow for clock skew. */
   readonly notBefore?: Date;
 }
 
@@ -23,7 +23,7 @@ export function* validityProblems({ days, notBefore }: ValidityOptions): Generat
   }
 }
 
-/** The period that the options ask for, as far as the one who signs is good for it. */
+/** The requested period, ending no later than `latest`. */
 export function validityOf({ days, notBefore }: ValidityOptions, defaultDays: number, latest?: Date): Validity {
   const now = Date.now();
   const end = (notBefore?.getTime() ?? now) + (days ?? defaultDays) * dayMs;

@@ -5,22 +5,22 @@ import { dirname } from 'node:path';
 import type { TlsCredentials } from '@raft/core';
 import { invalid } from '../errors.js';
 
-/** Where the PEM texts of a node are kept. */
+/** The paths of a certificate, its key and the trusted authorities. */
 export interface CertificateFiles {
-  /** The certificate, followed by those between it and the authority. */
+  /** The certificate and any intermediates. */
   readonly certFile: string;
   readonly keyFile: string;
-  /** The authorities to trust, one after the other. */
+  /** The trusted authorities. */
   readonly caFile?: string;
 }
 
 export interface WriteFilesOptions {
-  /** Overwrites what is there. Default `false`: refuses to, since a lost key cannot be made again. */
+  /** Overwrites existing files. Default `false`, because a lost key cannot be recovered. */
   readonly replace?: boolean;
 }
 
-/** Puts the whole text in the place of the file at once: who reads it sees the old one or the new one. */
-async function writeWhole(path: string, text: string, mode: number): Promise<void> {
+/** Replaces the file atomically: a reader sees the old content or the new. */
+async function writeAtomically(path: string, text: string, mode: number): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   const temporary = `${path}.${randomUUID()}.tmp`;
   try {
@@ -39,10 +39,10 @@ async function writeWhole(path: string, text: string, mode: number): Promise<voi
 }
 
 /**
- * Writes credentials to files, each atomically, the key readable by its owner alone. Missing directories are created.
+ * Writes credentials to files, each atomically, with the key readable by its owner only. Creates missing directories.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG` when a file is there already and `replace` is not set. Errors of the disk
- * are passed on as they are.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` when a file exists and `replace` is not set. File system errors are passed
+ * on.
  */
 export async function writeCertificateFiles(
   { certFile, keyFile, caFile }: CertificateFiles,
@@ -56,8 +56,8 @@ export async function writeCertificateFiles(
   ];
   const present = replace ? [] : files.filter(({ path }) => existsSync(path));
   if (present.length > 0) {
-    const problems = present.map(({ path }) => `${path} is there already`);
-    throw invalid('nothing was written', [...problems, 'choose another place, or say that it may be replaced']);
+    const problems = present.map(({ path }) => `${path} already exists`);
+    throw invalid('nothing was written', [...problems, 'choose another path, or set replace']);
   }
-  for (const { path, text, mode } of files) await writeWhole(path, text, mode);
+  for (const { path, text, mode } of files) await writeAtomically(path, text, mode);
 }

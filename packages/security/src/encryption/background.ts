@@ -1,6 +1,6 @@
 import type { LoggerLike } from '@raft/core';
 
-/** The encryption of older records that nobody waits for. */
+/** Re-encrypts older records in the background. */
 export class BackgroundRekey {
   readonly #controller = new AbortController();
   readonly #ended: Promise<void>;
@@ -10,7 +10,7 @@ export class BackgroundRekey {
     this.#ended = this.#run(rekey, logger);
   }
 
-  /** Resolves once it does nothing any more. What it has done stays done. */
+  /** Resolves once the work has stopped. Progress is kept. */
   async stop(): Promise<void> {
     this.#controller.abort();
     await this.#ended;

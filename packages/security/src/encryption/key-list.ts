@@ -1,30 +1,30 @@
 import type { StoreErrors } from '@raft/core/storage';
 import { keyIdOf, noKey } from './key.js';
 import type { Keyring } from './keyring.js';
-import { aboveAllKeys, type NotedStorage } from './noted-storage.js';
+import { aboveAllKeys, type MetadataStorage } from './metadata-storage.js';
 
 const format = 1;
 
-/** The note beside the records. It names no secret. */
+/** The metadata stored beside the records. It contains no secret. */
 interface KeyList {
   readonly format: number;
-  /** Fingerprints of all master keys that a record may need; `noKey` among them while some are in clear. */
+  /** Fingerprints of all master keys that a record may need; includes `noKey` while some records are unencrypted. */
   readonly keys: readonly string[];
 }
 
 const named = (fingerprints: readonly string[]): string => fingerprints.map(keyIdOf).join(', ');
 
-/** Says which master keys are needed from now on. Durable once the promise resolves. */
-export function writeKeyList(storage: NotedStorage, keys: readonly string[]): Promise<void> {
-  return storage.writeNote(Buffer.from(JSON.stringify({ format, keys } satisfies KeyList)));
+/** Records which master keys are needed. Durable once the promise resolves. */
+export function writeKeyList(storage: MetadataStorage, keys: readonly string[]): Promise<void> {
+  return storage.writeMetadata(Buffer.from(JSON.stringify({ format, keys } satisfies KeyList)));
 }
 
-async function readKeyList(storage: NotedStorage, errors: StoreErrors): Promise<readonly string[]> {
-  const note = await storage.readNote();
-  if (note === 'damaged') throw errors.corrupt('the list of the keys in use is damaged');
-  if (note !== undefined) {
-    // Its checksum vouches for the shape.
-    const list = JSON.parse(note.toString()) as KeyList;
+async function readKeyList(storage: MetadataStorage, errors: StoreErrors): Promise<readonly string[]> {
+  const metadata = await storage.readMetadata();
+  if (metadata === 'damaged') throw errors.corrupt('the list of the keys in use is damaged');
+  if (metadata !== undefined) {
+    // The checksum has been verified, so the shape can be trusted.
+    const list = JSON.parse(metadata.toString()) as KeyList;
     if (list.format !== format) throw errors.tooNew(list.format);
     return list.keys;
   }
@@ -45,10 +45,14 @@ function checkGiven(needed: readonly string[], given: readonly string[], errors:
 }
 
 /**
- * Makes sure that the keys of the ring are enough to read the records, before anything is written. Resolves to the
- * fingerprints of those that they may need, the one to write with first.
+ * Checks, before anything is written, that the keyring can read all records. Resolves to the fingerprints of the needed
+ * keys, the current key first.
  */
-export async function unlock(storage: NotedStorage, keyring: Keyring, errors: StoreErrors): Promise<readonly string[]> {
+export async function unlock(
+  storage: MetadataStorage,
+  keyring: Keyring,
+  errors: StoreErrors,
+): Promise<readonly string[]> {
   const needed = await readKeyList(storage, errors);
   checkGiven(needed, keyring.fingerprints, errors);
   const keys = [...new Set([keyring.current.fingerprint, ...needed])];

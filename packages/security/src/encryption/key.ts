@@ -5,7 +5,7 @@ import { invalid } from '../errors.js';
 /** 32 random bytes, or their text as base64 or hex. */
 export type EncryptionKey = string | Uint8Array;
 
-/** Stands among the keys for none: for records in clear. */
+/** The pseudo-key of unencrypted records. */
 export const noKey = 'none';
 
 const keyBytes = 32;
@@ -13,9 +13,9 @@ const keyBytes = 32;
 const hint = 'Make one with: openssl rand -base64 32';
 
 /**
- * The bytes of a key that is written as base64 (44 characters) or hex (64 characters). White space around it is ignored.
+ * Parses a key written as base64 (44 characters) or hex (64 characters). Surrounding white space is ignored.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG`, which never shows the text.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG`, which never reveals the text.
  */
 export function parseEncryptionKey(text: string): Uint8Array {
   const content = text.trim();
@@ -35,9 +35,9 @@ function bytesOf(key: EncryptionKey): Uint8Array {
   throw invalid('encryption key', [`it must be ${keyBytes} bytes, or their text as base64 or hex. ${hint}`]);
 }
 
-/** One of the keys that an operator hands out. It encrypts nothing itself: every opening of a store derives its own. */
+/** A key supplied by the operator. It encrypts nothing itself: a subkey is derived each time a store is opened. */
 export class MasterKey {
-  /** Tells the key from others without giving it away: 16 bytes as hex. */
+  /** Identifies the key without revealing it: 16 bytes as hex. */
   readonly fingerprint: string;
   readonly #secret: KeyObject;
 
@@ -46,7 +46,7 @@ export class MasterKey {
     this.fingerprint = this.#derive(new Uint8Array(0), 'raft key fingerprint', 16).toString('hex');
   }
 
-  /** The key that belongs to a salt. */
+  /** Derives the subkey for a salt. */
   subkey(salt: Uint8Array): KeyObject {
     return createSecretKey(this.#derive(salt, 'raft record encryption', keyBytes));
   }
@@ -56,12 +56,12 @@ export class MasterKey {
   }
 }
 
-/** The beginning of a fingerprint: how messages name a key, and what each record carries. */
+/** The prefix of a fingerprint, which identifies the key in messages and in each record. */
 export const keyIdOf = (fingerprint: string): string => fingerprint.slice(0, 8);
 
 /**
- * How messages name a key: 8 hexadecimal digits that say nothing about it.
+ * The id of a key in messages: 8 hexadecimal digits that do not reveal it.
  *
- * @throws {RaftError} `RAFT_INVALID_CONFIG` when it is no key.
+ * @throws {RaftError} `RAFT_INVALID_CONFIG` for an invalid key.
  */
 export const encryptionKeyId = (key: EncryptionKey): string => keyIdOf(new MasterKey(key).fingerprint);

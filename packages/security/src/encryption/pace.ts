@@ -1,17 +1,17 @@
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextIteration, setTimeout as sleep } from 'node:timers/promises';
 
-/** Shorter pauses are saved up: a timer is no more precise than this. */
+/** Shorter pauses are accumulated, because timers are not more precise than this. */
 const minPauseMs = 5;
 
-/** For work that can wait: leaves others as much time as it takes. */
+/** Limits background work to half of the time. */
 export class Pace {
   #workedMs = 0;
   #resumedAt = performance.now();
 
-  /** To be awaited between two pieces of work. */
+  /** Await this between two steps of work. */
   async pause(): Promise<void> {
     this.#workedMs += performance.now() - this.#resumedAt;
-    if (this.#workedMs < minPauseMs) await nextTurn();
+    if (this.#workedMs < minPauseMs) await nextIteration();
     else {
       await sleep(this.#workedMs);
       this.#workedMs = 0;

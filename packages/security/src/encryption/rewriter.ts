@@ -1,26 +1,26 @@
 import type { BatchOp, KeyValue } from '@raft/core';
-import { aboveAllKeys, type NotedStorage } from './noted-storage.js';
+import { aboveAllKeys, type MetadataStorage } from './metadata-storage.js';
 import { Pace } from './pace.js';
 import { TouchedKeys } from './touched-keys.js';
 
-/** About so many bytes are rewritten at a time, since a synchronous store holds up the loop meanwhile. */
+/** The approximate size of one rewrite step. A synchronous store blocks the event loop meanwhile. */
 const pageBytes = 256 * 1024;
 
-/** Few, because small records may be followed by very large ones. */
+/** Small, because small records may be followed by very large ones. */
 const maxPageRecords = 16;
 
 export interface RewriterOptions {
-  readonly storage: NotedStorage;
+  readonly storage: MetadataStorage;
   readonly isOld: (record: KeyValue) => boolean;
-  /** The same value in a new record. */
+  /** Re-encrypts a record. */
   readonly renew: (old: KeyValue) => Uint8Array;
 }
 
 /**
- * Replaces old records while others are being written.
+ * Re-encrypts old records concurrently with callers' writes.
  *
- * A store takes operations in the order in which they are issued. So a record that was read may be written back if no
- * caller has issued a write to its key since the reading was issued; otherwise it is read again.
+ * A store executes operations in the order in which they are issued. So a record may be written back if no caller has
+ * issued a write to its key since the read was issued; otherwise it is read again.
  */
 export class Rewriter {
   readonly #options: RewriterOptions;
@@ -30,8 +30,8 @@ export class Rewriter {
     this.#options = options;
   }
 
-  /** To be called with every batch of a caller when it is issued. */
-  note(ops: readonly BatchOp[]): void {
+  /** Must be called when a caller's batch is issued. */
+  onBatch(ops: readonly BatchOp[]): void {
     this.#touched.add(ops);
   }
 
@@ -56,7 +56,7 @@ export class Rewriter {
     }
   }
 
-  /** Issues the write inside the call. */
+  /** Issues the write synchronously. */
   async #replace(old: readonly KeyValue[]): Promise<number> {
     if (old.length === 0) return 0;
     const ops = old.map((record) => ({ type: 'set', key: record.key, value: this.#options.renew(record) }) as const);
@@ -65,7 +65,7 @@ export class Rewriter {
   }
 }
 
-/** As many records as `pageBytes` hold, if the next ones are like those of `page`. */
+/** The number of records that fit in `pageBytes`, estimated from `page`. */
 function nextLimit(page: readonly KeyValue[]): number {
   const bytes = page.reduce((sum, { value }) => sum + value.length, 0);
   return Math.max(1, Math.min(maxPageRecords, Math.floor((pageBytes * page.length) / (bytes + 1))));

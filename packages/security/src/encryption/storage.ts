@@ -2,52 +2,49 @@ import { type DiskSpace, type LoggerLike, type Storage, silentLogger } from '@ra
 import { SessionStorage, StoreErrors } from '@raft/core/storage';
 import { type EncryptionKey, MasterKey } from './key.js';
 import { Keyring } from './keyring.js';
-import { EncryptedSession } from './session.js';
+import { OpenEncryptedStore } from './open-store.js';
 
 export interface EncryptedStorageOptions {
-  /** What is written is encrypted with this key. */
+  /** The key for new records. */
   readonly key: EncryptionKey;
-  /**
-   * Keys that what was written before may need, and the word `none` for what was written without encryption. Default: no
-   * others.
-   */
+  /** Keys that older records may need; `'none'` stands for unencrypted records. Default: no other keys. */
   readonly previousKeys?: readonly EncryptionKey[];
   /**
-   * Once the store is open, what is under previous keys is encrypted with `key` in the background, in at most half of the
-   * time. `false`: only `rekey` does that. Default `true`.
+   * After opening, re-encrypts records under previous keys in the background, using at most half of the time. `false`:
+   * only `rekey` does. Default `true`.
    */
   readonly rekeyOnOpen?: boolean;
-  /** Told when previous keys are no longer needed. Default: silent. */
+  /** Receives a line when previous keys are no longer needed. Default: silent. */
   readonly logger?: LoggerLike;
 }
 
 export interface RekeyOptions {
-  /** What is written from now on is encrypted with this key. Default: the one in use. */
+  /** The key for all records from now on. Default: the current key. */
   readonly key?: EncryptionKey;
-  /** Stops before the next few records. What is done stays done; call again for the rest. */
+  /** Stops between two steps. Progress is kept; call again for the rest. */
   readonly signal?: AbortSignal;
 }
 
 export interface RekeyResult {
-  /** How many were encrypted anew. */
+  /** The number of re-encrypted records. */
   readonly records: number;
 }
 
 /** A `Storage` whose values are encrypted. */
 export interface EncryptedStorage extends Storage {
   /**
-   * The ids of the keys that records may need, the one in use first, as `encryptionKeyId` gives them, and `none` while
-   * some may be in clear; empty unless open. A previous key that is not among them can be thrown away.
+   * The ids (`encryptionKeyId`) of the keys that records may need, the current key first, and `none` while some may be
+   * unencrypted. Empty unless open. A previous key that is not listed can be discarded.
    */
   readonly keyIds: readonly string[];
   /**
-   * Encrypts everything that is not under the key in use with it, a few records at a time; the store serves meanwhile. Once
-   * this resolves, no other key is needed. A crash before leaves a store that needs both.
+   * Re-encrypts all records with the current key, in small steps, while the store serves. Once this resolves, no other
+   * key is needed. After a crash before that, the store needs both keys.
    */
   rekey(options?: RekeyOptions): Promise<RekeyResult>;
 }
 
-class EncryptedStore extends SessionStorage<EncryptedSession> implements EncryptedStorage {
+class EncryptedStore extends SessionStorage<OpenEncryptedStore> implements EncryptedStorage {
   readonly diskSpace?: () => Promise<DiskSpace>;
   readonly compact?: () => Promise<void>;
   readonly openDamaged?: () => Promise<void>;
@@ -79,21 +76,21 @@ class EncryptedStore extends SessionStorage<EncryptedSession> implements Encrypt
 
   async rekey({ key, signal }: RekeyOptions = {}): Promise<RekeyResult> {
     const master = key === undefined ? this.#keyring.current : new MasterKey(key);
-    return { records: await this.whileOpen((session) => session.rekey(master, signal)) };
+    return { records: await this.whileOpen((store) => store.rekey(master, signal)) };
   }
 
-  protected async openSession(): Promise<EncryptedSession> {
+  protected async openSession(): Promise<OpenEncryptedStore> {
     await this.#storage.open();
     return this.#unlock();
   }
 
-  /** Makes the session over the open store, or closes that. */
-  async #unlock(): Promise<EncryptedSession> {
+  /** Checks the keys of the open store, and closes it on failure. */
+  async #unlock(): Promise<OpenEncryptedStore> {
     try {
       const options = { storage: this.#storage, keyring: this.#keyring, errors: this.errors };
-      const session = await EncryptedSession.open(options);
-      if (this.#rekeyOnOpen && session.keyIds.length > 1) session.rekeyInBackground(this.#logger);
-      return session;
+      const store = await OpenEncryptedStore.open(options);
+      if (this.#rekeyOnOpen && store.keyIds.length > 1) store.rekeyInBackground(this.#logger);
+      return store;
     } catch (error) {
       await this.#storage.close();
       throw error;
@@ -102,10 +99,10 @@ class EncryptedStore extends SessionStorage<EncryptedSession> implements Encrypt
 }
 
 /**
- * A store whose values are encrypted with AES-256-GCM before they reach `storage`, and verified when they are read. Keys
- * stay in clear, since their order is what a storage works with, and so does the length of each value.
+ * Wraps a store so that values are encrypted with AES-256-GCM, and verified when read. Record keys, whose order a store
+ * needs, and the length of each value stay visible.
  *
- * `open` refuses keys that are not those of the records, with `RAFT_INVALID_CONFIG` and before anything is written.
+ * If a needed key is missing, `open` rejects with `RAFT_INVALID_CONFIG` before anything is written.
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG` when a key is not 32 bytes.
  */

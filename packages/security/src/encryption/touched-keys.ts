@@ -8,7 +8,7 @@ export class TouchedKeys {
   add(ops: readonly BatchOp[]): void {
     for (const op of ops) {
       if (op.type !== 'deleteRange') this.#keys.add(textOf(op.key));
-      // Copies: the arrays belong to the caller again before a page is done with.
+      // Copied, because the caller may reuse the arrays before the page is finished.
       else this.#ranges.push({ start: Buffer.from(op.start), end: Buffer.from(op.end) });
     }
   }

@@ -2,13 +2,13 @@ import { stat } from 'node:fs/promises';
 
 export interface FileWatchOptions {
   readonly paths: readonly string[];
-  /** Milliseconds between two looks. */
+  /** Polling interval in milliseconds. */
   readonly intervalMs: number;
-  /** Called when the files have changed. Answers whether that is dealt with; if not, it is called again. Never rejects. */
+  /** Called when the files have changed. Resolves to false to be called again at the next poll. Never rejects. */
   readonly onChange: () => Promise<boolean>;
 }
 
-/** Differs whenever the file was written or replaced, also through a link. */
+/** Changes whenever the file is written or replaced, also through a symbolic link. */
 async function stampOf(path: string): Promise<string> {
   try {
     const { ino, size, mtimeNs, ctimeNs } = await stat(path, { bigint: true });
@@ -19,9 +19,8 @@ async function stampOf(path: string): Promise<string> {
 }
 
 /**
- * Looks at files again and again: notifications get lost where certificates live, in mounted secrets, on network file
- * systems, and when a file is replaced rather than written. Files that differ between two looks are still being
- * written, and are left alone.
+ * Polls files, because change notifications are unreliable for mounted secrets, network file systems and replaced
+ * files. A change is reported once two polls agree, so that a file is not read while it is being written.
  */
 export class FileWatch {
   readonly #options: FileWatchOptions;
@@ -31,7 +30,7 @@ export class FileWatch {
 
   constructor(options: FileWatchOptions) {
     this.#options = options;
-    this.#timer = this.#nextLook();
+    this.#timer = this.#schedulePoll();
   }
 
   stop(): void {
@@ -39,18 +38,18 @@ export class FileWatch {
     this.#timer = undefined;
   }
 
-  /** The process may end meanwhile. */
-  #nextLook(): NodeJS.Timeout {
-    return setTimeout(() => void this.#look(), this.#options.intervalMs).unref();
+  /** The timer does not keep the process alive. */
+  #schedulePoll(): NodeJS.Timeout {
+    return setTimeout(() => void this.#poll(), this.#options.intervalMs).unref();
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const stamp = (await Promise.all(this.#options.paths.map(stampOf))).join(' ');
     const isSettled = stamp === this.#seen;
     this.#seen = stamp;
     if (isSettled && stamp !== this.#handled && this.#timer !== undefined && (await this.#options.onChange())) {
       this.#handled = stamp;
     }
-    if (this.#timer !== undefined) this.#timer = this.#nextLook();
+    if (this.#timer !== undefined) this.#timer = this.#schedulePoll();
   }
 }

@@ -45,5 +45,5 @@ export function checkReplacement(current: TlsCredentials, next: TlsCredentials, 
   const [old, replacement] = [firstIn(current.cert, certFile), firstIn(next.cert, certFile)];
   if (isValidNow(replacement) || !isValidNow(old)) return;
   const period = `valid from ${replacement.validFrom} to ${replacement.validTo}`;
-  throw new Error(`the certificate in ${certFile} is ${period}, and the one in use is still good`);
+  throw new Error(`the certificate in ${certFile} is ${period}, and the current one is still valid`);
 }

@@ -9,33 +9,33 @@ import { checkReplacement, credentialsFrom, pathsOf } from './load.js';
 
 export interface TlsFilesOptions extends CertificateFiles {
   /**
-   * Milliseconds between two looks at the files; 0: they are read again only by `reload`. What has changed is taken over
-   * by the second look that finds it the same. Default 1,000.
+   * Polling interval in milliseconds; 0: only `reload` reads the files again. A change takes effect once two polls
+   * agree. Default 1,000.
    */
   readonly checkIntervalMs?: number;
-  /** Told about every replacement, and about files that are refused. Default: silent. */
+  /** Receives a line when files are loaded or rejected. Default: silent. */
   readonly logger?: LoggerLike;
 }
 
-/** Until when a certificate is good, for health and metrics. */
+/** When a certificate expires, for health checks and metrics. */
 export type CertificateExpiry = Pick<CertificateDetails, 'subject' | 'notAfter' | 'daysLeft'>;
 
-/** Credentials that follow their files. */
+/** Credentials that are reloaded when their files change. */
 export interface TlsFiles extends TlsSource {
-  /** Why what the files contain now is not in use; `undefined` when it is. */
+  /** Why the current files were rejected; `undefined` when they are in use. */
   readonly problem: RaftError | undefined;
   /**
-   * Reads the files now. Resolves to whether the credentials have changed. Rejects with `RAFT_INVALID_CONFIG` when they
-   * cannot be used; those in use stay in use then.
+   * Reads the files now, and resolves to whether the credentials changed. Rejects with `RAFT_INVALID_CONFIG` if they
+   * are unusable; the current credentials then stay in use.
    */
   reload(): Promise<boolean>;
-  /** Every certificate in use: the own one first, the authorities last. */
+  /** Every certificate in use: the holder's own first, the authorities last. */
   expiry(): CertificateExpiry[];
-  /** Ends the looks at the files. `current` stays as it is. Idempotent. */
+  /** Stops polling. `current` keeps its value. Idempotent. */
   close(): void;
 }
 
-const refusal = (error: unknown): RaftError => invalid('TLS credentials', [reasonOf(error)], error);
+const rejection = (error: unknown): RaftError => invalid('TLS credentials', [reasonOf(error)], error);
 
 class WatchedTlsFiles implements TlsFiles {
   readonly #files: CertificateFiles;
@@ -44,7 +44,7 @@ class WatchedTlsFiles implements TlsFiles {
   readonly #watch: FileWatch | undefined;
   #current: TlsCredentials;
   #problem: RaftError | undefined;
-  /** One reading after the other, so that the last one wins. Never rejects. */
+  /** Serializes reloads, so that the last one wins. Never rejects. */
   #lastReload: Promise<unknown> = Promise.resolve();
 
   constructor({ checkIntervalMs = 1000, logger = silentLogger, ...files }: TlsFilesOptions) {
@@ -55,10 +55,13 @@ class WatchedTlsFiles implements TlsFiles {
     this.#current = credentialsFrom(files, texts);
     const [own] = this.expiry();
     if (own !== undefined && own.daysLeft < 0) {
-      logger.error({ ...own }, 'the TLS certificate has expired: nobody accepts it. Renew it; a restart is not needed');
+      logger.error(
+        { ...own },
+        'the TLS certificate has expired, and will be rejected. Renew it; a restart is not needed',
+      );
     }
     if (checkIntervalMs === 0) return;
-    this.#watch = new FileWatch({ paths, intervalMs: checkIntervalMs, onChange: () => this.#follow() });
+    this.#watch = new FileWatch({ paths, intervalMs: checkIntervalMs, onChange: () => this.#onFilesChanged() });
   }
 
   get current(): TlsCredentials {
@@ -70,7 +73,7 @@ class WatchedTlsFiles implements TlsFiles {
   }
 
   onChange(listener: () => void): () => void {
-    // One entry for each call, also of the same function.
+    // A separate entry for each call, even with the same function.
     const entry = (): void => listener();
     this.#listeners.add(entry);
     return () => void this.#listeners.delete(entry);
@@ -103,7 +106,7 @@ class WatchedTlsFiles implements TlsFiles {
       this.#problem = undefined;
       return this.#replaceBy(next);
     } catch (error) {
-      this.#problem = refusal(error);
+      this.#problem = rejection(error);
       throw this.#problem;
     }
   }
@@ -113,40 +116,39 @@ class WatchedTlsFiles implements TlsFiles {
     if (next.cert === cert && next.key === key && next.ca === ca) return false;
     this.#current = next;
     const [own] = this.expiry();
-    this.#logger.info({ ...own }, 'TLS credentials were replaced by what their files contain now');
-    for (const listener of [...this.#listeners]) this.#tell(listener);
+    this.#logger.info({ ...own }, 'TLS credentials were reloaded');
+    for (const listener of [...this.#listeners]) this.#notify(listener);
     return true;
   }
 
-  /** What a listener throws is its own affair: the others are told all the same. */
-  #tell(listener: () => void): void {
+  /** A listener that throws does not keep the others from being called. */
+  #notify(listener: () => void): void {
     try {
       listener();
     } catch (error) {
-      this.#logger.error({ err: error }, 'a listener to new TLS credentials has failed');
+      this.#logger.error({ err: error }, 'a listener for new TLS credentials failed');
     }
   }
 
-  /** A change that was found: refused credentials are logged once, and looked at again until they can be used. */
-  async #follow(): Promise<boolean> {
+  /** Handles a detected change. Rejected files are logged once, and read again until they are usable. */
+  async #onFilesChanged(): Promise<boolean> {
     const before = this.#problem?.message;
     try {
       await this.reload();
       return true;
     } catch (error) {
       const message = reasonOf(error);
-      if (message !== before) this.#logger.error({ err: error }, `${message}. The credentials in use stay in use`);
+      if (message !== before) this.#logger.error({ err: error }, `${message}. The current credentials stay in use`);
       return false;
     }
   }
 }
 
 /**
- * Credentials from PEM files, for transports and servers: replace the files, and new connections use what they contain.
- * Files that do not fit together are refused, and what was in use stays in use.
+ * Loads TLS credentials from files, for transports and servers. When the files are replaced, new connections use them.
+ * Unusable files are rejected, and the current credentials stay in use.
  *
- * A certificate that has expired is taken at first, so that the node is there to say so, but never in the place of one
- * that is good.
+ * An expired certificate is accepted at start, so that the node can report it, but never replaces a valid one.
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG` when the files cannot be read or used.
  */
@@ -154,6 +156,6 @@ export function tlsFiles(options: TlsFilesOptions): TlsFiles {
   try {
     return new WatchedTlsFiles(options);
   } catch (error) {
-    throw refusal(error);
+    throw rejection(error);
   }
 }

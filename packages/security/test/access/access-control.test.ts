@@ -18,7 +18,7 @@ function setUp(options: AccessControlOptions = {}) {
   const clock = { ms: 0, now: () => clock.ms, wallNow: () => 1_000_000 + clock.ms };
   const authenticator = tokenAuthenticator({ tokens });
   const access = accessControl({ authenticator, clock, onAudit: (record) => records.push(record), ...options });
-  /** The code that a request is refused with; the name of who asks when it is not. */
+  /** The error code of a rejected request, or the caller's name. */
   const outcome = (request: Partial<AccessRequest>): string => {
     try {
       return access.authorize({ action: 'GET /status', role: 'read', address: '10.0.0.1', ...request }).name;
@@ -32,7 +32,7 @@ function setUp(options: AccessControlOptions = {}) {
 const named = (CN: string, OU: string) => ({ subject: { CN, OU } }) as unknown as AccessRequest['certificate'];
 
 describe('access', () => {
-  it('is given to each role for what it may do and what those below it may', () => {
+  it('is granted to the required role and to higher roles', () => {
     const { outcome } = setUp();
     const allowed = (role: Role) =>
       roles.filter((needed) => outcome({ token: `${role} token`, role: needed }).endsWith('er'));
@@ -40,30 +40,30 @@ describe('access', () => {
     expect(outcome({ token: 'read token', role: 'admin' })).toBe('RAFT_FORBIDDEN');
   });
 
-  it('is refused to who shows nothing, and to who shows something wrong', () => {
+  it('is denied for missing and for invalid credentials', () => {
     const { outcome } = setUp();
     expect(outcome({})).toBe('RAFT_UNAUTHENTICATED');
     expect(outcome({ token: 'wrong' })).toBe('RAFT_UNAUTHENTICATED');
   });
 
-  it('can be given to who shows nothing, but not to who shows something wrong', () => {
+  it('can be granted to anonymous callers, but never for an invalid token', () => {
     const { outcome } = setUp({ anonymousRole: 'read' });
     expect(outcome({})).toBe('anonymous');
     expect(outcome({ role: 'write' })).toBe('RAFT_FORBIDDEN');
     expect(outcome({ token: 'wrong' })).toBe('RAFT_UNAUTHENTICATED');
   });
 
-  it('is given by the role in a certificate, and by none to a node', () => {
+  it('is granted by the role in a certificate, and not to a node certificate', () => {
     const { outcome } = setUp();
     expect(outcome({ certificate: named('client:alice', 'raft-admin'), role: 'admin' })).toBe('client:alice');
     expect(outcome({ certificate: named('node-1', 'databases') })).toBe('RAFT_UNAUTHENTICATED');
   });
 });
 
-describe('an address that shows wrong tokens', () => {
+describe('an address that sends wrong tokens', () => {
   const guess = (what: number | string) => ({ token: `guess ${what}` });
 
-  it('is refused after ten of them, also with a right one, until the minute is over', () => {
+  it('is blocked after ten, even for a valid token, until the window ends', () => {
     const { outcome, clock, access } = setUp();
     for (let n = 0; n < 10; n++) expect(outcome(guess(n))).toBe('RAFT_UNAUTHENTICATED');
     clock.ms = 59_000;
@@ -76,7 +76,7 @@ describe('an address that shows wrong tokens', () => {
     expect(outcome({ token: 'read token' })).toBe('reader');
   });
 
-  it('that are one and the same is told to wait, and shuts nobody else out', () => {
+  it('does not lock others out by repeating one token', () => {
     const { outcome, authenticator } = setUp();
     const results = Array.from({ length: 12 }, () => outcome({ token: 'old' }));
     expect(results.indexOf('RAFT_RATE_LIMITED')).toBe(10);
@@ -85,7 +85,7 @@ describe('an address that shows wrong tokens', () => {
     expect(outcome({ token: 'old' })).toBe('back again');
   });
 
-  it('is one address however it is written, and one network with IPv6', () => {
+  it('is recognized in any notation, and by its /64 network with IPv6', () => {
     const { outcome } = setUp({ maxFailures: 3 });
     for (const address of ['::ffff:10.0.0.1', '10.0.0.1', '::FFFF:10.0.0.1']) outcome({ ...guess(address), address });
     expect(outcome({ token: 'read token' })).toBe('RAFT_RATE_LIMITED');
@@ -96,7 +96,7 @@ describe('an address that shows wrong tokens', () => {
     expect(outcome({ token: 'read token', address: '2001:db8:0:1::7' })).toBe('reader');
   });
 
-  it('is forgotten when there are too many of them, the oldest first', () => {
+  it('is evicted, oldest first, when too many are tracked', () => {
     const { outcome } = setUp({ maxFailures: 1, maxFailingAddresses: 2 });
     for (const address of ['a', 'b', 'c']) outcome({ token: 'wrong', address });
     const results = ['a', 'b', 'c'].map((address) => outcome({ token: 'read token', address }));
@@ -107,15 +107,15 @@ describe('an address that shows wrong tokens', () => {
 describe('the audit log', () => {
   const request = { action: 'POST /snapshot', role: 'admin', address: '10.0.0.1' } as const;
 
-  it('says who did what from where, and how it ended', async () => {
+  it('records caller, action, address and result', async () => {
     const { access, records, clock } = setUp();
     clock.ms = 5;
     const token = 'admin token';
     expect(await access.perform({ ...request, token }, ({ name }) => `done for ${name}`)).toBe('done for adminer');
     const failure = new RaftError('RAFT_NOT_LEADER', 'no');
     await expect(access.perform({ ...request, token }, () => Promise.reject(failure))).rejects.toBe(failure);
-    await expect(access.perform({ ...request, token: 'read token' }, () => 'never')).rejects.toThrow('takes admin');
-    await expect(access.perform(request, () => 'never')).rejects.toThrow('show a token');
+    await expect(access.perform({ ...request, token: 'read token' }, () => 'never')).rejects.toThrow('requires admin');
+    await expect(access.perform(request, () => 'never')).rejects.toThrow('send a token');
     const common = { time: 1_000_005, what: 'POST /snapshot', from: '10.0.0.1' };
     expect(records).toEqual([
       { ...common, who: 'adminer', result: 'ok' },
@@ -125,7 +125,7 @@ describe('the audit log', () => {
     ]);
   });
 
-  it('goes to the logger, too, and cannot undo what was done', async () => {
+  it('also goes to the logger, and a failing listener does not fail the operation', async () => {
     const logger = recordingLogger();
     const { access } = setUp({
       logger,
@@ -136,7 +136,7 @@ describe('the audit log', () => {
     expect(await access.perform({ ...request, token: 'admin token' }, () => 'done')).toBe('done');
     expect(logger.lines).toEqual([
       'info: audit: adminer at 10.0.0.1: POST /snapshot: ok',
-      'error: the listener to audit records has failed',
+      'error: the audit listener failed',
     ]);
   });
 });

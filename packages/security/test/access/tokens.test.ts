@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 const alice = { token: 'token of alice', role: 'write', name: 'alice' } as const;
 const bob = { token: 'token of bob', role: 'read', name: 'bob' } as const;
 
-describe('an authenticator of tokens', () => {
-  it('knows callers by exactly their token', () => {
+describe('a token authenticator', () => {
+  it('accepts only the exact token', () => {
     const authenticator = tokenAuthenticator({ apiKey: 'the key', tokens: [alice, bob] });
     expect(authenticator.authenticate('token of alice')).toEqual({ name: 'alice', role: 'write' });
     expect(authenticator.authenticate('the key')).toEqual({ name: 'api-key', role: 'admin' });
@@ -14,11 +14,11 @@ describe('an authenticator of tokens', () => {
     }
   });
 
-  it('knows nobody without tokens', () => {
+  it('accepts nothing without tokens', () => {
     expect(tokenAuthenticator({}).authenticate('')).toBeUndefined();
   });
 
-  it('forgets the old tokens with the call that brings new ones', () => {
+  it('rejects the old tokens after replace', () => {
     const authenticator = tokenAuthenticator({ apiKey: 'the key', tokens: [alice] });
     authenticator.replace({ tokens: [bob] });
     expect(authenticator.authenticate('the key')).toBeUndefined();
@@ -26,7 +26,7 @@ describe('an authenticator of tokens', () => {
     expect(authenticator.authenticate('token of bob')?.name).toBe('bob');
   });
 
-  it('refuses tokens that are wrong in themselves without showing them, and keeps the old ones', () => {
+  it('rejects invalid tokens without revealing them, and keeps the old ones', () => {
     const authenticator = tokenAuthenticator({ tokens: [alice] });
     const options = {
       apiKey: '',

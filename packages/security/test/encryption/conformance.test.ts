@@ -43,7 +43,7 @@ const overFile: StorageSubject<string> = {
   timeoutMs,
 };
 
-/** Another key at every opening, so that processes are killed while they encrypt what the last one has left. */
+/** A new key at every opening, so that processes are killed during a rekey. */
 const changing = ((): StorageSubject<string> => {
   const keys = ['ab', 'cd', 'ef'].map((byte) => byte.repeat(32));
   const next = (): string[] => {

@@ -17,7 +17,7 @@ async function encrypted(): Promise<Storage> {
 }
 
 /** The error that opening rejects with, after which nothing was written and the storage is closed. */
-async function refusal(storage: Storage, options: EncryptedStorageOptions): Promise<unknown> {
+async function rejection(storage: Storage, options: EncryptedStorageOptions): Promise<unknown> {
   const watched = watchedStorage(storage);
   const error = await encryptedStorage(watched, options)
     .open()
@@ -64,8 +64,8 @@ describe('an encryption key', () => {
 });
 
 describe('a store with records', () => {
-  it('refuses another key before anything is written, and names both', async () => {
-    expect(await refusal(await encrypted(), { key: second })).toMatchObject({
+  it('rejects another key before anything is written, and names both', async () => {
+    expect(await rejection(await encrypted(), { key: second })).toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
       fatal: true,
       message: expect.stringMatching(
@@ -74,13 +74,13 @@ describe('a store with records', () => {
     });
   });
 
-  it('refuses when one of several keys is missing', async () => {
+  it('rejects when one of several keys is missing', async () => {
     const storage = await encrypted();
     const store = encryptedStorage(storage, { key: second, previousKeys: [first], rekeyOnOpen: false });
     await store.open();
     await store.close();
     for (const key of [first, second, third]) {
-      expect(await refusal(storage, { key })).toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
+      expect(await rejection(storage, { key })).toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
     }
   });
 
@@ -97,19 +97,19 @@ describe('a store with records', () => {
     expect(await contentsOf(store)).toEqual({ a: '1', b: '2' });
   });
 
-  it.each([['a'], ['\xff'.repeat(1024)]])('is refused when they were written without encryption', async (key) => {
+  it.each([['a'], ['\xff'.repeat(1024)]])('is rejected when they are unencrypted', async (key) => {
     const storage = memoryStorage();
     await storage.open();
     await storage.set(Buffer.from(key, 'latin1'), text('1'));
     await storage.close();
-    expect(await refusal(storage, { key: first })).toMatchObject({
+    expect(await rejection(storage, { key: first })).toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
       message: expect.stringContaining("records without encryption. Nothing was changed. Add 'none' to previousKeys"),
     });
   });
 
   it('is read by every later version', async () => {
-    // As the first version has written it. If this fails, the format has changed: the old one must still be read.
+    // Written by the first release. If this fails, the format has changed, and the old one must stay readable.
     const record = 'a4c3b1035933037c2c28c9c4470668bedb97d2da00000000e4f78202c89ab4c922a8d42ebdc7739b10ec0517d7';
     const note = '524e5445dc5fa0c400000038';
     const list = '{"format":1,"keys":["a4c3b103a3d70fa27881d3b65d678281"]}';

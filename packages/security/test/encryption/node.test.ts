@@ -37,7 +37,7 @@ async function startNode(storage: EncryptedStorage): Promise<RaftNode<string, nu
   return node;
 }
 
-it('a node serves while the key of its data is changed, starts again with the new one alone, and leaves nothing in clear', async () => {
+it('a node serves during a rekey, restarts with only the new key, and stores no plaintext', async () => {
   const directory = temporaryDirectory();
   const path = join(directory, 'raft.db');
   const [first, second] = ['01'.repeat(32), '02'.repeat(32)];

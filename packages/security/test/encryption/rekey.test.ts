@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextIteration } from 'node:timers/promises';
 import { memoryStorage, RaftError, type Storage } from '@raft/core';
 import { encryptedStorage, encryptionKeyId } from '@raft/security';
 import { describe, expect, it, vi } from 'vitest';
@@ -21,7 +21,7 @@ async function filled(storage: Storage, records: number) {
 }
 
 describe('rekeying', () => {
-  it('leaves a store that needs the new key alone', async () => {
+  it('leaves a store that needs only the new key', async () => {
     const storage = memoryStorage();
     const store = await filled(storage, 1000);
     expect(await store.rekey({ key: second })).toEqual({ records: 1000 });
@@ -35,7 +35,7 @@ describe('rekeying', () => {
     await reopened.open();
     expect(await contentsOf(reopened)).toEqual(before);
     await reopened.close();
-    // The same object has not forgotten its new key either.
+    // The same object keeps its new key.
     await store.open();
     expect(await contentsOf(store)).toEqual(before);
   });
@@ -51,7 +51,7 @@ describe('rekeying', () => {
     expect(store.keyIds).toEqual([encryptionKeyId(second)]);
   });
 
-  it('happens by itself after a restart with another key, and is said', async () => {
+  it('runs in the background after a restart with a new key, and is logged', async () => {
     const storage = memoryStorage();
     await (await filled(storage, 100)).close();
     const logger = recordingLogger();
@@ -71,7 +71,7 @@ describe('rekeying', () => {
     expect(Object.keys(await contentsOf(reopened))).toHaveLength(100);
   });
 
-  it('by itself gives way to one that is asked for', async () => {
+  it('in the background yields to an explicit call', async () => {
     const storage = memoryStorage();
     await (await filled(storage, 1000)).close();
     const store = encryptedStorage(storage, { key: second, previousKeys: [first] });
@@ -80,7 +80,7 @@ describe('rekeying', () => {
     expect(store.keyIds).toEqual([encryptionKeyId(third)]);
   });
 
-  it('by itself says why it could not, and leaves the store serving', async () => {
+  it('in the background logs its failure, and the store keeps serving', async () => {
     const storage = memoryStorage();
     const store = await filled(storage, 3);
     await storage.set(text('old-1'), text('neither encrypted nor whole'));
@@ -104,7 +104,7 @@ describe('rekeying', () => {
       return page;
     });
     await store.rekey({ key: second });
-    // One more than 16, because the last one may be no record.
+    // One more than 16, because the last may be only metadata.
     expect(Math.max(...pages)).toBe(17);
   });
 
@@ -125,7 +125,7 @@ describe('rekeying', () => {
     const before = await contentsOf(store);
     expect(before).toMatchObject({ b: '2', c: '3', last: '' });
     await store.close();
-    // Not finished: the records in clear still have to be said.
+    // Unfinished: 'none' is still required.
     await expect(encryptedStorage(storage, { key: first }).open()).rejects.toThrow('records without encryption');
     await store.open();
     expect(await store.rekey()).toEqual({ records: 3 });
@@ -135,8 +135,8 @@ describe('rekeying', () => {
     expect(await contentsOf(reopened)).toEqual(before);
   });
 
-  it('neither loses nor brings back what is written meanwhile', async () => {
-    // Between a page that was read and its answer there is time for many writes.
+  it('neither loses nor resurrects concurrent writes', async () => {
+    // Many writes fit between reading a page and its result.
     const storage = lateStorage(memoryStorage());
     const store = await filled(storage, 1000);
     const expected = new Map(Object.entries(await contentsOf(store)));
@@ -159,7 +159,7 @@ describe('rekeying', () => {
       expected.set(changed, value).set('last', value);
       expected.delete(removed);
       expected.delete(inRange);
-      await nextTurn();
+      await nextIteration();
     }
     await Promise.all([rekeyed, ...results]);
     expect(writes).toBeGreaterThan(10);
@@ -170,13 +170,13 @@ describe('rekeying', () => {
     expect(await contentsOf(reopened)).toEqual(Object.fromEntries(expected));
   });
 
-  it('does not pass over a record whose own write was refused meanwhile', async () => {
+  it('does not skip a record whose concurrent write was rejected', async () => {
     const storage = lateStorage(memoryStorage());
     let isFull = false;
-    const refusal = new RaftError('RAFT_STORAGE_UNAVAILABLE', 'the disk is full');
+    const rejection = new RaftError('RAFT_STORAGE_UNAVAILABLE', 'the disk is full');
     const filling: Storage = {
       ...storage,
-      batch: (ops, options) => (isFull ? Promise.reject(refusal) : storage.batch(ops, options)),
+      batch: (ops, options) => (isFull ? Promise.reject(rejection) : storage.batch(ops, options)),
     };
     const store = await filled(filling, 100);
     const before = await contentsOf(store);
@@ -185,8 +185,8 @@ describe('rekeying', () => {
       isFull = true;
       const refused = store.set(text(`old-${n}`), text('lost'));
       isFull = false;
-      await expect(refused).rejects.toBe(refusal);
-      await nextTurn();
+      await expect(refused).rejects.toBe(rejection);
+      await nextIteration();
     }
     await rekeyed;
     await store.close();
@@ -195,11 +195,11 @@ describe('rekeying', () => {
     expect(await contentsOf(reopened)).toEqual(before);
   });
 
-  it('can be stopped, and goes on where it was', async () => {
+  it('can be aborted and resumed', async () => {
     const store = await filled(memoryStorage(), 1000);
     const controller = new AbortController();
     const rekeyed = store.rekey({ key: second, signal: controller.signal });
-    await expect(store.rekey()).rejects.toMatchObject({ message: expect.stringContaining('under way already') });
+    await expect(store.rekey()).rejects.toMatchObject({ message: expect.stringContaining('already running') });
     controller.abort();
     await expect(rekeyed).rejects.toMatchObject({ name: 'AbortError' });
     expect(store.keyIds).toEqual([second, first].map(encryptionKeyId));
@@ -208,8 +208,8 @@ describe('rekeying', () => {
   });
 });
 
-describe('a machine that is lost between two writes', () => {
-  /** Opens, writes, changes the key twice. Answers what was acknowledged, and whether the end was reached. */
+describe('a crash between two writes', () => {
+  /** Opens, writes and changes the key twice. Returns the acknowledged records, and whether it finished. */
   async function live(storage: Storage): Promise<{ acknowledged: Record<string, string>; isDone: boolean }> {
     const acknowledged: Record<string, string> = {};
     const store = encryptedStorage(storage, { key: first });
@@ -230,7 +230,7 @@ describe('a machine that is lost between two writes', () => {
     }
   }
 
-  it('leaves every acknowledged record readable, wherever that is', async () => {
+  it('leaves every acknowledged record readable, at any crash point', async () => {
     for (let writes = 0; ; writes++) {
       const storage = memoryStorage();
       const { acknowledged, isDone } = await live(watchedStorage(storage, writes));

@@ -4,17 +4,17 @@ import { memoryStorage, RaftError } from '@raft/core';
 import { encryptedStorage } from '@raft/security';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { describe, expect, it } from 'vitest';
+import { Decryptor } from '../../src/encryption/decryptor.js';
+import { Encryptor } from '../../src/encryption/encryptor.js';
 import { MasterKey } from '../../src/encryption/key.js';
 import { Keyring } from '../../src/encryption/keyring.js';
-import { Opener } from '../../src/encryption/opener.js';
-import { Sealer } from '../../src/encryption/sealer.js';
 import { temporaryDirectory } from '../support/directory.js';
 import { text } from '../support/records.js';
 
 const key = '0f'.repeat(32);
 
 describe('the files of an encrypted store', () => {
-  it('contain no value in clear, neither while it is open nor after', async () => {
+  it('contain no plaintext value, while open or after closing', async () => {
     const directory = temporaryDirectory();
     const storage = sqliteStorage({ path: join(directory, 'raft.db'), driver: 'better-sqlite3' });
     const store = encryptedStorage(storage, { key });
@@ -28,7 +28,7 @@ describe('the files of an encrypted store', () => {
         const content = readFileSync(join(directory, file), 'latin1');
         return ['key-1', secret, secret.slice(0, 8), key].filter((part) => content.includes(part));
       });
-    // Keys are in clear: that they are found shows that the search works.
+    // Record keys are not encrypted: finding them shows that the search works.
     expect(new Set(found())).toEqual(new Set(['key-1']));
     await store.close();
     expect(new Set(found())).toEqual(new Set(['key-1']));
@@ -53,25 +53,25 @@ describe('an encrypted record', () => {
     expect(records.size).toBe(9);
   });
 
-  it('gets a new subkey when the numbers for nonces are used up', () => {
-    const [sealer, opener] = [new Sealer(new MasterKey(key), 2), new Opener(keyring)];
-    const records = Array.from({ length: 5 }, (_, n) => sealer.seal(text('a'), text(`${n}`)));
+  it('gets a new subkey when the nonce counter is exhausted', () => {
+    const [encryptor, decryptor] = [new Encryptor(new MasterKey(key), 2), new Decryptor(keyring)];
+    const records = Array.from({ length: 5 }, (_, n) => encryptor.seal(text('a'), text(`${n}`)));
     const heads = records.map((record) => record.toString('hex', 0, 24));
-    // Subkey and number together are the nonce that must never come again.
+    // The pair of subkey and counter must never repeat.
     expect(new Set(heads).size).toBe(5);
     expect(new Set(heads.map((head) => head.slice(0, 40))).size).toBe(3);
-    expect(records.map((record) => `${opener.open(text('a'), record)}`)).toEqual(['0', '1', '2', '3', '4']);
+    expect(records.map((record) => `${decryptor.open(text('a'), record)}`)).toEqual(['0', '1', '2', '3', '4']);
   });
 
-  it('is refused under another key of the store, and with any bit changed', () => {
-    const [sealer, opener] = [new Sealer(new MasterKey(key)), new Opener(keyring)];
-    const record = sealer.seal(text('a'), text('value'));
-    expect(opener.open(text('b'), record)).toBeUndefined();
+  it('is rejected under another record key, and with any bit flipped', () => {
+    const [encryptor, decryptor] = [new Encryptor(new MasterKey(key)), new Decryptor(keyring)];
+    const record = encryptor.seal(text('a'), text('value'));
+    expect(decryptor.open(text('b'), record)).toBeUndefined();
     for (let at = 0; at < record.length; at++) {
       const changed = Buffer.from(record);
       changed[at]! ^= 1;
-      expect(opener.open(text('a'), changed), `byte ${at}`).toBeUndefined();
-      expect(opener.open(text('a'), record.subarray(0, at)), `${at} bytes`).toBeUndefined();
+      expect(decryptor.open(text('a'), changed), `byte ${at}`).toBeUndefined();
+      expect(decryptor.open(text('a'), record.subarray(0, at)), `${at} bytes`).toBeUndefined();
     }
   });
 

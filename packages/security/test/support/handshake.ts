@@ -2,13 +2,13 @@ import type { AddressInfo } from 'node:net';
 import { connect, createServer, type PeerCertificate } from 'node:tls';
 import type { TlsCredentials } from '@raft/core';
 
-/** What each end of a connection knows of the other once both have accepted it. */
+/** The certificate that each end received. */
 export interface Handshake {
   readonly client: PeerCertificate;
   readonly server: PeerCertificate;
 }
 
-/** Connects two ends that both ask for a certificate, the client as to a host called `servername`. */
+/** Performs a mutual TLS handshake, in which the client expects `servername`. */
 export async function handshake(
   server: TlsCredentials,
   client: Partial<TlsCredentials>,
@@ -23,7 +23,7 @@ export async function handshake(
         const socket = connect({ host: '127.0.0.1', port, ca: server.ca, ...client, servername });
         socket.once('error', reject);
         listener.once('secureConnection', (accepted) => {
-          // The end of the client's own check may come later: it reads a byte first.
+          // The client's check may finish later, so wait until it has read a byte.
           accepted.once('error', reject).end('.');
           socket.once('data', () => {
             resolve({ client: accepted.getPeerCertificate(), server: socket.getPeerCertificate() });

@@ -1,10 +1,10 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextIteration } from 'node:timers/promises';
 import type { Storage } from '@raft/core';
 
-/** A storage whose operations take effect in the call, and answer some turns of the loop later. */
+/** A storage whose operations take effect synchronously, and resolve some event-loop iterations later. */
 export function lateStorage(storage: Storage, turns = 3): Storage {
   const late = async <T>(operation: Promise<T>): Promise<T> => {
-    for (let turn = 0; turn < turns; turn++) await nextTurn();
+    for (let turn = 0; turn < turns; turn++) await nextIteration();
     return operation;
   };
   return {

@@ -5,7 +5,7 @@ export interface WatchedStorage extends Storage {
   readonly writes: number;
 }
 
-/** Counts the writes to a storage, and loses its machine before the one after `lastWrite`: nothing works from then on. */
+/** Counts the writes to a storage, and simulates a crash after `lastWrite`: every later operation fails. */
 export function watchedStorage(storage: Storage, lastWrite = Number.POSITIVE_INFINITY): WatchedStorage {
   let writes = 0;
   let isLost = false;

@@ -2,13 +2,13 @@ import { createDecipheriv, type KeyObject } from 'node:crypto';
 import type { Keyring } from './keyring.js';
 import { algorithm, bodyAt, counterAt, nonceBytes, nonceCounterAt, overheadBytes, saltAt, tagBytes } from './record.js';
 
-/** Subkeys that are remembered: one for each time that the store was opened, as long as records of that time are left. */
+/** The size of the subkey cache. There is one subkey for each opening of the store whose records still exist. */
 const maxSubkeys = 1024;
 
 const cipherOptions = { authTagLength: tagBytes };
 
-/** Decrypts records that were sealed under any key of a ring. */
-export class Opener {
+/** Decrypts records encrypted under any key of a keyring. */
+export class Decryptor {
   readonly #keyring: Keyring;
   readonly #subkeys = new Map<string, KeyObject>();
   readonly #nonce = Buffer.alloc(nonceBytes);
@@ -17,7 +17,7 @@ export class Opener {
     this.#keyring = keyring;
   }
 
-  /** The value of a record; `undefined` when it was not sealed for `key` under a known key, or was changed since. */
+  /** The record's value; `undefined` if it was modified, moved from another `key`, or needs an unknown master key. */
   open(key: Uint8Array, record: Uint8Array): Buffer | undefined {
     const bytes = Buffer.from(record.buffer, record.byteOffset, record.byteLength);
     const subkey = bytes.length < overheadBytes ? undefined : this.#subkeyOf(bytes);

@@ -8,44 +8,44 @@ import {
   type StoreErrors,
 } from '@raft/core/storage';
 import { BackgroundRekey } from './background.js';
+import { Decryptor } from './decryptor.js';
+import { Encryptor } from './encryptor.js';
 import { keyIdOf, type MasterKey, noKey } from './key.js';
 import { unlock, writeKeyList } from './key-list.js';
 import type { Keyring } from './keyring.js';
-import { NotedStorage } from './noted-storage.js';
-import { Opener } from './opener.js';
+import { MetadataStorage } from './metadata-storage.js';
 import { Rewriter } from './rewriter.js';
-import { Sealer } from './sealer.js';
 
-export interface SessionOptions {
-  /** Open; the session closes it. */
+export interface OpenStoreOptions {
+  /** Already open; closed with this object. */
   readonly storage: Storage;
   readonly keyring: Keyring;
   readonly errors: StoreErrors;
 }
 
 /** An encrypted store while it is open. */
-export class EncryptedSession implements StorageSession {
-  readonly #options: SessionOptions;
-  readonly #records: NotedStorage;
-  readonly #opener: Opener;
-  #sealer: Sealer;
+export class OpenEncryptedStore implements StorageSession {
+  readonly #options: OpenStoreOptions;
+  readonly #records: MetadataStorage;
+  readonly #decryptor: Decryptor;
+  #encryptor: Encryptor;
   /** Fingerprints of the master keys that records may need. */
   #needed: readonly string[];
   #rewriter: Rewriter | undefined;
   #background: BackgroundRekey | undefined;
 
-  private constructor(options: SessionOptions, records: NotedStorage, needed: readonly string[]) {
+  private constructor(options: OpenStoreOptions, records: MetadataStorage, needed: readonly string[]) {
     this.#options = options;
     this.#records = records;
     this.#needed = needed;
-    this.#opener = new Opener(options.keyring);
-    this.#sealer = new Sealer(options.keyring.current);
+    this.#decryptor = new Decryptor(options.keyring);
+    this.#encryptor = new Encryptor(options.keyring.current);
   }
 
-  /** Rejects before anything is written when the keys are not those of the records. */
-  static async open(options: SessionOptions): Promise<EncryptedSession> {
-    const records = new NotedStorage(options.storage);
-    return new EncryptedSession(options, records, await unlock(records, options.keyring, options.errors));
+  /** Rejects, before anything is written, if a needed key is missing. */
+  static async open(options: OpenStoreOptions): Promise<OpenEncryptedStore> {
+    const records = new MetadataStorage(options.storage);
+    return new OpenEncryptedStore(options, records, await unlock(records, options.keyring, options.errors));
   }
 
   get keyIds(): readonly string[] {
@@ -59,11 +59,11 @@ export class EncryptedSession implements StorageSession {
     return record && this.#valueOf(key, record, mayBeClear);
   }
 
-  /** Encrypts and hands on inside the call, so that batches keep the order of the calls. */
+  /** Encrypts and forwards synchronously, so that batches keep their order. */
   batch(ops: readonly BatchOp[], sync: boolean): Promise<void> {
     checkBatch(ops, this.#options.errors);
-    this.#rewriter?.note(ops);
-    const sealed = ops.map((op) => (op.type === 'set' ? { ...op, value: this.#sealer.seal(op.key, op.value) } : op));
+    this.#rewriter?.onBatch(ops);
+    const sealed = ops.map((op) => (op.type === 'set' ? { ...op, value: this.#encryptor.seal(op.key, op.value) } : op));
     return this.#records.batch(sealed, { sync });
   }
 
@@ -80,30 +80,30 @@ export class EncryptedSession implements StorageSession {
     await this.#options.storage.close();
   }
 
-  /** Writes with `master` from now on, encrypts every older record with it, and resolves to how many there were. */
+  /** Switches to `master`, re-encrypts every older record, and resolves to their number. */
   async rekey(master: MasterKey, signal: AbortSignal | undefined): Promise<number> {
     await this.#background?.stop();
     return this.#rekey(master, signal);
   }
 
-  /** Encrypts what is under previous keys, until it is done, or `rekey` or `close` is called. */
+  /** Re-encrypts records under previous keys until done, or until `rekey` or `close` is called. */
   rekeyInBackground(logger: LoggerLike): void {
     const { current } = this.#options.keyring;
     this.#background = new BackgroundRekey((signal) => this.#rekey(current, signal), logger);
   }
 
   async #rekey(master: MasterKey, signal: AbortSignal | undefined): Promise<number> {
-    if (this.#rewriter !== undefined) throw this.#options.errors.refused('a rekey is under way already. Wait for it');
+    if (this.#rewriter !== undefined) throw this.#options.errors.refused('a rekey is already running. Wait for it');
     this.#rewriter = new Rewriter({
       storage: this.#records,
       isOld: (record) => !this.#isCurrent(record),
-      renew: ({ key, value }) => this.#sealer.seal(key, this.#valueOf(key, value, this.#hasClear)),
+      renew: ({ key, value }) => this.#encryptor.seal(key, this.#valueOf(key, value, this.#hasClear)),
     });
     try {
-      // First the list of keys, then the first record that needs the new one.
+      // The key list must be durable before the first record that needs the new key.
       await this.#need([...new Set([master.fingerprint, ...this.#needed])]);
       this.#options.keyring.use(master);
-      this.#sealer = new Sealer(master);
+      this.#encryptor = new Encryptor(master);
       const rewritten = await this.#rewriter.run(signal);
       await this.#need([master.fingerprint]);
       return rewritten;
@@ -117,10 +117,10 @@ export class EncryptedSession implements StorageSession {
     return this.#needed.includes(noKey);
   }
 
-  /** Whether a record is under the key in use. One in clear may begin like one that is. */
+  /** Whether a record is under the current key. An unencrypted record may happen to begin like one. */
   #isCurrent({ key, value }: KeyValue): boolean {
-    if (!this.#sealer.isOwn(value)) return false;
-    return !this.#hasClear || this.#opener.open(key, value) !== undefined;
+    if (!this.#encryptor.isOwn(value)) return false;
+    return !this.#hasClear || this.#decryptor.open(key, value) !== undefined;
   }
 
   async #need(keys: readonly string[]): Promise<void> {
@@ -128,9 +128,9 @@ export class EncryptedSession implements StorageSession {
     this.#needed = keys;
   }
 
-  /** `mayBeClear`: when the record was asked for, some still were; it can arrive after the last one was encrypted. */
+  /** `mayBeClear` is the state when the read was issued: a plaintext record can arrive after the rekey has finished. */
   #valueOf(key: Uint8Array, record: Uint8Array, mayBeClear: boolean): Uint8Array {
-    const value = this.#opener.open(key, record);
+    const value = this.#decryptor.open(key, record);
     if (value !== undefined) return value;
     if (mayBeClear) return record;
     const name = Buffer.from(key).toString('hex');

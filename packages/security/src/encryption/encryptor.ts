@@ -2,19 +2,19 @@ import { createCipheriv, type KeyObject, randomFillSync } from 'node:crypto';
 import { keyIdOf, type MasterKey } from './key.js';
 import { algorithm, bodyAt, counterAt, nonceBytes, nonceCounterAt, overheadBytes, saltAt, tagBytes } from './record.js';
 
-/** So many records, numbered in 32 bits, are encrypted under one subkey. */
+/** The limit per subkey: the record counter has 32 bits. */
 const maxRecords = 2 ** 32;
 
 const cipherOptions = { authTagLength: tagBytes };
 
 /**
- * Encrypts records under a subkey of its own. Its salt is random, so two sealers never share a subkey, and within one
- * the nonce counts: none is ever used twice, which random ones could not promise at the rate of a log.
+ * Encrypts records under its own subkey. The salt is random, so two instances never share a subkey, and the nonce is a
+ * counter. A nonce is therefore never reused, which random nonces could not guarantee at the write rate of a log.
  */
-export class Sealer {
+export class Encryptor {
   readonly #master: MasterKey;
   readonly #recordsPerSubkey: number;
-  /** What every record begins with: the ids of its keys. */
+  /** The header of every record: master key id and salt. */
   readonly #head = Buffer.alloc(counterAt);
   readonly #nonce = Buffer.alloc(nonceBytes);
   #subkey: KeyObject;
@@ -27,12 +27,12 @@ export class Sealer {
     this.#subkey = this.#newSubkey();
   }
 
-  /** Whether the record was sealed under this master key, by whichever sealer. */
+  /** Whether the record was encrypted under this master key, by any instance. */
   isOwn(record: Uint8Array): boolean {
     return record.length >= overheadBytes && this.#head.compare(record, 0, saltAt, 0, saltAt) === 0;
   }
 
-  /** The record for `value`, which can be read back only under `key`. */
+  /** Encrypts `value`, bound to `key`. */
   seal(key: Uint8Array, value: Uint8Array): Buffer {
     if (this.#sealed === this.#recordsPerSubkey) this.#subkey = this.#newSubkey();
     const number = this.#sealed++;

@@ -1,39 +1,39 @@
 import { memoryStorage } from '@raft/core';
 import { expect, it } from 'vitest';
-import { aboveAllKeys, NotedStorage } from '../../src/encryption/noted-storage.js';
+import { aboveAllKeys, MetadataStorage } from '../../src/encryption/metadata-storage.js';
 import { lateStorage } from '../support/late-storage.js';
 import { lastKey, text } from '../support/records.js';
 
 async function opened() {
   const storage = lateStorage(memoryStorage());
   await storage.open();
-  return { storage, records: new NotedStorage(storage) };
+  return { storage, records: new MetadataStorage(storage) };
 }
 
-it('a note and a record under the last key keep out of each other’s way', async () => {
+it('metadata and a record share the last key without interference', async () => {
   const { storage, records } = await opened();
-  await records.writeNote(text('note'));
+  await records.writeMetadata(text('note'));
   expect(await records.get(lastKey)).toBeUndefined();
   await records.batch([{ type: 'set', key: lastKey, value: text('record') }], {});
-  await records.writeNote(text('another note'));
+  await records.writeMetadata(text('another note'));
   expect(`${await records.get(lastKey)}`).toBe('record');
   await records.batch([{ type: 'deleteRange', start: text('a'), end: aboveAllKeys }], {});
   expect(await records.get(lastKey)).toBeUndefined();
-  expect(`${await new NotedStorage(storage).readNote()}`).toBe('another note');
+  expect(`${await new MetadataStorage(storage).readMetadata()}`).toBe('another note');
 });
 
-it('a record that is written while a note is on its way is kept, and so is the note', async () => {
+it('a record written concurrently with the metadata is kept, and so is the metadata', async () => {
   const { storage, records } = await opened();
-  const noted = records.writeNote(text('note'));
+  const rewritten = records.writeMetadata(text('note'));
   await records.batch([{ type: 'set', key: lastKey, value: text('record') }], {});
-  await noted;
+  await rewritten;
   expect(`${await records.get(lastKey)}`).toBe('record');
-  expect(`${await new NotedStorage(storage).readNote()}`).toBe('note');
+  expect(`${await new MetadataStorage(storage).readMetadata()}`).toBe('note');
 });
 
-it('a range counts records, not notes', async () => {
+it('a range limit counts records, not metadata', async () => {
   const { records } = await opened();
-  await records.writeNote(text('note'));
+  await records.writeMetadata(text('note'));
   await records.batch(
     ['a', 'b'].map((key) => ({ type: 'set', key: text(key), value: text(key) }) as const),
     {},
@@ -45,11 +45,11 @@ it('a range counts records, not notes', async () => {
   expect(await keys({ reverse: true })).toEqual(['b', 'a']);
 });
 
-it('a damaged note is told from none', async () => {
+it('corrupt metadata is distinguished from none', async () => {
   const { storage, records } = await opened();
-  await records.writeNote(text('note'));
+  await records.writeMetadata(text('note'));
   const value = Buffer.from((await storage.get(lastKey))!);
   value[value.length - 1]! ^= 1;
   await storage.set(lastKey, value);
-  expect(await records.readNote()).toBe('damaged');
+  expect(await records.readMetadata()).toBe('damaged');
 });

@@ -55,7 +55,7 @@ export function isDry(command: Command, io: Io, what: string): boolean {
 }
 
 /** What a command works with: the cluster, and whoever called. */
-export class Session {
+export class Invocation {
   readonly print: Printer;
   exitCode: ExitCode = codes.healthy;
 
@@ -66,9 +66,9 @@ export class Session {
     this.print = new Printer(io, options.output);
   }
 
-  static of(command: Command, io: Io): Session {
+  static of(command: Command, io: Io): Invocation {
     const flags = command.optsWithGlobals<Flags>();
-    return new Session(io, { ...flags, ...targetOf(flags, io.env), output: formatOf(flags, io.env) });
+    return new Invocation(io, { ...flags, ...targetOf(flags, io.env), output: formatOf(flags, io.env) });
   }
 
   /** A token that goes to its endpoints over TLS goes nowhere in clear text. */
