@@ -233,6 +233,9 @@ importers:
       '@raft/kv':
         specifier: workspace:^
         version: link:../kv
+      '@raft/middleware':
+        specifier: workspace:^
+        version: link:../middleware
       '@raft/observability':
         specifier: workspace:^
         version: link:../observability
@@ -248,6 +251,9 @@ importers:
       commander:
         specifier: ^14.0.3
         version: 14.0.3
+      undici:
+        specifier: ^6.29.1
+        version: 6.29.1
       yaml:
         specifier: ^2.9.0
         version: 2.9.1
@@ -7025,8 +7031,7 @@ snapshots:
 
   undici-types@8.9.0: {}
 
-  undici@6.29.1:
-    optional: true
+  undici@6.29.1: {}
 
   unicode-emoji-modifier-base@1.0.0: {}
 

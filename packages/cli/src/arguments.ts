@@ -13,7 +13,13 @@ export function wholeNumber(text: string): number {
   throw new InvalidArgumentError('It must be a whole number from 1.');
 }
 
-/** URLs, separated by commas or in options of their own. */
+/** Endpoints, separated by commas or in repeated options. */
 export function endpoints(text: string, before: readonly string[] = []): readonly string[] {
-  return [...before, ...text.split(',').map((url) => url.trim())];
+  return [
+    ...before,
+    ...text
+      .split(',')
+      .map((url) => url.trim())
+      .filter(Boolean),
+  ];
 }

@@ -1,13 +1,14 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { RaftError } from '@raft/core';
+import type { TlsPaths } from './connection/tls.js';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';
 
 /** The saved endpoints and credentials of a cluster. */
-export interface Context {
+export interface Context extends TlsPaths {
   readonly endpoint: readonly string[];
-  readonly token?: string;
+  readonly token?: string | undefined;
 }
 
 export interface Contexts {
@@ -35,9 +36,9 @@ export function readContexts(env: Io['env']): Contexts {
     throw error;
   }
   try {
-    return JSON.parse(text) as Contexts;
+    return { ...none, ...(JSON.parse(text.trimStart()) as Partial<Contexts>) };
   } catch (cause) {
-    throw new RaftError('RAFT_VALIDATION', `${file} cannot be read as JSON; correct or remove it`, { cause });
+    throw new RaftError('RAFT_VALIDATION', `${file} cannot be read as JSON; correct it, or move it aside`, { cause });
   }
 }
 

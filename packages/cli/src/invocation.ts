@@ -1,128 +1,79 @@
-import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
+import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Command } from 'commander';
-import { endpoints } from './arguments.js';
-import { contextNamed, readContexts } from './contexts.js';
-import { ExitCode as codes, type ExitCode } from './exit-codes.js';
+import { Connection } from './connection/connection.js';
+import type { Reached } from './connection/endpoint.js';
+import type { TargetFlags } from './connection/target.js';
 import type { Io } from './io.js';
 import { type Format, formats, Printer } from './output/printer.js';
+import type { Terminal } from './output/terminal.js';
 
-/** What every command line can say. */
-export interface Flags {
-  readonly endpoint?: readonly string[];
-  readonly context?: string;
+/** The options common to all commands. */
+export interface Flags extends TargetFlags {
   readonly output?: Format;
   readonly timeout: number;
   readonly yes: boolean;
   readonly dryRun: boolean;
 }
 
-interface Target {
-  readonly endpoint: readonly string[];
-  readonly token?: string | undefined;
-}
-
-interface GlobalOptions extends Omit<Flags, 'endpoint'>, Target {
-  readonly output: Format;
-}
-
-export const defaultEndpoint = 'http://127.0.0.1:8080/consensus';
-
-/** The command line before the environment, and that before the context. A context's token goes to its cluster only. */
-function targetOf({ endpoint, context }: Flags, env: Io['env']): Target {
-  const own = env.RAFT_TOKEN;
-  const name = context ?? env.RAFT_CONTEXT;
-  if (endpoint !== undefined) return { endpoint, token: own };
-  if (context === undefined && env.RAFT_ENDPOINT) return { endpoint: endpoints(env.RAFT_ENDPOINT), token: own };
-  const contexts = readContexts(env);
-  const chosen = name ?? contexts.current;
-  if (chosen === null) return { endpoint: [defaultEndpoint], token: own };
-  const found = contextNamed(contexts, chosen);
-  return { endpoint: found.endpoint, token: own ?? found.token };
-}
-
-function formatOf({ output }: Flags, { RAFT_OUTPUT: text = 'table' }: Io['env']): Format {
-  const format = output ?? formats.find((one) => one === text);
+function formatOf({ output }: Flags, { RAFT_OUTPUT: text }: Io['env']): Format {
+  const format = output ?? formats.find((one) => one === (text || 'table'));
   if (format !== undefined) return format;
   throw new RaftError('RAFT_VALIDATION', `RAFT_OUTPUT '${text}' must be one of ${formats.join(', ')}`);
 }
 
-/** With `--dry-run`, only says what would happen: then it must not. For commands that need no cluster. */
-export function isDry(command: Command, io: Io, what: string): boolean {
-  const { dryRun } = command.optsWithGlobals<Flags>();
-  if (dryRun) io.note(`would ${what}\n`);
-  return dryRun;
-}
-
-/** What a command works with: the cluster, and whoever called. */
+/** One run of a command: its options, its output, and its connection to the cluster. */
 export class Invocation {
   readonly print: Printer;
-  exitCode: ExitCode = codes.healthy;
+  /** Opened on first use, so that commands on files work whatever the endpoints and contexts are. */
+  #connection: Promise<Connection> | undefined;
 
-  constructor(
-    readonly io: Io,
-    readonly options: GlobalOptions,
+  private constructor(
+    readonly io: Terminal,
+    readonly options: Flags,
   ) {
-    this.print = new Printer(io, options.output);
+    this.print = new Printer(io, formatOf(options, io.env));
   }
 
-  static of(command: Command, io: Io): Invocation {
-    const flags = command.optsWithGlobals<Flags>();
-    return new Invocation(io, { ...flags, ...targetOf(flags, io.env), output: formatOf(flags, io.env) });
+  static of(command: Command, io: Terminal): Invocation {
+    return new Invocation(io, command.optsWithGlobals<Flags>());
   }
 
-  /** A token that goes to its endpoints over TLS goes nowhere in clear text. */
-  client(url: string): AdminClient {
-    const { token: given, timeout: timeoutMs, endpoint } = this.options;
-    const isSecret = endpoint.every((one) => one.startsWith('https:'));
-    const token = isSecret && !url.startsWith('https:') ? undefined : given;
-    const fetch: typeof globalThis.fetch = (input, { signal, ...init } = {}) =>
-      globalThis.fetch(input, { ...init, signal: AbortSignal.any([this.io.signal, signal ?? this.io.signal]) });
-    return adminClient({ url, timeoutMs, fetch, ...(token !== undefined && { token }) });
+  async client(url: string): Promise<AdminClient> {
+    return (await this.#connect()).client(url);
   }
 
-  /** What a member says of itself; null when it does not answer. Behind its URL there may be another one by now. */
-  async statusOf({ id, adminUrl }: Pick<NodeInfo, 'id' | 'adminUrl'>): Promise<NodeStatus | null> {
-    if (!adminUrl) return null;
-    const status = await this.client(adminUrl)
-      .status()
-      .catch(() => null);
-    return status?.node.nodeId === id ? status : null;
+  async statusOf(member: Pick<NodeInfo, 'id' | 'adminUrl'>): Promise<NodeStatus | null> {
+    return (await this.#connect()).statusOf(member);
   }
 
-  /** A node that answers, of those that were named. */
-  async anyNode(): Promise<{ readonly client: AdminClient; readonly status: NodeStatus }> {
-    const urls = this.options.endpoint;
-    for (const [i, url] of urls.entries()) {
-      const client = this.client(url);
-      try {
-        return { client, status: await client.status() };
-      } catch (error) {
-        if (i === urls.length - 1) {
-          if (url === defaultEndpoint) this.io.note('specify a node with --endpoint, RAFT_ENDPOINT or a context\n');
-          throw error;
-        }
-        this.io.note(`${url}: ${RaftError.from(error).message}\n`);
-      }
-    }
-    throw new RaftError('RAFT_VALIDATION', 'no endpoint was given: see --endpoint');
+  async anyNode(): Promise<Reached> {
+    return (await this.#connect()).anyNode();
   }
 
-  /** With `--dry-run`, only says what would happen: then it must not. */
+  /** With `--dry-run`, prints the action and returns true: the caller must then skip it. */
   isDry(what: string): boolean {
-    if (this.options.dryRun) this.io.note(`would ${what}\n`);
-    return this.options.dryRun;
+    if (!this.options.dryRun) return false;
+    this.io.noteLine(`would ${what}`);
+    this.print.data('dry-run', { would: what });
+    return true;
   }
 
-  /** Asks before something that cannot be taken back; `--yes` answers, `--dry-run` only says what would happen. */
+  /** Prompts before an irreversible action. `--yes` confirms it, and `--dry-run` only prints it. */
   async confirms(what: string): Promise<boolean> {
     if (this.isDry(what)) return false;
     if (this.options.yes) return true;
     const answer = await this.io.ask(`${what}? [y/N] `).catch(() => {
       throw new RaftError('RAFT_VALIDATION', `${what}? Cannot prompt for confirmation: pass --yes`);
     });
-    const isYes = /^y(es)?$/i.test(answer.trim());
-    if (!isYes) this.io.note('nothing was changed\n');
-    return isYes;
+    if (/^y(es)?$/i.test(answer.trim())) return true;
+    this.io.noteLine('nothing was changed');
+    this.print.data('declined', { would: what });
+    return false;
+  }
+
+  #connect(): Promise<Connection> {
+    this.#connection ??= Connection.open(this.options, this.io);
+    return this.#connection;
   }
 }

@@ -15,18 +15,26 @@ import { addRecoveryCommands } from './commands/recovery.js';
 import { addStartCommand } from './commands/start.js';
 import { addStateCommands } from './commands/state.js';
 import { addStorageCommands } from './commands/storage.js';
+import { defaultEndpoint } from './connection/endpoint.js';
 import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
-import { defaultEndpoint } from './invocation.js';
 import type { Io } from './io.js';
 import { formats } from './output/printer.js';
+import { terminalOf } from './output/terminal.js';
 import type { Shell } from './shell.js';
 import { cliVersion } from './version.js';
 
-function makeProgram(shell: Shell): Command {
+export function makeProgram(shell: Shell): Command {
   const { io } = shell;
   const program = new Command('raft').description('Runs, inspects and administers Raft clusters.');
   program
-    .option('-e, --endpoint <urls>', `the admin API of any node; RAFT_ENDPOINT (else ${defaultEndpoint})`, endpoints)
+    .option(
+      '-e, --endpoint <urls>',
+      `HOST:PORT or URL of any node's admin API; RAFT_ENDPOINT (else ${defaultEndpoint})`,
+      endpoints,
+    )
+    .option('--cacert <file>', "the authorities that verify the node's certificate; RAFT_CACERT")
+    .option('--cert <file>', 'a client certificate; RAFT_CERT')
+    .option('--key <file>', 'its key, unless it is in the same file; RAFT_KEY')
     .option('--context <name>', 'a context saved with `raft context add`; RAFT_CONTEXT')
     .addOption(new Option('-o, --output <format>', 'RAFT_OUTPUT (else table)').choices([...formats]))
     .addOption(new Option('--timeout <duration>', 'request timeout').argParser(milliseconds).default(30_000, '30s'))
@@ -50,7 +58,7 @@ function makeProgram(shell: Shell): Command {
   addCompletionCommand(program, shell);
   program.addHelpText(
     'after',
-    '\nRAFT_TOKEN is the token for the admin API.\nExit codes: 0 healthy, 1 error, 2 degraded, 3 no quorum, 4 no node reachable.\nData goes to stdout, diagnostics to stderr.',
+    '\nRAFT_TOKEN is the token for the admin API, and RAFT_PASSPHRASE decrypts a key.\nExit codes: 0 healthy, 1 error, 2 degraded, 3 no quorum, 4 no node reachable.\nData goes to stdout, diagnostics to stderr.',
   );
   return program;
 }
@@ -63,15 +71,18 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
     async (...args) => {
       code = await work(...args);
     };
-  const program = makeProgram({ io, act });
+  const terminal = terminalOf(io);
+  const program = makeProgram({ io: terminal, act });
   try {
     await program.parseAsync(args, { from: 'user' });
     return code;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.healthy : ExitCode.error;
     const message = forOperators(RaftError.from(error).message);
-    io.note(`${message}\n`);
-    if (exitCodeOf(error) === ExitCode.noQuorum && !message.includes('raft recover')) io.note(`${withoutQuorum}\n`);
+    // Only the report on a configuration has several lines.
+    if (RaftError.from(error).code === 'RAFT_INVALID_CONFIG') terminal.note(`${message}\n`);
+    else terminal.noteLine(message);
+    if (exitCodeOf(error) === ExitCode.noQuorum && !message.includes('raft recover')) terminal.noteLine(withoutQuorum);
     return exitCodeOf(error);
   }
 }

@@ -1,9 +1,9 @@
 import type { ExitCode } from './exit-codes.js';
-import type { Io } from './io.js';
+import type { Terminal } from './output/terminal.js';
 
 /** The dependencies of command definitions. */
 export interface Shell {
-  readonly io: Io;
+  readonly io: Terminal;
   /** Wraps a function that returns an exit code as a commander action. */
   readonly act: <A extends unknown[]>(
     work: (...args: A) => ExitCode | Promise<ExitCode>,

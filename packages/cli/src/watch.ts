@@ -15,9 +15,9 @@ export async function repeated(
   if (!(seconds > 0)) throw new RaftError('RAFT_VALIDATION', `--watch '${every}' must be a number of seconds`);
   let code: ExitCode;
   do {
-    if (io.isTerminal) io.out('\u001b[H\u001b[2J');
+    if (io.isTerminal) io.styled('\u001b[H\u001b[2J');
     code = await poll().catch((error: unknown) => {
-      io.note(`${RaftError.from(error).message}\n`);
+      io.noteLine(RaftError.from(error).message);
       return exitCodeOf(error);
     });
     if (io.signal.aborted) break;

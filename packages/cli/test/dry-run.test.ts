@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { freePort } from './support/cluster.js';
+import { allCommands } from './support/commands.js';
 import { raft } from './support/shell.js';
 import { StartedCluster, tokens } from './support/started.js';
 
@@ -130,8 +131,7 @@ it.each(table)(
 );
 
 it('the table has every command that changes something', async () => {
-  const { out } = await raft(['completion', 'bash']);
-  const commands = [...out.matchAll(/"([a-z -]+)"\) COMPREPLY=\(\$\(compgen -W "(?=-|")/g)].map(([, path]) => path!);
+  const commands = allCommands();
   expect(commands.length).toBeGreaterThan(table.length);
   const known = [...table.map(([command]) => command), ...readOnly];
   expect(commands.filter((command) => !known.includes(command) && !command.startsWith('log '))).toEqual([]);

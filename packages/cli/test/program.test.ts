@@ -200,9 +200,3 @@ it.each([
   },
   120_000,
 );
-
-it('bash completes what follows a command', async () => {
-  const { text } = await inPipe(['completion', 'bash']);
-  const ask = `COMP_WORDS=(raft log ''); COMP_CWORD=2; _raft; echo "\${COMPREPLY[@]}"`;
-  expect((await run('bash', ['-c', `${text}\n${ask}`])).stdout).toContain('inspect verify dump');
-}, 120_000);

@@ -1,6 +1,9 @@
+import { copyFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { type Config, createNode } from '@raft/config';
 import type { NewMember } from '@raft/core';
-import { expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { certificateFiles } from './support/certificates.js';
 import type { SumNode } from './support/cluster.js';
@@ -13,7 +16,7 @@ async function started(
   type: 'grpc' | 'tcp',
   id: string,
   own: Partial<Config>,
-): Promise<{ node: SumNode; member: NewMember }> {
+): Promise<{ node: SumNode; member: NewMember; lines: Line[] }> {
   const lines: Line[] = [];
   const node: SumNode = await createNode(
     {
@@ -30,7 +33,7 @@ async function started(
   onTestFinished(() => node.stop({ graceful: false }));
   await node.start();
   const { port } = lines.find(({ message }) => message === 'started')!.fields;
-  return { node, member: { id, address: '127.0.0.1', port: Number(port) } };
+  return { node, lines, member: { id, address: '127.0.0.1', port: Number(port) } };
 }
 
 it.each(['grpc', 'tcp'] as const)(
@@ -52,3 +55,74 @@ it.each(['grpc', 'tcp'] as const)(
   },
   60_000,
 );
+
+describe('certificates of another authority', () => {
+  const pki = new OpensslFiles();
+  afterAll(() => pki.remove());
+  const peers = [{ id: 'a', address: '127.0.0.1', port: 7000 }];
+  let count = 0;
+
+  function mutual(request: CertificateRequest) {
+    const { certFile, keyFile, caFile } = pki.issue(`node-${count++}`, request);
+    return { enable_mtls: true, cert_file: certFile, key_file: keyFile, ca_file: caFile };
+  }
+
+  it.each(['grpc', 'tcp'] as const)('%s: peer_names maps the names in certificates to node ids', async (type) => {
+    const peer_names = ['{id}.raft.svc', 'spiffe://example.org/raft/{id}', '*.pool.svc'];
+    const withName = (names: string) => ({ security: { ...mutual({ names }), peer_names } });
+    const { node, member } = await started(type, 'a', { peers, ...withName('DNS:a.raft.svc') });
+    await node.updateNode('a', member.address, member.port);
+    for (const [id, names] of Object.entries({ b: 'URI:spiffe://example.org/raft/b', c: 'DNS:*.pool.svc' })) {
+      const other = await started(type, id, withName(names));
+      await node.addNode(id, other.member.address, other.member.port);
+      expect((await other.node.session().apply(0)).value).toBe(0);
+      expect(other.lines.filter(({ message }) => message.includes('certificate'))).toEqual([]);
+    }
+
+    // With the certificate of another id, a node is rejected both when it is dialled and when it dials.
+    const wrong = await started(type, 'd', withName('DNS:b.raft.svc'));
+    const added = node.addNode('d', wrong.member.address, wrong.member.port, { timeoutMs: 500 });
+    expect(await outcomeOf(added)).not.toBe('done');
+    const dialler = await started(type, 'e', {
+      peers: [{ id: 'e', address: '127.0.0.1', port: 7000 }],
+      ...withName('DNS:b.raft.svc'),
+    });
+    dialler.node.addNode('a', member.address, member.port, { timeoutMs: 500 }).catch(() => {});
+    await vi.waitFor(
+      () => expect(JSON.stringify(dialler.lines)).toContain('its certificate is not valid for node e'),
+      20_000,
+    );
+  });
+
+  it('one that cannot work is logged at start and on rotation, and a single node still serves', async () => {
+    const security = mutual({ names: 'DNS:a', usage: 'serverAuth' });
+    const { node, lines } = await started('tcp', 'a', { peers, security });
+    const errors = () => lines.filter(({ level }) => level === 'error').map(({ message }) => message);
+    expect(errors()).toEqual([expect.stringContaining("lacks 'clientAuth'")]);
+    expect((await node.session().apply(5)).value).toBe(5);
+    const next = mutual({ names: 'DNS:a.raft.svc' });
+    for (const file of ['cert_file', 'key_file'] as const) copyFileSync(next[file], security[file]);
+    await node.reload();
+    expect(errors()[1]).toContain('it is for a.raft.svc, but node a needs a.');
+  });
+
+  it('key_passphrase decrypts the keys of the node and of the admin API', async () => {
+    const plain = mutual({ names: 'DNS:a' });
+    const key_file = pki.write(
+      'encrypted.key',
+      pki.run(`pkcs8 -topk8 -in ${basename(plain.key_file)} -passout pass:hush`),
+    );
+    const create = (more: object) => {
+      const admin_api = { bind_port: 0, tls: { cert_file: plain.cert_file, key_file } };
+      const config = {
+        node_id: 'a',
+        storage: { type: 'memory' },
+        admin_api,
+        security: { ...plain, key_file, ...more },
+      } as const;
+      return createNode(config, { env: {}, stateMachine: new Sum(), logger: recordingLogger([]) });
+    };
+    await expect(create({})).rejects.toThrow('is encrypted');
+    await (await create({ key_passphrase: 'hush' })).stop();
+  });
+});

@@ -24,6 +24,7 @@ export {
   issueClientCertificate,
   type NodeCertificateOptions,
 } from './certificates/issue.js';
+export { readCertificateFile } from './certificates/read-files.js';
 export { type RenewOptions, renewCertificate } from './certificates/renew.js';
 export type { ValidityOptions } from './certificates/validity.js';
 export { type CertificateFiles, type WriteFilesOptions, writeCertificateFiles } from './certificates/write-files.js';

@@ -99,7 +99,7 @@ function optionsFor({ maxMessageBytes }: TransportSettings): ChannelOptions {
 function credentialsFor(peerId: string, tls: TlsOptions | undefined): ChannelCredentials {
   if (tls === undefined) return credentials.createInsecure();
   return credentials.createFromSecureContext(createSecureContext(secureContextOptions(tls)), {
-    checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId),
+    checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId, tls.peerNames),
     rejectUnauthorized: !tls.skipVerify,
   });
 }

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RaftError } from '@raft/core';
 import {
@@ -7,88 +6,128 @@ import {
   createAuthority,
   inspectCertificates,
   issueCertificate,
+  issueClientCertificate,
+  type Role,
+  readCertificateFile,
   renewCertificate,
+  roles,
   writeCertificateFiles,
 } from '@raft/security';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
+import { readKeyPair } from '../connection/tls.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
-import { Invocation, isDry } from '../invocation.js';
+import { Invocation } from '../invocation.js';
+import type { Io } from '../io.js';
 import type { Shell } from '../shell.js';
 
 interface Folder {
   readonly dir: string;
 }
 
-const fileNames = (dir: string, name: string): { certFile: string; keyFile: string } => {
+function fileNames(dir: string, name: string): { certFile: string; keyFile: string } {
+  // The name becomes a file name, and must not lead out of the directory.
+  if (!/^[\w.-]{1,128}$/.test(name)) {
+    throw new RaftError(
+      'RAFT_VALIDATION',
+      `the name '${name}' must be 1 to 128 of A-Z a-z 0-9 . _ -; choose the directory with --dir`,
+    );
+  }
   return { certFile: join(dir, `${name}.crt`), keyFile: join(dir, `${name}.key`) };
-};
+}
 
-async function read(dir: string, name: string): Promise<CertificateAndKey> {
-  const { certFile, keyFile } = fileNames(dir, name);
-  return { cert: await readFile(certFile, 'utf8'), key: await readFile(keyFile, 'utf8') };
+function readAuthority(dir: string, env: Io['env']): CertificateAndKey {
+  const files = fileNames(dir, 'ca');
+  if (existsSync(files.certFile)) return readKeyPair(files, env);
+  throw new RaftError('RAFT_VALIDATION', `${files.certFile} does not exist: run \`raft certs init\`, or pass --dir`);
 }
 
 async function checkNew(dir: string, name: string): Promise<void> {
   const present = Object.values(fileNames(dir, name)).find((path) => existsSync(path));
   if (present !== undefined)
-    throw new RaftError('RAFT_VALIDATION', `nothing was written: ${present} already exists; choose another --dir`);
+    throw new RaftError(
+      'RAFT_VALIDATION',
+      `nothing was written: ${present} already exists; choose another --dir${name === 'ca' ? '' : ', or use `raft certs renew`'}`,
+    );
   await checkWritable(dir, { mayCreate: true });
 }
 
-/** Commands for the certificates of a cluster: they work on files. */
+/** Commands for certificate files. They need no cluster. */
 export function addCertificateCommands(program: Command, { io, act }: Shell): void {
-  const certs = program.command('certs').description('certificates for TLS between nodes');
+  const certs = program.command('certs').description('certificates for nodes and clients');
   const withDir = (command: Command): Command => command.option('--dir <folder>', 'the certificate directory', 'certs');
   withDir(certs.command('init'))
     .description('create a certificate authority: ca.crt and ca.key')
     .action(
       act(async ({ dir }: Folder, command: Command) => {
+        const invocation = Invocation.of(command, io);
         await checkNew(dir, 'ca');
-        if (isDry(command, io, `create a certificate authority in ${dir}`)) return ExitCode.healthy;
-        await writeCertificateFiles(fileNames(dir, 'ca'), await createAuthority());
-        io.out(`${dir}/ca.crt and ${dir}/ca.key: copy ca.crt to every node, and keep ca.key secret\n`);
+        if (invocation.isDry(`create a certificate authority in ${dir}`)) return ExitCode.healthy;
+        const files = fileNames(dir, 'ca');
+        await writeCertificateFiles(files, await createAuthority());
+        const text = `${dir}/ca.crt and ${dir}/ca.key: copy ca.crt to every node, and keep ca.key secret`;
+        invocation.print.one('authority', files, text);
         return ExitCode.healthy;
       }),
     );
   withDir(certs.command('issue'))
-    .argument('<node-id>')
+    .argument('<name>', 'the id of a node, or the name of a client')
     .argument('[hosts...]', 'host names and IP addresses of the node')
-    .description('issue the certificate of a node')
+    .addOption(new Option('--role <role>', 'issue a client certificate with this role at the admin API').choices(roles))
+    .description('issue the certificate of a node, or with --role of a client')
     .action(
-      act(async (nodeId: string, hosts: string[], { dir }: Folder, command: Command) => {
-        const issued = await issueCertificate({ authority: await read(dir, 'ca'), nodeId, hosts });
-        await checkNew(dir, nodeId);
-        if (isDry(command, io, `issue the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
-        await writeCertificateFiles(fileNames(dir, nodeId), issued);
-        io.out(`${dir}/${nodeId}.crt and ${dir}/${nodeId}.key\n`);
+      act(async (name: string, hosts: string[], { dir, role }: Folder & { role?: Role }, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        if (role !== undefined && hosts.length > 0) {
+          throw new RaftError(
+            'RAFT_VALIDATION',
+            'a client certificate has no hosts: leave them out, or leave out --role',
+          );
+        }
+        const files = fileNames(dir, name);
+        const authority = readAuthority(dir, io.env);
+        const issued = await (role === undefined
+          ? issueCertificate({ authority, nodeId: name, hosts })
+          : issueClientCertificate({ authority, name, role }));
+        await checkNew(dir, name);
+        if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
+        await writeCertificateFiles(files, issued);
+        const details = { ...files, ...inspectCertificates(issued.cert)[0] };
+        invocation.print.one('certificate', details, `${dir}/${name}.crt and ${dir}/${name}.key`);
         return ExitCode.healthy;
       }),
     );
   withDir(certs.command('renew'))
-    .argument('<node-id>')
-    .description('renew the certificate of a node; a running node reloads it')
+    .argument('<name>', 'the id of a node, or the name of a client')
+    .description('renew the certificate of a node or client; a running node reloads it')
     .action(
-      act(async (nodeId: string, { dir }: Folder, command: Command) => {
-        const [authority, current] = await Promise.all([read(dir, 'ca'), read(dir, nodeId)]);
-        const renewed = await renewCertificate({ authority, ...current });
+      act(async (name: string, { dir }: Folder, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        const files = fileNames(dir, name);
+        const authority = readAuthority(dir, io.env);
+        const renewed = await renewCertificate({ authority, cert: await readCertificateFile(files.certFile) });
         await checkWritable(dir);
-        if (isDry(command, io, `renew the certificate of ${nodeId} in ${dir}`)) return ExitCode.healthy;
-        await writeCertificateFiles(fileNames(dir, nodeId), renewed, { replace: true });
-        io.out(`${dir}/${nodeId}.crt was renewed\n`);
+        if (invocation.isDry(`renew the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
+        await writeCertificateFiles(files, renewed, { replace: true });
+        const details = { ...files, ...inspectCertificates(renewed.cert)[0] };
+        invocation.print.one('certificate', details, `${dir}/${name}.crt was renewed`);
         return ExitCode.healthy;
       }),
     );
   certs
     .command('inspect')
     .argument('<file>')
-    .description('show the subject and validity of a certificate')
+    .description('show the names and validity of the certificates in a file')
     .action(
       act(async (file: string, _, command: Command) => {
-        const found = inspectCertificates(await readFile(file, 'utf8'));
+        const found = inspectCertificates(await readCertificateFile(file));
         Invocation.of(command, io).print.rows('certificates', found, {
-          columns: { subject: ({ subject }) => subject, 'days left': ({ daysLeft }) => Math.floor(daysLeft) },
-          wide: { issuer: ({ issuer }) => issuer },
+          columns: {
+            subject: ({ subject }) => subject || null,
+            'days left': ({ daysLeft }) => daysLeft,
+            names: ({ hosts, uris = [] }) => [...hosts, ...uris].join(',') || null,
+          },
+          wide: { role: ({ role }) => role, issuer: ({ issuer }) => issuer },
         });
         return found.every(({ daysLeft }) => daysLeft > 14) ? ExitCode.healthy : ExitCode.degraded;
       }),

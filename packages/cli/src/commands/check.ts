@@ -5,14 +5,9 @@ import type { Command } from 'commander';
 import { checkAcceptsWrites } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
-import { Invocation, isDry } from '../invocation.js';
-import { painted } from '../output/colours.js';
+import { Invocation } from '../invocation.js';
+import type { CheckResult } from '../output/printer.js';
 import type { Shell } from '../shell.js';
-
-interface CheckResult {
-  readonly pass: boolean;
-  readonly text: string;
-}
 
 function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
@@ -41,21 +36,21 @@ const fewWrites = (clients * 1_000) / slowResponseMs;
 /** Half of the default election timeout. */
 const slowWriteMs = 500;
 
+const report = ({ print }: Invocation, results: readonly CheckResult[]): ExitCode =>
+  print.checks(results) ? ExitCode.healthy : ExitCode.degraded;
+
 /** Commands that test the environment, and print PASS or FAIL for each check. */
 export function addCheckCommands(program: Command, { io, act }: Shell): void {
   const check = program.command('check').description('check disk, network, clock and write performance');
-  const report = (results: readonly CheckResult[]): ExitCode => {
-    for (const { pass, text } of results) io.out(`${painted(pass ? 'PASS' : 'FAIL', io)}: ${text}\n`);
-    return results.every(({ pass }) => pass) ? ExitCode.healthy : ExitCode.degraded;
-  };
   check
     .command('disk')
     .argument('[folder]', 'a directory on the disk that the node will use', '.')
     .description('measure the latency of a small synced write')
     .action(
       act(async (folder: string, _, command: Command) => {
+        const invocation = Invocation.of(command, io);
         await checkWritable(folder);
-        if (isDry(command, io, `write and remove a small file in ${folder}`)) return ExitCode.healthy;
+        if (invocation.isDry(`write and remove a small file in ${folder}`)) return ExitCode.healthy;
         const path = join(folder, `.raft-check-${process.pid}`);
         const file = await open(path, 'w');
         try {
@@ -64,7 +59,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
             await file.datasync();
           };
           const ms = median(await timed(100, write));
-          return report([
+          return report(invocation, [
             { pass: ms <= slowSyncMs, text: `a synced write takes ${ms.toFixed(2)} ms (up to ${slowSyncMs} is good)` },
           ]);
         } finally {
@@ -85,7 +80,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
           if ((await invocation.statusOf({ id, adminUrl })) === null) {
             return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           }
-          const client = invocation.client(adminUrl);
+          const client = await invocation.client(adminUrl);
           const times = await timed(10, () => client.send('GET', '/livez')).catch(() => null);
           if (times === null) return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           const ms = median(times);
@@ -94,7 +89,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
             text: `${id} responds in ${ms.toFixed(1)} ms (up to ${slowResponseMs} is good)`,
           };
         });
-        return report(await Promise.all(results));
+        return report(invocation, await Promise.all(results));
       }),
     );
   check
@@ -102,13 +97,14 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     .description('measure the clock skew between the node and this machine')
     .action(
       act(async (_, command: Command) => {
-        const { client } = await Invocation.of(command, io).anyNode();
+        const invocation = Invocation.of(command, io);
+        const { client } = await invocation.anyNode();
         const before = Date.now();
         const answer = await client.send('GET', '/livez');
         const there = Date.parse(answer.headers.get('date') ?? '');
         // The Date header has a resolution of one second.
         const skewMs = Math.max(0, before - (there + 999), there - Date.now());
-        return report([
+        return report(invocation, [
           { pass: skewMs <= largeSkewMs, text: `the clocks differ by ${skewMs} ms (up to ${largeSkewMs} is good)` },
         ]);
       }),
@@ -128,7 +124,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
         const perSecond = Math.round((times.length * 1_000) / (performance.now() - startedAt));
         const slowest = Math.max(...times);
         const rate = `${perSecond} writes per second from ${clients} clients (${fewWrites} or more is good)`;
-        return report([
+        return report(invocation, [
           { pass: perSecond >= fewWrites, text: rate },
           {
             pass: slowest <= slowWriteMs,

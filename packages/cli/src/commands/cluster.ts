@@ -4,6 +4,8 @@ import type { NodeInfo } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
+import { samplesOf } from '../output/samples.js';
+import { printable } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 import { repeated } from '../watch.js';
 
@@ -72,21 +74,20 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         return repeated(invocation, options.watch, async () => {
           const { status, rows, client } = await queryMembers(invocation);
-          io.note(`cluster ${status.cluster.id}: ${summaryOf(status)}\n`);
-          if (!status.cluster.hasQuorum) io.note(`${forOperators(await client.why())}\n`);
+          io.noteLine(`cluster ${status.cluster.id}: ${summaryOf(status)}`);
+          if (!status.cluster.hasQuorum) io.noteLine(`${forOperators(await client.why())}`);
           for (const { id, own } of rows) {
             for (const { level, message, nextStep } of own?.cluster.warnings ?? [])
-              io.note(
-                `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}\n`,
+              io.noteLine(
+                `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`,
               );
           }
           invocation.print.rows('members', rows, memberView);
           if (rows.some(({ own, status: reported }) => own === null && reported === null))
-            io.note(
-              'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint\n',
+            io.noteLine(
+              'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint',
             );
-          invocation.exitCode = codeOf(status, rows);
-          return invocation.exitCode;
+          return codeOf(status, rows);
         });
       }),
     );
@@ -119,7 +120,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
             ms: ({ durationMs }) => durationMs.toFixed(1),
           },
         });
-        io.note(`the node is ${status}\n`);
+        io.noteLine(`the node is ${status}`);
         if (!node.cluster.hasQuorum) return ExitCode.noQuorum;
         return status === 'healthy' ? ExitCode.healthy : ExitCode.degraded;
       }),
@@ -146,8 +147,11 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
         const events = follow ? client.events(io.signal) : client.recentEvents();
         try {
           for await (const { type, nodeId, timestamp, data } of events) {
-            if (invocation.options.output === 'json') io.out(`${JSON.stringify({ type, nodeId, timestamp, data })}\n`);
-            else io.out(`${new Date(timestamp).toISOString()}  ${nodeId}  ${type}  ${JSON.stringify(data)}\n`);
+            if (invocation.print.isStructured) invocation.print.item({ type, nodeId, timestamp, data });
+            else
+              io.out(
+                `${printable(`${new Date(timestamp).toISOString()}  ${nodeId}  ${type}  ${JSON.stringify(data)}`)}\n`,
+              );
           }
         } catch (error) {
           // Ctrl-C is the normal way to stop.
@@ -158,10 +162,12 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
     );
   program
     .command('metrics')
-    .description('print the metrics of the node in Prometheus format')
+    .description('print the metrics of the node in Prometheus format, or as samples with -o json')
     .action(
       act(async (_, command: Command) => {
-        io.out(await (await Invocation.of(command, io).anyNode()).client.metrics());
+        const invocation = Invocation.of(command, io);
+        const page = await (await invocation.anyNode()).client.metrics();
+        if (!invocation.print.data('metrics', samplesOf(page))) io.out(page);
         return ExitCode.healthy;
       }),
     );

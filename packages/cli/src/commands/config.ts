@@ -1,14 +1,14 @@
 import { type ConfigProblem, configJsonSchema, describeConfig, loadConfig } from '@raft/config';
+import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
-import { stringify } from 'yaml';
 import { unlessNoRoute } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
-import type { Io } from '../io.js';
+import type { Terminal } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 
-function printWarnings(warnings: readonly ConfigProblem[], io: Io): void {
-  for (const { severity = 'warning', message } of warnings) io.note(`${severity}: ${message}\n`);
+function printWarnings(warnings: readonly ConfigProblem[], io: Terminal): void {
+  for (const { severity = 'warning', message } of warnings) io.noteLine(`${severity}: ${message}`);
 }
 
 /** Commands for configuration files. Only `reload` needs a running node. */
@@ -21,9 +21,14 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     .description('report every problem in a configuration file; exit code 1 for errors, 2 for warnings')
     .action(
       act(async (file: string, { strict = false }: { strict?: boolean }, command: Command) => {
-        const { warnings } = await loadConfig(file, { env: io.env, checkFiles: 'note' });
+        const { print } = Invocation.of(command, io);
+        const { warnings } = await loadConfig(file, { env: io.env, checkFiles: 'note' }).catch((error: unknown) => {
+          const { message, details } = RaftError.from(error);
+          print.data('validation', { file, valid: false, problems: details.problems ?? [{ message }] });
+          throw error;
+        });
         printWarnings(warnings, io);
-        Invocation.of(command, io).print.one('validation', { file, valid: true, warnings }, `${file} is valid`);
+        print.one('validation', { file, valid: true, warnings }, `${file} is valid`);
         return warnings.some(({ severity }) => strict || severity !== 'note') ? ExitCode.degraded : ExitCode.healthy;
       }),
     );
@@ -35,9 +40,7 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
       act(async (file: string, _, command: Command) => {
         const loaded = await loadConfig(file, { env: io.env });
         printWarnings(loaded.warnings, io);
-        const shown = describeConfig(loaded.config);
-        const { output } = Invocation.of(command, io).options;
-        io.out(output === 'json' ? `${JSON.stringify(shown, null, 2)}\n` : stringify(shown));
+        Invocation.of(command, io).print.bare(describeConfig(loaded.config), 'yaml');
         return ExitCode.healthy;
       }),
     );
@@ -45,8 +48,8 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     .command('schema')
     .description('the JSON Schema of configuration files, for editors')
     .action(
-      act(() => {
-        io.out(`${JSON.stringify(configJsonSchema(), null, 2)}\n`);
+      act((_, command: Command) => {
+        Invocation.of(command, io).print.bare(configJsonSchema(), 'json');
         return ExitCode.healthy;
       }),
     );
@@ -58,8 +61,12 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         const { client } = await invocation.anyNode();
         const result = await (invocation.options.dryRun ? client.checkReload().catch(unlessNoRoute) : client.reload());
-        invocation.isDry('reload the configuration of the node');
-        if (result !== undefined) invocation.print.one('reload', result as object);
+        const what = 'reload the configuration of the node';
+        if (result === undefined) invocation.isDry(what);
+        else {
+          if (invocation.options.dryRun) io.noteLine(`would ${what}`);
+          invocation.print.one('reload', result as object);
+        }
         return ExitCode.healthy;
       }),
     );

@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { devCluster } from '../dev/cluster.js';
+import { devCluster, endpointOf } from '../dev/cluster.js';
 import { ExitCode } from '../exit-codes.js';
-import { isDry } from '../invocation.js';
+import { Invocation } from '../invocation.js';
 import { launch, limits } from '../launcher/launch.js';
 import type { Shell } from '../shell.js';
 
@@ -39,8 +39,25 @@ export function addDevCommand(program: Command, { io, act }: Shell): void {
     .option('--check', 'start, write through one node, read through another, and stop', false)
     .action(
       act(async ({ nodes, port, data, fresh, check }: DevFlags, command: Command) => {
-        if (isDry(command, io, `start a local cluster on ${data ?? 'temporary data'}`)) return ExitCode.healthy;
-        const outcome = await launch(devCluster, { nodes, base: port, data, fresh, check }, io);
+        const invocation = Invocation.of(command, io);
+        if (invocation.isDry(`start a local cluster on ${data ?? 'temporary data'}`)) return ExitCode.healthy;
+        const { print } = invocation;
+        const describe: typeof devCluster.describe = (running) => {
+          const members = running.cluster.members.map((one) => ({
+            id: one.id,
+            endpoint: endpointOf(one),
+            pid: one.pid,
+            log: one.files.log,
+          }));
+          return print.data('cluster', { leader: running.leader.id, members }) ? '' : devCluster.describe(running);
+        };
+        // Progress messages are not part of the data.
+        const terminal = print.isStructured ? { ...io, out: io.note } : io;
+        const outcome = await launch({ ...devCluster, describe }, { nodes, base: port, data, fresh, check }, terminal);
+        if (check)
+          print.data('results', [
+            { pass: outcome === 'done', text: 'a write through one node is read through another' },
+          ]);
         // An interrupted check has not passed.
         const isFine = outcome === 'done' || (outcome === 'interrupted' && !check);
         return isFine ? ExitCode.healthy : ExitCode.error;

@@ -5,7 +5,6 @@ import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import type { Io } from '../io.js';
-import { painted } from '../output/colours.js';
 import type { Shell } from '../shell.js';
 
 interface WithConfig {
@@ -87,20 +86,17 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
   configured('verify')
     .description('verify every record of the log and the snapshot')
     .action(
-      act(async ({ config }: WithConfig) => {
+      act(async ({ config }: WithConfig, command: Command) => {
         const found = await RaftNode.inspect(await stored(config, io));
         const problems = problemsOf(found);
-        for (const problem of problems) io.out(`${painted('FAIL', io)}: ${forOperators(problem)}\n`);
-        if (problems.length > 0) return ExitCode.degraded;
         const { firstIndex, lastIndex, snapshot } = found;
-        const pass = painted('PASS', io);
-        io.out(`${pass}: entries ${firstIndex} to ${lastIndex} are intact and contiguous\n`);
-        io.out(
-          snapshot === null
-            ? `${pass}: there is no snapshot\n`
-            : `${pass}: the snapshot of entry ${snapshot.index} is intact\n`,
-        );
-        return ExitCode.healthy;
+        const intact = [
+          `entries ${firstIndex} to ${lastIndex} are intact and contiguous`,
+          snapshot === null ? 'there is no snapshot' : `the snapshot of entry ${snapshot.index} is intact`,
+        ];
+        const pass = problems.length === 0;
+        const results = (pass ? intact : problems).map((text) => ({ pass, text: forOperators(text) }));
+        return Invocation.of(command, io).print.checks(results) ? ExitCode.healthy : ExitCode.degraded;
       }),
     );
   configured('dump')
@@ -109,11 +105,12 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
     .option('--commands', 'include the command payloads')
     .description('print one line of JSON for each entry')
     .action(
-      act(async ({ config, from, limit, commands = false }: DumpOptions) => {
+      act(async ({ config, from, limit, commands = false }: DumpOptions, command: Command) => {
+        const { print } = Invocation.of(command, io);
         const range = { ...(from !== undefined && { from }), ...(limit !== undefined && { limit }) };
         for await (const entry of RaftNode.readStoredLog(await stored(config, io), range)) {
           if (io.signal.aborted) break;
-          io.out(`${JSON.stringify(shown(entry, commands))}\n`);
+          print.item(shown(entry, commands));
         }
         return ExitCode.healthy;
       }),

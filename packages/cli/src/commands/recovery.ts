@@ -41,12 +41,12 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
             Readable.from(withProgress(client.backup(io.signal), io)),
             createWriteStream(partial, { mode: 0o600, flush: true }),
           );
-          await RaftNode.verifyBackup(createReadStream(partial));
+          const info = await RaftNode.verifyBackup(createReadStream(partial));
           await rename(partial, file);
+          invocation.print.one('backup', { file, ...info }, `${file} is intact`);
         } finally {
           await rm(partial, { force: true });
         }
-        io.out(`${file} is intact\n`);
         return ExitCode.healthy;
       }),
     );
@@ -107,11 +107,14 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         const { storage, config, reachedAt } = await createStorage(path, { env: io.env, existing: true });
         const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
         const found = await RaftNode.recoverCluster({ ...which, dryRun: true });
-        io.note(
-          `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}\n`,
+        io.noteLine(
+          `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}`,
         );
-        for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.note(`- ${forOperators(sentence)}\n`);
-        if (invocation.options.dryRun) return ExitCode.degraded;
+        for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.noteLine(`- ${forOperators(sentence)}`);
+        if (invocation.options.dryRun) {
+          invocation.print.data('recovery', { ...found, dryRun: true });
+          return ExitCode.degraded;
+        }
         await confirmByName(invocation, config.node_id);
         const report = await RaftNode.recoverCluster(which);
         invocation.print.one(

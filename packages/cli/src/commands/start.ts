@@ -4,7 +4,7 @@ import { KvStateMachine } from '@raft/kv';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace } from '../files.js';
-import { type Flags, isDry } from '../invocation.js';
+import { Invocation } from '../invocation.js';
 import type { Shell } from '../shell.js';
 
 /** A node in this process, with a replicated map as its state machine. */
@@ -15,10 +15,11 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
     .description('run a node with a replicated map, until Ctrl-C; SIGHUP reloads the file')
     .action(
       act(async ({ config }: { config: string }, command: Command) => {
-        if (command.optsWithGlobals<Flags>().dryRun) {
+        const invocation = Invocation.of(command, io);
+        if (invocation.options.dryRun) {
           const configured = await createStorage(config, { env: io.env, checkFiles: 'error' });
           await checkStoragePlace(configured);
-          isDry(command, io, `start ${configured.config.node_id}`);
+          invocation.isDry(`start ${configured.config.node_id}`);
           return ExitCode.healthy;
         }
         const node = await createNode(config, {
@@ -37,6 +38,7 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
             });
           });
           await node.start();
+          invocation.print.data('started', { nodeId: node.nodeId, clusterId: node.config.cluster_id });
           const ended = io.signal.aborted ? undefined : once(io.signal, 'abort');
           // A failed node ends the process, so that its supervisor restarts it.
           return await Promise.race([failed, Promise.resolve(ended).then(() => ExitCode.healthy)]);

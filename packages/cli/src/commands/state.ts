@@ -1,17 +1,18 @@
 import { RaftError } from '@raft/core';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { checkAcceptsWrites, checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
+import { jsonArgument, looksLikeJson } from '../json-argument.js';
 import type { Shell } from '../shell.js';
 
-/** JSON, or the text itself where it is none. */
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
+/** `apply TYPE [PAYLOAD]`, or a whole command. */
+async function commandOf(first: string, payload: string | undefined, isRaw: boolean): Promise<unknown> {
+  if (!isRaw && !looksLikeJson(first)) {
+    return { type: first, ...(payload !== undefined && { payload: await jsonArgument('payload', payload) }) };
   }
+  if (payload === undefined) return jsonArgument('command', first);
+  throw new RaftError('RAFT_VALIDATION', 'nothing was sent: a whole command is one argument; put it in single quotes');
 }
 
 function example(line: string): string {
@@ -24,40 +25,46 @@ const levels = ['linearizable', 'lease', 'bounded', 'local'] as const;
 export function addStateCommands(program: Command, { io, act }: Shell): void {
   program
     .command('apply')
-    .argument('<type>')
+    .argument('<type>', 'the type of the command, or a whole command as a JSON object or array')
     .argument('[payload]', 'JSON')
+    .option('--raw', 'the first argument is the whole command: any JSON, or else a string', false)
     .description('apply a command to the state machine')
     .addHelpText('after', example(`raft apply set '{"key":"greeting","value":"hello"}'`))
     .action(
-      act(async (type: string, payload: string | undefined, _, command: Command) => {
+      act(async (type: string, payload: string | undefined, { raw }: { raw: boolean }, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const value = payload === undefined ? undefined : parsed(payload);
+        const value = await commandOf(type, payload, raw);
         const { client, status } = await invocation.anyNode();
         if (invocation.options.dryRun) await checkAcceptsWrites(client, status);
         if (invocation.isDry(`apply ${type} ${payload ?? ''}`)) return ExitCode.healthy;
-        const result = await client.apply({ type, payload: value });
-        invocation.print.one('result', result, JSON.stringify(result.value));
+        const result = await client.apply(value);
+        invocation.print.one('result', result, JSON.stringify(result.value ?? null));
         return ExitCode.healthy;
       }),
     );
   program
     .command('read')
     .argument('[query]', 'JSON')
-    .option('--consistency <level>', `one of ${levels.join(', ')}`, 'linearizable')
+    .addOption(
+      new Option('--consistency <level>', 'how current the result must be').choices(levels).default('linearizable'),
+    )
     .description('query the state machine')
     .addHelpText('after', example(`raft read '{"type":"get","key":"greeting"}'`))
     .action(
-      act(async (query: string | undefined, options: { consistency: string }, command: Command) => {
-        const consistency = levels.find((level) => level === options.consistency);
-        if (consistency === undefined) {
-          throw new RaftError('RAFT_VALIDATION', `--consistency must be one of ${levels.join(', ')}`);
-        }
-        const invocation = Invocation.of(command, io);
-        const { client } = await invocation.anyNode();
-        const result = await client.read(query === undefined ? null : parsed(query), { consistency });
-        invocation.print.one('answer', result, JSON.stringify(result.value));
-        return ExitCode.healthy;
-      }),
+      act(
+        async (
+          query: string | undefined,
+          { consistency }: { consistency: (typeof levels)[number] },
+          command: Command,
+        ) => {
+          const value = query === undefined ? null : await jsonArgument('query', query);
+          const invocation = Invocation.of(command, io);
+          const { client } = await invocation.anyNode();
+          const result = await client.read(value, { consistency });
+          invocation.print.one('answer', result, JSON.stringify(result.value ?? null));
+          return ExitCode.healthy;
+        },
+      ),
     );
   program
     .command('snapshot')

@@ -2,7 +2,7 @@ import { createStorage, forOperators } from '@raft/config';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
-import { isDry } from '../invocation.js';
+import { Invocation } from '../invocation.js';
 import type { Shell } from '../shell.js';
 import { problemsOf } from './log.js';
 
@@ -39,13 +39,17 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
   configured(storage.command('check'))
     .description('check for corruption (read-only)')
     .action(
-      act(async ({ config: path }: WithConfig) => {
+      act(async ({ config: path }: WithConfig, command: Command) => {
         const problems = await withStoreProblems(path).catch((error: unknown) => {
           if (error instanceof RaftError && error.details.lostWrites) return [error.message];
           throw error;
         });
-        for (const problem of problems) io.out(`${forOperators(problem)}\n`);
-        if (problems.length === 0) io.out('no corruption was found\n');
+        const found = { intact: problems.length === 0, problems: problems.map(forOperators) };
+        Invocation.of(command, io).print.one(
+          'storage',
+          found,
+          found.intact ? 'no corruption was found' : found.problems,
+        );
         return problems.length === 0 ? ExitCode.healthy : ExitCode.degraded;
       }),
     );
@@ -53,11 +57,12 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .description('return free space to the file system')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
+        const invocation = Invocation.of(command, io);
         return withStore(path, async (store) => {
           if (store.compact === undefined) throw needs('compaction: it frees space by itself');
-          if (isDry(command, io, 'rewrite the storage to reclaim free space')) return ExitCode.healthy;
+          if (invocation.isDry('rewrite the storage to reclaim free space')) return ExitCode.healthy;
           await store.compact();
-          io.out('compacted\n');
+          invocation.print.one('storage', { compacted: true }, 'compacted');
           return ExitCode.healthy;
         });
       }),
@@ -66,11 +71,12 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     .description('re-encrypt all records with the current key, so that previous keys are no longer needed')
     .action(
       act(({ config: path }: WithConfig, command: Command) => {
+        const invocation = Invocation.of(command, io);
         return withStore(path, async (store) => {
           if (store.rekey === undefined) throw needs('encryption: set security.enable_encryption');
-          if (isDry(command, io, 're-encrypt every record with the current key')) return ExitCode.healthy;
+          if (invocation.isDry('re-encrypt every record with the current key')) return ExitCode.healthy;
           await store.rekey();
-          io.out('every record is encrypted with the current key\n');
+          invocation.print.one('storage', { rekeyed: true }, 'every record is encrypted with the current key');
           return ExitCode.healthy;
         });
       }),

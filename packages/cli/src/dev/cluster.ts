@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { type AdminClient, adminClient } from '@raft/admin-http';
 import type { Config } from '@raft/config';
-import { defaultEndpoint } from '../invocation.js';
+import { defaultEndpoint } from '../connection/endpoint.js';
 import type { ClusterKind, Running } from '../launcher/launch.js';
 import type { MemberProcess } from '../launcher/member-process.js';
 import { isObject } from '../launcher/members.js';
 import { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from '../launcher/process-cluster.js';
 
-const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
+export const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
 const clientOf = (member: MemberProcess): AdminClient => adminClient({ url: endpointOf(member), timeoutMs: 15_000 });
 
 class DevCluster extends ProcessCluster {

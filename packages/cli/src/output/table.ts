@@ -1,3 +1,5 @@
+import { printable } from './terminal.js';
+
 /** Formats aligned columns. */
 export function table(
   head: readonly string[],
@@ -17,5 +19,5 @@ export function table(
 
 function show(value: unknown): string {
   if (value === null || value === undefined) return '-';
-  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+  return printable(typeof value === 'object' ? JSON.stringify(value) : String(value));
 }

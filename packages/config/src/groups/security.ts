@@ -1,5 +1,5 @@
 import { type GroupConfig, group, key, optionalKey, secretFileKey } from '../schema/key.js';
-import { choice, flag, list, path, secret, text } from '../schema/value-type.js';
+import { choice, flag, list, path, secret, text, word } from '../schema/value-type.js';
 
 /** 32 bytes: 64 hexadecimal digits, or 43 of base64 (either alphabet) with optional padding. */
 const keyText = '[0-9a-fA-F]{64}|[A-Za-z0-9+/_-]{43}=?';
@@ -7,22 +7,38 @@ const keyText = '[0-9a-fA-F]{64}|[A-Za-z0-9+/_-]{43}=?';
 const encryptionKey = () => secret('32 bytes as base64 or hex', new RegExp(`^(?:${keyText})$`));
 const previousKey = () => secret('32 bytes as base64 or hex, or none', new RegExp(`^(?:${keyText}|none)$`));
 
+const peerName = () =>
+  word(
+    'a DNS name or URI such as `{id}.raft.svc`, `*.raft.svc` or `spiffe://example.org/{id}`',
+    /^(?:(?:\*\.)?(?:[\w-]|\{id\})+(?:\.(?:[\w-]|\{id\})+)*|[a-z][a-z0-9+.-]*:(?:[^\s{}*]|\{id\})+)$/,
+  );
+
 const tlsVersions = { 12: 'TLSv1.2', tls12: 'TLSv1.2', 13: 'TLSv1.3', tls13: 'TLSv1.3' } as const;
 
 export const security = group('Peer authentication, and encryption in transit and at rest.', {
   enable_tls: key('Encrypt traffic between nodes.', flag(), false),
   cert_file: optionalKey(
-    "This node's certificate, as PEM. Replace the file, and the node uses the new one at once.",
+    "This node's certificate and any intermediates, as PEM or DER. Replace the file, and the node uses the new one at once.",
     path(),
   ),
-  key_file: optionalKey('Its private key, as PEM.', path()),
-  ca_file: optionalKey('The trusted certificate authorities, as PEM.', path(), {
+  key_file: optionalKey('Its private key, as PEM or DER. It may be the same file.', path()),
+  key_passphrase: optionalKey(
+    'The passphrase of `key_file` and `admin_api.tls.key_file`, if they are encrypted.',
+    secret(),
+  ),
+  key_passphrase_file: secretFileKey('key_passphrase'),
+  ca_file: optionalKey('The trusted certificate authorities, as PEM or DER, including the root.', path(), {
     otherwise: "the system's",
   }),
   enable_mtls: key(
     'Mutual TLS: a peer is accepted only under the `node_id` in its certificate. Implies `enable_tls`.',
     flag(),
     false,
+  ),
+  peer_names: optionalKey(
+    'The names that make a certificate valid for a node; `{id}` stands for its `node_id`. The holder of a name without `{id}` can act as any node. See [Security](security.md#names-in-certificates).',
+    list(peerName()),
+    { otherwise: '`["{id}"]`' },
   ),
   min_tls_version: key(
     'The oldest version of TLS that is accepted.',

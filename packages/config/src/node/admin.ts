@@ -22,7 +22,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
   } = config.admin_api;
   if (!enabled) return [];
   const { adminServer } = await load('@raft/admin-http');
-  const tls = await credentialsOf(config.admin_api.tls, logger);
+  const tls = await credentialsOf(config.admin_api.tls, config.security, logger);
   const access = await accessOf(config, logger);
   let stop = async (): Promise<void> => {};
   const server: Companion = {

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Logger } from '@raft/core';
 import type { LoggerOptions } from 'pino';
+import { isTree } from '../path.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
@@ -30,10 +31,25 @@ function writerTo(sink: LineSink): (line: string) => void {
 /** The fields of a line that hold sentences. */
 const prose = new Set(['message', 'nextStep', 'reason', 'error', 'why', 'stack']);
 
+/** Control characters, and those that reorder text or break a line. */
+const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
+
+const escaped = (text: string): string =>
+  text.replace(controls, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
 function reworded(line: string): string {
   const reword = (key: string, value: unknown): unknown =>
     typeof value === 'string' && prose.has(key) ? forOperators(value) : value;
-  return `${JSON.stringify(JSON.parse(line), reword)}\n`;
+  // JSON escapes only the controls below U+0020.
+  return `${escaped(JSON.stringify(JSON.parse(line), reword))}\n`;
+}
+
+/** Parses a line for a terminal, with the controls in names and values escaped. Only a stack keeps its line breaks. */
+function printable(line: string): unknown {
+  return JSON.parse(line, (key, value: unknown) => {
+    if (typeof value === 'string') return key === 'stack' ? value.split('\n').map(escaped).join('\n') : escaped(value);
+    return isTree(value) ? Object.fromEntries(Object.entries(value).map(([name, one]) => [escaped(name), one])) : value;
+  });
 }
 
 /** Writes one JSON object per line, or human-readable text, as currently configured. */
@@ -58,7 +74,9 @@ export async function lineLogger(
   let { enable_structured: isStructured } = config.observability.logging;
   const write = writerTo(to);
   return {
-    logger: pino(options, { write: (line) => write(isStructured ? reworded(line) : pretty(reworded(line))) }),
+    logger: pino(options, {
+      write: (line) => write(isStructured ? reworded(line) : pretty(printable(reworded(line)))),
+    }),
     companion: {
       adopt({ observability }) {
         isStructured = observability.logging.enable_structured;

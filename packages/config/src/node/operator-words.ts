@@ -24,6 +24,8 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['maxMessageBytes', 'transport.max_message_size'],
   ['maxConnections', 'transport.max_connections'],
   ['clusterSecret', 'security.cluster_secret'],
+  ['peerNames', 'security.peer_names'],
+  ['keyPassphrase', 'security.key_passphrase'],
   ['skipVerify', 'security.skip_verify'],
   ['allowUnauthenticated', 'admin_api.allow_unauthenticated'],
   ['appUrl', 'app_url'],

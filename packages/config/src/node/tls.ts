@@ -12,11 +12,12 @@ interface Files {
 /** Credentials that are reloaded when their files change. Null without files; rejects if they are unusable. */
 export async function credentialsOf(
   { cert_file: certFile, key_file: keyFile, ca_file: caFile }: Files,
+  { key_passphrase }: ResolvedConfig['security'],
   logger: Logger,
 ): Promise<(Companion & { readonly credentials: TlsSource }) | null> {
   if (certFile === undefined || keyFile === undefined) return null;
   const { tlsFiles } = await load('@raft/security');
-  const files = { certFile, keyFile, ...(caFile !== undefined && { caFile }) };
+  const files = { certFile, keyFile, keyPassphrase: key_passphrase?.reveal(), ...(caFile !== undefined && { caFile }) };
   const credentials = tlsFiles({ ...files, logger });
   return {
     credentials,
@@ -34,10 +35,10 @@ export interface NodeTls extends Companion {
 /** Null without TLS. */
 export async function tlsOf({ security }: ResolvedConfig, logger: Logger): Promise<NodeTls | null> {
   if (!(security.enable_tls || security.enable_mtls)) return null;
-  const followed = await credentialsOf(security, logger);
+  const followed = await credentialsOf(security, security, logger);
   if (followed === null) return null;
   const { credentials, ...companion } = followed;
-  const { cipher_suites } = security;
+  const { cipher_suites, peer_names } = security;
   return {
     ...companion,
     options: {
@@ -45,6 +46,7 @@ export async function tlsOf({ security }: ResolvedConfig, logger: Logger): Promi
       mutual: security.enable_mtls,
       minVersion: security.min_tls_version,
       skipVerify: security.skip_verify,
+      ...(peer_names !== undefined && { peerNames: peer_names }),
       ...(cipher_suites !== undefined && { ciphers: cipher_suites.join(':') }),
     },
   };

@@ -53,6 +53,11 @@ export const advice: readonly Rule[] = [
     holds: ({ security }) => security.enable_tls || security.enable_mtls || security.cert_file === undefined,
   },
   {
+    key: 'security.peer_names',
+    must: 'be left out without `security.enable_mtls` or `security.enable_tls`: it is not used',
+    holds: ({ security }) => security.enable_tls || security.enable_mtls || security.peer_names === undefined,
+  },
+  {
     key: 'security.enable_encryption',
     must: 'be true when there is a `security.encryption_key`: it is not used',
     holds: ({ security }) => security.enable_encryption || security.encryption_key === undefined,

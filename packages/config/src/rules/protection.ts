@@ -23,6 +23,11 @@ export const protectionRules: readonly Rule[] = [
     holds: ({ security }) => !security.enable_mtls || security.ca_file !== undefined,
   },
   {
+    key: 'security.peer_names',
+    must: 'have at least one name',
+    holds: ({ security }) => security.peer_names?.length !== 0,
+  },
+  {
     key: 'security.encryption_key',
     must: 'be set when `security.enable_encryption` is true',
     holds: ({ security }) => !security.enable_encryption || security.encryption_key !== undefined,

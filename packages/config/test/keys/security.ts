@@ -35,6 +35,12 @@ export const security: Observations<SecurityConfig> = {
   key_file: mutual,
   ca_file: mutual,
   enable_mtls: mutual,
+  key_passphrase: shownBy([
+    'config/test/tls.test.ts',
+    'key_passphrase decrypts the keys of the node and of the admin API',
+  ]),
+  key_passphrase_file: readsSecret,
+  peer_names: shownBy(['config/test/tls.test.ts', 'peer_names maps the names in certificates to node ids']),
   min_tls_version: tlsOption({ min_tls_version: 'TLSv1.3' }, { minVersion: 'TLSv1.3' }),
   cipher_suites: tlsOption({ cipher_suites: ['AES', 'CHACHA20'] }, { ciphers: 'AES:CHACHA20' }),
   skip_verify: tlsOption({ skip_verify: true }, { skipVerify: true }),

@@ -1,6 +1,6 @@
 /** The certificate, key and trusted authorities of one TLS endpoint, as PEM text. */
 export interface TlsCredentials {
-  /** The certificate, followed by any intermediates. Its common name is the node's id. */
+  /** The certificate, followed by any intermediates. For the names that it needs, see `peerNames`. */
   readonly cert: string;
   readonly key: string;
   /** The authorities whose certificates are accepted. Default: the system's. */
@@ -20,6 +20,12 @@ export interface TlsOptions {
   readonly credentials: TlsCredentials | TlsSource;
   /** Mutual TLS: both ends present a certificate, and a node's must match its id. Default true. */
   readonly mutual?: boolean;
+  /**
+   * For transports: the names that make a certificate valid for a node, of which it needs one. `{id}` stands for the
+   * node's id, as in `{id}.raft.prod.svc` or `spiffe://example.org/raft/{id}`. The holder of a name without `{id}`, such
+   * as the wildcard `*.raft.prod.svc`, can act as any node. Default `['{id}']`: the common name or a DNS name is the id.
+   */
+  readonly peerNames?: readonly string[];
   /** Default `TLSv1.2`. */
   readonly minVersion?: 'TLSv1.2' | 'TLSv1.3';
   /** In the notation of OpenSSL. Default: Node's. */

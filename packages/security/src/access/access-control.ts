@@ -39,7 +39,7 @@ export interface AccessRequest {
   /** The caller's token. */
   readonly token?: string | undefined;
   /** The caller's certificate, verified by TLS. Used when there is no token. */
-  readonly certificate?: Pick<PeerCertificate, 'subject'> | undefined;
+  readonly certificate?: Pick<PeerCertificate, 'subject' | 'subjectaltname'> | undefined;
 }
 
 /** Authorizes requests and audits them. */
@@ -107,7 +107,8 @@ class Access implements AccessControl {
   #identify({ token, address, certificate, action, role }: AccessRequest): Principal {
     if (token !== undefined) return this.#byToken(token, address);
     const certified = certificate && roleOfCertificate(certificate);
-    if (certified !== undefined) return { name: String(certificate?.subject.CN), role: certified };
+    const name = certificate?.subject?.CN ?? certificate?.subjectaltname ?? 'certificate without a name';
+    if (certified !== undefined) return { name: String(name), role: certified };
     const { anonymousRole } = this.#options;
     if (anonymousRole !== undefined) return { name: 'anonymous', role: anonymousRole };
     const message = `'${action}' requires the role ${role}: send a token or a client certificate with that role`;

@@ -17,6 +17,8 @@ export interface CertificateDetails {
   readonly role: Role | undefined;
   /** DNS names and IP addresses. */
   readonly hosts: readonly string[];
+  /** URIs among the alternative names, such as a SPIFFE id. Absent if there are none. */
+  readonly uris?: readonly string[];
   readonly isAuthority: boolean;
   readonly notBefore: Date;
   readonly notAfter: Date;
@@ -31,13 +33,14 @@ export interface CertificateDetails {
   readonly fingerprint: string;
 }
 
-const oneLine = (name: string): string => name.split('\n').join(', ');
+/** Despite its typings, Node gives `undefined` for an empty name. */
+const oneLine = (name = ''): string => name.split('\n').join(', ');
 
 /** Parses OpenSSL's list, `DNS:node-1, IP Address:127.0.0.1`. A name that contains a separator is a JSON string. */
-function hostsOf({ subjectAltName = '' }: X509Certificate): string[] {
+function alternativeNames({ subjectAltName = '' }: X509Certificate, ...types: string[]): string[] {
   const names = subjectAltName.matchAll(/(?:^|, )(DNS|IP Address|[^:,"]+):("(?:[^"\\]|\\.)*"|[^,]*)/g);
-  return [...names].flatMap(([, type, name = '']) => {
-    if (type !== 'DNS' && type !== 'IP Address') return [];
+  return [...names].flatMap(([, type = '', name = '']) => {
+    if (!types.includes(type)) return [];
     return [name.startsWith('"') ? String(JSON.parse(name)) : name];
   });
 }
@@ -50,13 +53,15 @@ function keyTypeOf({ publicKey }: X509Certificate): string {
 function detailsOf(certificate: X509Certificate): CertificateDetails {
   const { subject } = certificate.toLegacyObject();
   const commonName = [subject?.CN ?? ''].flat().join(', ');
+  const uris = alternativeNames(certificate, 'URI');
   const notAfter = new Date(certificate.validTo);
   return {
     subject: oneLine(certificate.subject),
     commonName,
     nodeId: !certificate.ca && isNodeId(commonName) ? commonName : undefined,
     role: roleOfCertificate({ subject }),
-    hosts: hostsOf(certificate),
+    hosts: alternativeNames(certificate, 'DNS', 'IP Address'),
+    ...(uris.length > 0 && { uris }),
     isAuthority: certificate.ca,
     notBefore: new Date(certificate.validFrom),
     notAfter,

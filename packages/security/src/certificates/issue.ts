@@ -35,16 +35,20 @@ export interface ClientCertificateOptions extends IssueOptions {
   readonly role: Role;
 }
 
-function alternativeNames(hosts: readonly string[]): object {
-  // 2 and 7 are the tags of dNSName and iPAddress in RFC 5280.
-  const altNames = hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host }));
-  return { name: 'subjectAltName', altNames };
+function alternativeNames({ commonName, hosts, uris = [] }: CertificateSubject): object[] {
+  // 2, 6 and 7 are the tags of dNSName, uniformResourceIdentifier and iPAddress in RFC 5280.
+  const altNames = [
+    ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
+    ...uris.map((value) => ({ type: 6, value })),
+  ];
+  // With an empty subject the extension must be critical (RFC 5280, 4.2.1.6).
+  return altNames.length === 0 ? [] : [{ name: 'subjectAltName', altNames, critical: commonName === '' }];
 }
 
 /** Issues a certificate with a new key. The subject must have been validated. */
 export async function issueTo(subject: CertificateSubject, options: IssueOptions): Promise<TlsCredentials> {
   const issuer = issuerFrom(options.authority);
-  const isServer = subject.hosts.length > 0;
+  const isServer = subject.hosts.length > 0 || (subject.isServer ?? false);
   const content = {
     subject: nameFields(subject.commonName, subject.role),
     ...validityOf(options, 365, issuer.notAfter),
@@ -56,7 +60,7 @@ export async function issueTo(subject: CertificateSubject, options: IssueOptions
       ...(issuer.keyIdentifier === undefined
         ? []
         : [{ name: 'authorityKeyIdentifier', keyIdentifier: issuer.keyIdentifier }]),
-      ...(isServer ? [alternativeNames(subject.hosts)] : []),
+      ...alternativeNames(subject),
     ],
   };
   return { ...(await makeCertificate(content, options.keyBits ?? 2048, issuer)), ca: options.authority.cert };

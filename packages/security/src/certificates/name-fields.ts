@@ -8,9 +8,9 @@ function field(name: string, value: string): forge.pki.CertificateField {
   return { name, value, valueTagClass: forge.asn1.Type.UTF8 as unknown as forge.asn1.Class };
 }
 
-/** A distinguished name. */
+/** A distinguished name. An empty common name is left out. */
 export function nameFields(commonName: string, role?: Role): forge.pki.CertificateField[] {
-  const fields = [field('commonName', commonName)];
+  const fields = commonName === '' ? [] : [field('commonName', commonName)];
   if (role !== undefined) fields.push(field('organizationalUnitName', unitOf(role)));
   return fields;
 }

@@ -1,9 +1,36 @@
 import { X509Certificate } from 'node:crypto';
 
-const certificateBlock =
-  /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END (?:X509 |TRUSTED )?CERTIFICATE-----/g;
-
-/** Every certificate in a PEM text, in its order. Throws what OpenSSL says of a damaged one. */
-export function certificatesIn(pem: string): X509Certificate[] {
-  return (pem.match(certificateBlock) ?? []).map((block) => new X509Certificate(block));
+/** Decodes a file as editors and `kubectl get secret` leave it: UTF-8 or UTF-16, or either encoded in base64 again. */
+export function pemTextOf(bytes: Buffer): string {
+  const text = bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
+  // "-----BEGIN" in base64.
+  return text.trimStart().startsWith('LS0tLS1CRUdJ') ? Buffer.from(text.trim(), 'base64').toString() : text;
 }
+
+/**
+ * The blocks whose label matches, in order and in canonical form. Text between blocks, indentation and the kind of line
+ * ends do not matter.
+ */
+export function pemBlocks(text: string, label: RegExp): string[] {
+  const blocks = [...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----((?:(?!-----)[\s\S])*)-----END \1-----/g)];
+  return blocks.flatMap(([, name = '', content = '']) => {
+    if (!label.test(name)) return [];
+    const lines = content.split(/\r|\n|\\[rn]/).map((line) => line.trim());
+    // Only an encrypted key of the traditional format has headers.
+    const headers = lines.filter((line) => line.includes(':'));
+    const base64 = lines
+      .filter((line) => !line.includes(':'))
+      .join('')
+      .replace(/\s/g, '');
+    const body = [...(headers.length > 0 ? [...headers, ''] : []), ...(base64.match(/.{1,64}/g) ?? [])];
+    return [`-----BEGIN ${name}-----\n${body.join('\n')}\n-----END ${name}-----\n`];
+  });
+}
+
+/** The certificates of a PEM text, as PEM blocks. */
+export const certificateBlocks = (text: string): string[] => pemBlocks(text, /^(X509 |TRUSTED )?CERTIFICATE$/);
+
+/** Every certificate in a PEM text, in order. Throws OpenSSL's error for a corrupt one. */
+export const certificatesIn = (pem: string): X509Certificate[] =>
+  certificateBlocks(pem).map((block) => new X509Certificate(block));

@@ -3,7 +3,10 @@ import { invalid } from '../errors.js';
 import { keyProblems } from './authority.js';
 import { inspectCertificates } from './inspect.js';
 import { type IssueOptions, issueTo } from './issue.js';
+import { certificatesIn } from './pem.js';
 import { validityProblems } from './validity.js';
+
+const serverAuth = '1.3.6.1.5.5.7.3.1';
 
 export interface RenewOptions extends IssueOptions {
   /** The certificate to replace, as PEM. It may have expired. */
@@ -26,5 +29,8 @@ export async function renewCertificate(options: RenewOptions): Promise<TlsCreden
   }
   if (old === undefined || problems.length > 0) throw invalid('renewCertificate', problems);
   const isNode = old.nodeId !== undefined && old.role === undefined;
-  return issueTo(isNode ? { ...old, hosts: [...new Set([old.nodeId, ...old.hosts])] } : old, options);
+  const hosts = isNode ? [...new Set([old.nodeId, ...old.hosts])] : old.hosts;
+  // A node may be named by a URI alone. A client with a URI must not become a server.
+  const isServer = old.uris !== undefined && (certificatesIn(options.cert)[0]?.keyUsage?.includes(serverAuth) ?? true);
+  return issueTo({ ...old, hosts, isServer }, options);
 }

@@ -8,6 +8,9 @@ export interface CertificateSubject {
   readonly role?: Role | undefined;
   /** DNS names and IP addresses; none for a client. */
   readonly hosts: readonly string[];
+  readonly uris?: readonly string[];
+  /** Valid for server authentication even without `hosts`. */
+  readonly isServer?: boolean;
 }
 
 /** The prefix of a client's common name. Node ids have no colon, so a client can never pass for a node. */

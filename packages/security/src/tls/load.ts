@@ -1,22 +1,18 @@
-import { createPrivateKey, type X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 import type { TlsCredentials } from '@raft/core';
-import { certificatesIn } from '../certificates/pem.js';
+import { certificatesOfFile, keyOfFile } from '../certificates/read-files.js';
 import type { CertificateFiles } from '../certificates/write-files.js';
 
-/** The texts of the files, in the order of `pathsOf`. */
-type Texts = readonly (string | undefined)[];
+export interface CredentialFiles extends CertificateFiles {
+  /** The passphrase of an encrypted key. Default: none. */
+  readonly keyPassphrase?: string | undefined;
+}
 
 export const pathsOf = ({ certFile, keyFile, caFile }: CertificateFiles): string[] =>
   caFile === undefined ? [certFile, keyFile] : [certFile, keyFile, caFile];
 
-function firstIn(pem: string, path: string): X509Certificate {
-  const [certificate] = certificatesIn(pem);
-  if (certificate === undefined) throw new Error(`${path} contains no certificate; it must be PEM`);
-  return certificate;
-}
-
-/** OpenSSL refuses small keys and weak signatures: this is to be known before a connection needs them. */
+/** OpenSSL rejects small keys and weak signatures. This finds out before a connection needs them. */
 function accepted(credentials: TlsCredentials, { certFile, keyFile }: CertificateFiles): TlsCredentials {
   try {
     createSecureContext(credentials);
@@ -26,23 +22,33 @@ function accepted(credentials: TlsCredentials, { certFile, keyFile }: Certificat
   }
 }
 
-/** Makes credentials of what the files contain. Throws what is wrong with it. */
-export function credentialsFrom(files: CertificateFiles, [cert = '', key = '', ca]: Texts): TlsCredentials {
-  const certificate = firstIn(cert, files.certFile);
-  if (!certificate.checkPrivateKey(createPrivateKey(key))) {
-    throw new Error(`the key in ${files.keyFile} does not belong to the certificate in ${files.certFile}`);
-  }
-  if (files.caFile === undefined || ca === undefined) return accepted({ cert, key }, files);
-  firstIn(ca, files.caFile);
-  return accepted({ cert, key, ca }, files);
+const empty = Buffer.alloc(0);
+
+/** Builds credentials from the contents of the files, in the order of `pathsOf`. Throws if they are unusable. */
+export function credentialsFrom(
+  files: CredentialFiles,
+  [certBytes = empty, keyBytes = empty, caBytes = empty]: readonly Buffer[],
+): TlsCredentials {
+  const { certFile, keyFile, caFile, keyPassphrase } = files;
+  const chain = certificatesOfFile(certBytes, certFile);
+  const privateKey = keyOfFile(keyBytes, keyFile, keyPassphrase);
+  const own = chain.find((block) => new X509Certificate(block).checkPrivateKey(privateKey));
+  if (own === undefined) throw new Error(`the key in ${keyFile} does not belong to the certificate in ${certFile}`);
+  // TLS needs the holder's certificate first; the order of the others is free.
+  const cert = [...new Set([own, ...chain])].join('');
+  const key = String(privateKey.export({ type: 'pkcs8', format: 'pem' }));
+  return accepted(
+    { cert, key, ...(caFile !== undefined && { ca: certificatesOfFile(caBytes, caFile).join('') }) },
+    files,
+  );
 }
 
 const isValidNow = ({ validFrom, validTo }: X509Certificate): boolean =>
   Date.parse(validFrom) <= Date.now() && Date.now() < Date.parse(validTo);
 
-/** Throws when `next` would take a working certificate away. */
+/** Throws if `next` would replace a valid certificate with an invalid one. */
 export function checkReplacement(current: TlsCredentials, next: TlsCredentials, { certFile }: CertificateFiles): void {
-  const [old, replacement] = [firstIn(current.cert, certFile), firstIn(next.cert, certFile)];
+  const [old, replacement] = [new X509Certificate(current.cert), new X509Certificate(next.cert)];
   if (isValidNow(replacement) || !isValidNow(old)) return;
   const period = `valid from ${replacement.validFrom} to ${replacement.validTo}`;
   throw new Error(`the certificate in ${certFile} is ${period}, and the current one is still valid`);

@@ -2,12 +2,11 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { type LoggerLike, type RaftError, silentLogger, type TlsCredentials, type TlsSource } from '@raft/core';
 import { type CertificateDetails, inspectCertificates } from '../certificates/inspect.js';
-import type { CertificateFiles } from '../certificates/write-files.js';
 import { invalid, reasonOf } from '../errors.js';
 import { FileWatch } from './file-watch.js';
-import { checkReplacement, credentialsFrom, pathsOf } from './load.js';
+import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 
-export interface TlsFilesOptions extends CertificateFiles {
+export interface TlsFilesOptions extends CredentialFiles {
   /**
    * Polling interval in milliseconds; 0: only `reload` reads the files again. A change takes effect once two polls
    * agree. Default 1,000.
@@ -38,7 +37,7 @@ export interface TlsFiles extends TlsSource {
 const rejection = (error: unknown): RaftError => invalid('TLS credentials', [reasonOf(error)], error);
 
 class WatchedTlsFiles implements TlsFiles {
-  readonly #files: CertificateFiles;
+  readonly #files: CredentialFiles;
   readonly #logger: LoggerLike;
   readonly #listeners = new Set<() => void>();
   readonly #watch: FileWatch | undefined;
@@ -51,8 +50,8 @@ class WatchedTlsFiles implements TlsFiles {
     this.#files = files;
     this.#logger = logger;
     const paths = pathsOf(files);
-    const texts = paths.map((path) => readFileSync(path, 'utf8'));
-    this.#current = credentialsFrom(files, texts);
+    const contents = paths.map((path) => readFileSync(path));
+    this.#current = credentialsFrom(files, contents);
     const [own] = this.expiry();
     if (own !== undefined && own.daysLeft < 0) {
       logger.error(
@@ -100,8 +99,8 @@ class WatchedTlsFiles implements TlsFiles {
 
   async #reload(): Promise<boolean> {
     try {
-      const texts = await Promise.all(pathsOf(this.#files).map((path) => readFile(path, 'utf8')));
-      const next = credentialsFrom(this.#files, texts);
+      const contents = await Promise.all(pathsOf(this.#files).map((path) => readFile(path)));
+      const next = credentialsFrom(this.#files, contents);
       checkReplacement(this.#current, next, this.#files);
       this.#problem = undefined;
       return this.#replaceBy(next);
@@ -145,7 +144,7 @@ class WatchedTlsFiles implements TlsFiles {
 }
 
 /**
- * Loads TLS credentials from files, for transports and servers. When the files are replaced, new connections use them.
+ * Loads TLS credentials from PEM or DER files, for transports and servers. When the files are replaced, new connections use them.
  * Unusable files are rejected, and the current credentials stay in use.
  *
  * An expired certificate is accepted at start, so that the node can report it, but never replaces a valid one.

@@ -12,6 +12,7 @@ import { messageEncoder } from '../encoder.js';
 import { Acceptor } from './acceptor.js';
 import { isWildcard, loopbackFor } from './address.js';
 import { type Carrier, FrameKind } from './carrier.js';
+import { reportCertificateProblems } from './certificate-check.js';
 import { Compressor } from './compressor.js';
 import type { Environment } from './environment.js';
 import { LogThrottle } from './log-throttle.js';
@@ -86,6 +87,7 @@ export class MessageTransport implements AdjustableTransport {
     this.running = { environment, acceptor, rotation: this.rotationFor(context, acceptor) };
     const { host: address } = this.settings;
     context.logger.info({ address, port: this.boundPort }, 'listening for peers');
+    reportCertificateProblems(this.settings.tls, context);
     if (this.settings.tls?.skipVerify === true)
       context.logger.warn({}, 'skipVerify is on: any client can impersonate a node of this cluster');
   }

@@ -1,5 +1,6 @@
 import { RaftError, type TlsOptions } from '@raft/core';
 import type { CircuitLimits } from '@raft/resilience';
+import { defaultPeerNames, isPeerName } from './peer-names.js';
 
 /** Compression of single messages (RFC 1950), used towards peers that can read it. */
 export interface CompressionOptions {
@@ -151,5 +152,10 @@ function problemsOf(settings: TransportSettings): string[] {
   if (settings.host === '') problems.push('an empty host');
   if (settings.advertiseAddress === '') problems.push('an empty advertiseAddress');
   if (settings.clusterSecret === '') problems.push('an empty clusterSecret');
+  const { peerNames = defaultPeerNames } = settings.tls ?? {};
+  if (!Array.isArray(peerNames) || peerNames.length === 0 || !peerNames.every(isPeerName)) {
+    const examples = "'{id}.raft.svc', '*.raft.svc' or 'spiffe://example.org/{id}'";
+    problems.push(`peerNames = ${JSON.stringify(peerNames)}, which is not a list of names such as ${examples}`);
+  }
   return problems;
 }

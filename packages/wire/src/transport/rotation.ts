@@ -1,4 +1,5 @@
 import type { Lane, Timer, TransportContext } from '@raft/core';
+import { reportCertificateProblems } from './certificate-check.js';
 import type { TransportSettings } from './options.js';
 import { onCredentialsChange } from './tls.js';
 
@@ -16,7 +17,11 @@ export class Rotation {
     private readonly context: TransportContext,
     private readonly renew: (lane: Lane) => void,
   ) {
-    this.stopListening = tls === undefined ? () => {} : onCredentialsChange(tls, () => this.next(order));
+    const rotate = (): void => {
+      reportCertificateProblems(tls, context);
+      this.next(order);
+    };
+    this.stopListening = tls === undefined ? () => {} : onCredentialsChange(tls, rotate);
   }
 
   stop(): void {

@@ -8,6 +8,7 @@ import {
   TLSSocket,
 } from 'node:tls';
 import { RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
+import { isNamed } from './peer-names.js';
 
 /** The current credentials. */
 export function currentCredentials({ credentials }: TlsOptions): TlsCredentials {
@@ -64,18 +65,22 @@ export function clientOptions(tls: TlsOptions, peerId: string): ConnectionOption
   return {
     ...secureContextOptions(tls),
     rejectUnauthorized: !tls.skipVerify,
-    checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId),
+    checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId, tls.peerNames),
   };
 }
 
 /** The error for a certificate that belongs to another node than `peerId`; undefined when it is the right one. */
-export function wrongName(certificate: PeerCertificate, peerId: string): Error | undefined {
-  if (isNamed(new X509Certificate(certificate.raw), peerId)) return undefined;
+export function wrongName(
+  certificate: PeerCertificate,
+  peerId: string,
+  peerNames?: readonly string[],
+): Error | undefined {
+  if (isNamed(new X509Certificate(certificate.raw), peerId, peerNames)) return undefined;
   return new Error(`the peer's certificate is not valid for node ${peerId}`);
 }
 
-/** The OID of the serverAuth extended key usage (RFC 5280). */
-const serverAuth = '1.3.6.1.5.5.7.3.1';
+/** The OIDs of the extended key usages (RFC 5280). */
+const usages = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2' } as const;
 
 /**
  * Whether the remote certificate is valid for `nodeId`. Nodes both dial and accept, so a client-only certificate
@@ -84,20 +89,17 @@ const serverAuth = '1.3.6.1.5.5.7.3.1';
 export function vouchesFor(socket: object, nodeId: string, tls: TlsOptions | undefined): boolean {
   if (tls === undefined || tls.skipVerify || tls.mutual === false) return true;
   const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined;
-  return certificate !== undefined && isForServers(certificate) && isNamed(certificate, nodeId);
+  return (
+    certificate !== undefined && allowsUsage(certificate, 'serverAuth') && isNamed(certificate, nodeId, tls.peerNames)
+  );
 }
 
 /** A certificate without extended key usage is valid for all purposes. */
-function isForServers({ keyUsage }: { readonly keyUsage: readonly string[] | undefined }): boolean {
-  return keyUsage === undefined || keyUsage.includes(serverAuth);
-}
-
-/**
- * Whether the certificate's common name or one of its DNS names is exactly the id. Node's check ignores case but ids
- * are case-sensitive, so the matched name is compared again.
- */
-function isNamed(certificate: X509Certificate, nodeId: string): boolean {
-  return certificate.checkHost(nodeId, { subject: 'always', wildcards: false }) === nodeId;
+export function allowsUsage(
+  { keyUsage }: { readonly keyUsage: readonly string[] | undefined },
+  usage: keyof typeof usages,
+): boolean {
+  return keyUsage === undefined || keyUsage.includes(usages[usage]);
 }
 
 function isSource(credentials: TlsCredentials | TlsSource): credentials is TlsSource {

@@ -1,0 +1,82 @@
+import { isIPv6 } from 'node:net';
+import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { RaftError } from '@raft/core';
+
+const defaultPort = 8080;
+const defaultPrefix = '/consensus';
+export const defaultEndpoint = `http://127.0.0.1:${defaultPort}${defaultPrefix}`;
+
+/** The URL for `host`, `host:port` or a URL. Without a scheme, it is HTTPS if `usesTls`. */
+export function endpointUrl(text: string, usesTls: boolean): string {
+  const hasScheme = text.includes('://');
+  const written = hasScheme ? text : `${usesTls ? 'https' : 'http'}://${isIPv6(text) ? `[${text}]` : text}`;
+  const url = URL.canParse(written) ? new URL(written) : undefined;
+  if (url?.username || url?.password) {
+    throw new RaftError('RAFT_VALIDATION', 'an endpoint cannot contain credentials: set RAFT_TOKEN instead');
+  }
+  // URL would read a bare port number as an IPv4 address.
+  if (
+    url === undefined ||
+    !/^https?:$/.test(url.protocol) ||
+    url.search !== '' ||
+    /^(\d*$|\/|https?:?\/(?!\/))/.test(text)
+  ) {
+    throw new RaftError('RAFT_VALIDATION', `the endpoint '${text}' must be HOST:PORT, or an http or https URL`);
+  }
+  if (!hasScheme && (isIPv6(text) || !/^[^/]*:\d+(\/|$)/.test(text))) url.port = String(defaultPort);
+  return url.origin + url.pathname.replace(/\/+$/, '');
+}
+
+export interface Reached {
+  readonly client: AdminClient;
+  readonly status: NodeStatus;
+}
+
+/** Errors that another path on the same server would not avoid. */
+const finalCodes = ['RAFT_CONNECTION_FAILED', 'RAFT_UNAUTHENTICATED', 'RAFT_FORBIDDEN', 'RAFT_RATE_LIMITED'];
+
+/** Gets a node's status. If the URL has no path, tries the root, and then the node's prefix. */
+export async function reach(url: string, clientAt: (url: string) => AdminClient): Promise<Reached> {
+  const client = clientAt(url);
+  if (new URL(url).pathname !== '/') return { client, status: await client.status() };
+  let rootError: RaftError | undefined;
+  try {
+    // The root may belong to an application that has mounted the admin API.
+    const status: unknown = await (await client.send('GET', '/status')).json();
+    if (isStatus(status)) return { client, status };
+  } catch (error) {
+    rootError = error instanceof RaftError ? error : undefined;
+    if (rootError !== undefined && finalCodes.includes(rootError.code)) throw error;
+  }
+  // The node's 404 response names its prefix.
+  const [, prefix = defaultPrefix] = /; GET (\/\S*)\/openapi\.json /.exec(rootError?.message ?? '') ?? [];
+  const prefixed = clientAt(url + prefix);
+  const status = await prefixed.status().catch((error: unknown) => {
+    throw RaftError.from(error).code === 'RAFT_NODE_NOT_FOUND' ? (rootError ?? error) : error;
+  });
+  return { client: prefixed, status };
+}
+
+function isStatus(body: unknown): body is NodeStatus {
+  return typeof body === 'object' && body !== null && 'node' in body && 'stats' in body && 'cluster' in body;
+}
+
+const hints: readonly (readonly [RegExp, string])[] = [
+  [/self.signed|unable to (verify|get)/i, 'pass the certificate of its authority with --cacert'],
+  [
+    /altnames|cert's CN/i,
+    "use a name in the node's certificate, or issue one with this host: `raft certs issue ID HOST`",
+  ],
+  [/wrong version number|packet length too long/i, 'the node does not use TLS: write the endpoint with http://'],
+  [
+    /from http:.*(other side closed|ECONNRESET|HTTP\/1\.1 protocol)/i,
+    'check that this is the port of the admin API; if it uses TLS, pass --cacert or an https:// endpoint',
+  ],
+];
+
+/** The next step after a failed first request, if the error suggests one. */
+export function hintFor({ code, message }: RaftError): string | undefined {
+  if (code === 'RAFT_UNAUTHENTICATED')
+    return 'set RAFT_TOKEN, or pass --cert and --key from an authority that the node trusts';
+  return code === 'RAFT_CONNECTION_FAILED' ? hints.find(([pattern]) => pattern.test(message))?.[1] : undefined;
+}

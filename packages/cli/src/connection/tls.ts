@@ -1,0 +1,46 @@
+import { RaftError } from '@raft/core';
+import { readCertificateFile, type TlsFilesOptions, tlsFiles } from '@raft/security';
+import type { Io } from '../io.js';
+
+/** The paths of the files for TLS to the admin API. */
+export interface TlsPaths {
+  readonly cacert?: string | undefined;
+  readonly cert?: string | undefined;
+  /** Default: in the file of `cert`. */
+  readonly key?: string | undefined;
+}
+
+export const usesTls = ({ cacert, cert, key }: TlsPaths): boolean => (cacert ?? cert ?? key) !== undefined;
+
+/** Reads a certificate and its key, which RAFT_PASSPHRASE decrypts. */
+export function readKeyPair(files: TlsFilesOptions, { RAFT_PASSPHRASE }: Io['env']): { cert: string; key: string } {
+  try {
+    return tlsFiles({ ...files, keyPassphrase: RAFT_PASSPHRASE || undefined, checkIntervalMs: 0 }).current;
+  } catch (cause) {
+    const message = RaftError.from(cause).message.replace('keyPassphrase', 'RAFT_PASSPHRASE');
+    throw new RaftError('RAFT_INVALID_CONFIG', message, { cause });
+  }
+}
+
+/** Reads the files, as options of a TLS connection. Rejects if they are unusable. */
+export async function readTlsFiles(
+  { cacert, cert, key }: TlsPaths,
+  env: Io['env'],
+): Promise<{ ca?: string; cert?: string; key?: string }> {
+  if (cert === undefined && key !== undefined)
+    throw new RaftError('RAFT_VALIDATION', 'a key needs its certificate: pass --cert');
+  return {
+    ...(cacert !== undefined && { ca: await readCertificateFile(cacert) }),
+    ...(cert !== undefined && readKeyPair({ certFile: cert, keyFile: key ?? cert }, env)),
+  };
+}
+
+/** A `fetch` that uses these files. Node's own takes no certificates. */
+export async function fetchWith(paths: TlsPaths, env: Io['env']): Promise<typeof globalThis.fetch> {
+  if (!usesTls(paths)) return globalThis.fetch;
+  const connect = await readTlsFiles(paths, env);
+  const { Agent, fetch } = await import('undici');
+  const dispatcher = new Agent({ connect });
+  // Node's fetch is undici's, but their typings come from different versions.
+  return ((url: string, init: object) => fetch(url, { ...init, dispatcher })) as unknown as typeof globalThis.fetch;
+}
