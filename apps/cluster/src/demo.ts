@@ -8,7 +8,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { lastWords, messageOf } from '@raft/cli/launcher';
+import { exitReasonIn, messageOf } from '@raft/cli/launcher';
 import { loadCities } from './demo/cities.js';
 import { consoleProgress, noProgress } from './demo/progress.js';
 import { type DemoReport, runStory } from './demo/story.js';
@@ -106,7 +106,7 @@ async function demo({ rows: count, timeoutMs, json }: Options): Promise<DemoRepo
     const progress = json ? noProgress : consoleProgress(rows.length, process.stdout);
     await raceWith(signal, cluster.start());
     const report = await raceWith(signal, runStory(cluster, rows, progress, signal));
-    if (!report.ok && !json) process.stderr.write(await lastWordsOf(cluster));
+    if (!report.ok && !json) process.stderr.write(await exitReasonInOf(cluster));
     return report;
   } finally {
     clearTimeout(deadline);
@@ -127,8 +127,8 @@ async function raceWith<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   return Promise.race([work, aborted]);
 }
 
-async function lastWordsOf({ members }: LocalCluster): Promise<string> {
-  const lines = await Promise.all(members.map(async ({ id, files }) => `${id}: ${await lastWords(files.log)}\n`));
+async function exitReasonInOf({ members }: LocalCluster): Promise<string> {
+  const lines = await Promise.all(members.map(async ({ id, files }) => `${id}: ${await exitReasonIn(files.log)}\n`));
   return lines.join('');
 }
 
