@@ -3,7 +3,7 @@ import { createVitest } from 'vitest/node';
 import { patchedSources } from './mutant.mjs';
 
 /**
- * @typedef {import('./hunt.mjs').Verdict} Verdict
+ * @typedef {import('./hunt.mjs').MutantResult} MutantResult
  * @typedef {import('./mutant.mjs').Mutant} Mutant
  */
 
@@ -12,7 +12,7 @@ import { patchedSources } from './mutant.mjs';
  * a mutant first.
  * @param {string} root
  * @param {Mutant[]} mutants
- * @returns {AsyncGenerator<Verdict>}
+ * @returns {AsyncGenerator<MutantResult>}
  */
 export async function* killByTests(root, mutants) {
   if (mutants.length === 0) return;

@@ -5,16 +5,16 @@ import { build } from './mutant.mjs';
  * test that failed, for a mutant that names a test file.
  *
  * @typedef {{ name: string, killed: boolean, seed?: number, invariant?: string, seeds: number, why?: string,
- *   plan: import('./mutant.mjs').PlanChanges, at?: number, test?: string }} Verdict
+ *   plan: import('./mutant.mjs').PlanChanges, at?: number, test?: string }} MutantResult
  */
 
 /**
- * Runs seeds with the mutant until one breaks something: first the one that killed it last time.
+ * Runs seeds with the mutant until one fails, starting with the seed that killed it last time.
  * @param {string} root
  * @param {import('./mutant.mjs').Mutant} mutant
  * @param {{ from: number, count: number }} range
  * @param {number | undefined} last
- * @returns {Generator<import('./lane.mjs').WorkOrder, Verdict, import('./lane.mjs').Outcome>}
+ * @returns {Generator<import('./lane.mjs').WorkOrder, MutantResult, import('./lane.mjs').Outcome>}
  */
 export function* hunt(root, mutant, range, last) {
   const { name, only, seeds: needed = 0 } = mutant;

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
-/** Which seed killed each mutant when the audit was last recorded. Only where to look first: any seed may kill. */
+/** The seed that killed each mutant in the last recorded audit. Only a hint: any seed may kill it. */
 const file = new URL('kills.json', import.meta.url);
 
 /** @returns {Record<string, number>} */
@@ -10,7 +10,7 @@ export function readKills() {
 
 /**
  * @param {Record<string, number>} known
- * @param {import('./hunt.mjs').Verdict[]} verdicts
+ * @param {import('./hunt.mjs').MutantResult[]} verdicts
  */
 export function recordKills(known, verdicts) {
   const kills = { ...known };

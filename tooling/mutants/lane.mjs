@@ -12,7 +12,7 @@ import { runPool } from '../../packages/testing/dist/simulator/pool.js';
 export const wholeRunMs = 600_000;
 
 /**
- * Carries out a program of runs, one after the other, in one process: to start one for each takes longer than most runs.
+ * Runs a sequence of seeds in one process, because starting a process takes longer than most runs.
  * @param {Program} program
  */
 export async function runLane(program) {
@@ -27,7 +27,7 @@ export async function runLane(program) {
       return done === true ? undefined : /** @type {WorkOrder} */ (value);
     },
     onReport: ({ seed, violation }) => {
-      // An error of the simulator itself shows nothing.
+      // An error in the simulator itself is not a kill.
       const counts = violation !== null && violation.invariant !== 'simulator';
       outcome = { seed, invariant: counts ? violation.invariant : null, at: violation?.at ?? wholeRunMs };
     },

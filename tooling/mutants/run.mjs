@@ -42,7 +42,7 @@ const wanted = mutants.filter(
     (!values.fast || fast === true) && values.name.some((part) => name.includes(part)) && file.includes(values.file),
 );
 
-/** @param {import('./hunt.mjs').Verdict} verdict */
+/** @param {import('./hunt.mjs').MutantResult} verdict */
 function tell({ name, killed, seed, invariant, seeds, why, test }) {
   if (values.json) return;
   const by = test === undefined ? `"${invariant}" on seed ${seed}, the ${seeds}. that was tried` : `the test "${test}"`;
@@ -50,7 +50,7 @@ function tell({ name, killed, seed, invariant, seeds, why, test }) {
   process.stdout.write(`${name}: ${how}\n`);
 }
 
-/** @type {import('./hunt.mjs').Verdict[]} */
+/** @type {import('./hunt.mjs').MutantResult[]} */
 const found = [];
 const queue = wanted.filter(({ test }) => test === undefined).values();
 /** @returns {import('./lane.mjs').Program} */

@@ -1,4 +1,4 @@
-/** No snapshot keeps the results of a state machine that is durable by itself, and no session ends. */
+/** No snapshot keeps the results of a persistent state machine, and no session ends. */
 const longMemory = {
   settings: { durableMachines: true, sessionClients: 8 },
   tuning: { snapshotThreshold: 100_000, sessionTtlMs: 3_600_000 },

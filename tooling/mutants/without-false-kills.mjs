@@ -1,21 +1,21 @@
 import { runLane, wholeRunMs } from './lane.mjs';
 
 /**
- * @typedef {import('./hunt.mjs').Verdict} Verdict
- * @typedef {{ seed: number, plan: import('./mutant.mjs').PlanChanges & { safetyMs: number }, verdicts: Verdict[] }} Trial
+ * @typedef {import('./hunt.mjs').MutantResult} MutantResult
+ * @typedef {{ seed: number, plan: import('./mutant.mjs').PlanChanges & { safetyMs: number }, verdicts: MutantResult[] }} Trial
  */
 
 /**
- * A seed that breaks the engine as it is has killed nobody. Runs each fatal seed once without a mutant, for as long as the
- * mutants lived, and takes back the kills of those that fail.
- * @param {Verdict[]} verdicts
+ * A seed that also fails on the unpatched engine is not a kill. Runs each killing seed once without a mutant, for as
+ * long as the mutants survived, and revokes the kills of seeds that fail.
+ * @param {MutantResult[]} verdicts
  * @param {number} workers
  * @param {(program: import('./lane.mjs').Program) => Promise<void>} [run]
- * @returns {Promise<Verdict[]>}
+ * @returns {Promise<MutantResult[]>}
  */
 export async function withoutFalseKills(verdicts, workers, run = runLane) {
   const trials = trialsOf(verdicts).values();
-  /** @type {Map<Verdict, string>} */
+  /** @type {Map<MutantResult, string>} */
   const refuted = new Map();
   /** @returns {import('./lane.mjs').Program} */
   function* program() {
@@ -34,8 +34,8 @@ export async function withoutFalseKills(verdicts, workers, run = runLane) {
 }
 
 /**
- * One for all mutants that died of the same run.
- * @param {Verdict[]} verdicts
+ * One trial for all mutants that the same run killed.
+ * @param {MutantResult[]} verdicts
  */
 function trialsOf(verdicts) {
   /** @type {Map<string, Trial>} */
