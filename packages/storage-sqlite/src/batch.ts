@@ -7,12 +7,12 @@ function run(statements: Statements, { type, rows, params }: SqlStep): MaybeProm
   return statements.run(type === 'upsert' ? statements.upsertOf(rows) : sql[type], params);
 }
 
-/** Takes an unfinished transaction back. Throws when it cannot be known that none is left. */
+/** Rolls back an unfinished transaction. Throws if one may still be open. */
 function* rollBack(statements: Statements): Steps {
   try {
     yield statements.run(sql.rollback);
   } catch {
-    // SQLite has taken it back by itself (a full disk): then a new one can begin, and only then.
+    // SQLite may have rolled back by itself (on a full disk). BEGIN succeeds only if it has.
     yield statements.run(sql.begin);
     yield statements.run(sql.rollback);
   }
@@ -31,15 +31,18 @@ function* transaction(statements: Statements, planned: readonly SqlStep[], first
 }
 
 /**
- * Applies the steps in order, all or none. What one statement does is a transaction by itself: records
- * appended to the log are mostly a single call into SQLite.
+ * Applies the steps atomically and in order. A single statement is its own transaction, so a log append usually takes
+ * one call into SQLite.
  */
 export function applyBatch(statements: Statements, ops: readonly BatchOp[]): MaybePromise<void> {
   const planned = planSql(ops);
   return planned.length === 1 ? run(statements, planned[0]!) : perform(transaction(statements, planned));
 }
 
-/** Puts the steps in the place of the change buffer, all or none. That is emptied first, so that they can use its pages. */
+/**
+ * Atomically empties the change buffer and applies the steps. The buffer is emptied first, so that the steps can reuse
+ * its pages.
+ */
 export function applyMerge(statements: Statements, ops: readonly BatchOp[]): MaybePromise<void> {
   return perform(transaction(statements, planSql(ops), sql.clearBuffer));
 }

@@ -2,19 +2,19 @@ import type { BatchOp, KeyValue, RangeOptions } from '@raft/core';
 import { checksum, type KeyRange, type StoredRecord } from '@raft/core/storage';
 import { unpack } from './packed-batch.js';
 
-/** A character for each byte: such names compare as their keys do. */
+/** One character per byte, so that names sort like their keys. */
 const nameOf = (key: Uint8Array): string => Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
 
-/** A copy: what was read is the caller's. */
+/** Returns a copy, because the caller may modify it. */
 const stored = ({ key, value }: KeyValue): StoredRecord => ({
   key: Buffer.from(key),
   value: Buffer.from(value),
   sum: checksum(key, value),
 });
 
-/** What the table `change_buffer` holds, in memory: records that are newer than those of `kv`. */
+/** An in-memory copy of the table `change_buffer`: records that are newer than those in `kv`. */
 export class ChangeBuffer {
-  /** A write only leaves its batch here. Whoever reads next sorts them into `#byName`. */
+  /** A write only appends its batch here. The next read indexes the batches in `#byName`. */
   readonly #unread: Buffer[] = [];
   readonly #byName = new Map<string, KeyValue>();
   #size = 0;
@@ -40,7 +40,10 @@ export class ChangeBuffer {
     return record && stored(record);
   }
 
-  /** Brings up to date what `kv` has answered to the same question. Nothing here removes a record, so none is lacking. */
+  /**
+   * Overlays the buffered records on `kv`'s result for the same range. The buffer has no deletions, so the result is
+   * complete.
+   */
   overlay(older: StoredRecord[], range: KeyRange, { limit, reverse = false }: RangeOptions): StoredRecord[] {
     const latest = this.#latest();
     const start = nameOf(range.start);

@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import type { BatchSize } from '@raft/core/storage';
 
-/** Pages that a batch rewrites besides its own bytes, in bytes: the ends of the table and of the index. */
+/** Bytes that a batch rewrites in addition to its own: the last pages of the table and the index. */
 const overheadPerBatch = 8192;
 
-/** Steps between two looks at the real size of the log; a look costs as much as 2 % of a synced write. */
-const stepsPerLook = 128;
+/** Steps between two checks of the log's real size. A check costs 2 % of a synced write. */
+const stepsPerCheck = 128;
 
-/** 0 when it cannot be told: the write before has been committed, and does not fail for this. */
+/** Returns 0 on an error: the preceding write has committed and must not fail for this. */
 function sizeOf(file: string): number {
   try {
     return statSync(file).size;
@@ -19,20 +19,20 @@ function sizeOf(file: string): number {
 export interface CheckpointerOptions {
   /** The write-ahead log. */
   readonly file: string;
-  /** Bytes of it in use after which a checkpoint is due. */
+  /** A checkpoint is due when this many bytes of the log are in use. */
   readonly bound: number;
-  /** Has a checkpoint done, in its turn among the writes, after a call of `started`. */
+  /** Called to queue a checkpoint among the writes. The callee must call `started`. */
   readonly onDue: () => void;
 }
 
 /**
- * Decides when the write-ahead log is moved into the database file: once enough was written, in a turn of the loop of
- * its own, after the write that made it due has settled and its acknowledgement is out.
+ * Schedules checkpoints of the write-ahead log. When enough was written, the checkpoint runs in a separate event-loop
+ * iteration, after the triggering write has been acknowledged.
  */
 export class Checkpointer {
   readonly #options: CheckpointerOptions;
   #estimate = 0;
-  #stepsSinceLook = 0;
+  #stepsSinceCheck = 0;
   #scheduled: NodeJS.Immediate | undefined;
   #isStopped = false;
 
@@ -40,7 +40,7 @@ export class Checkpointer {
     this.#options = options;
   }
 
-  /** The scheduled checkpoint does not get its turn, and the log grows: it must come before the next write. */
+  /** Whether the scheduled checkpoint is starved while the log grows. It must then run before the next write. */
   get isOverdue(): boolean {
     return this.#scheduled !== undefined && this.#estimate >= 2 * this.#options.bound;
   }
@@ -48,21 +48,21 @@ export class Checkpointer {
   /** A batch was committed. */
   wrote({ steps, bytes, hasRange }: BatchSize): void {
     this.#estimate += bytes + overheadPerBatch;
-    // How many pages a range was is known only from the file.
-    this.#stepsSinceLook += hasRange ? stepsPerLook : steps;
+    // Only the file's size shows how many pages a range deletion wrote.
+    this.#stepsSinceCheck += hasRange ? stepsPerCheck : steps;
     if (this.#scheduled === undefined && !this.#isStopped && this.#isDue()) {
       this.#scheduled = setImmediate(this.#options.onDue);
     }
   }
 
-  /** A checkpoint is on its way: nothing is due until as much is written again. */
+  /** A checkpoint has been queued. Resets the estimate. */
   started(): void {
     clearImmediate(this.#scheduled);
     this.#scheduled = undefined;
     this.#estimate = 0;
   }
 
-  /** From now on nothing is due. */
+  /** Stops scheduling checkpoints. */
   stop(): void {
     this.#isStopped = true;
     clearImmediate(this.#scheduled);
@@ -71,10 +71,10 @@ export class Checkpointer {
 
   #isDue(): boolean {
     if (this.#estimate >= this.#options.bound) return true;
-    if (this.#stepsSinceLook < stepsPerLook) return false;
-    this.#stepsSinceLook = 0;
-    // The file is cut to twice the bound when the log starts over: beyond that, more is in use than was estimated,
-    // which keys in no order or a removed range can bring about.
+    if (this.#stepsSinceCheck < stepsPerCheck) return false;
+    this.#stepsSinceCheck = 0;
+    // The file is truncated to twice the bound when the log restarts. A larger file means that the estimate was too
+    // low, as happens with unordered keys or a deleted range.
     return sizeOf(this.#options.file) > 2 * this.#options.bound;
   }
 }

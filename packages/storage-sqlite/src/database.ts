@@ -20,11 +20,11 @@ async function pragma(connection: SqliteConnection, name: string): Promise<unkno
 }
 
 /**
- * Everything that holds for the connection alone, before the file is first touched.
+ * The per-connection pragmas, set before the file is first accessed.
  *
- * The exclusive mode takes SQLite's lock with the first access and keeps it until the connection is closed or the
- * process is gone: the kernel releases it. With a single connection there is no shared memory file, no lock call per
- * transaction, and no place for the races that several connections had (sqlite.org/wal.html#walresetbug).
+ * Exclusive mode takes SQLite's lock at the first access and holds it until the connection closes or the process exits.
+ * A single connection needs no shared memory file and no lock call per transaction, and avoids the races between
+ * connections (sqlite.org/wal.html#walresetbug).
  */
 function connectionPragmas({ pageCacheBytes, mmapBytes, walCheckpointBytes }: SqliteSettings): string {
   return `
@@ -59,7 +59,7 @@ async function verify(connection: SqliteConnection, isFormat1: boolean, errors: 
   }
 }
 
-/** Refuses a file that is not ours before anything in it is changed. Answers whether it lacks tables: it is new, or of format 1. */
+/** Rejects a foreign file before changing it. Returns whether tables are missing: the file is new, or has format 1. */
 async function inspect(connection: SqliteConnection, errors: StoreErrors): Promise<{ lacksTables: boolean }> {
   const id = await pragma(connection, 'application_id');
   const version = await pragma(connection, 'user_version');
@@ -83,7 +83,7 @@ async function create(connection: SqliteConnection): Promise<void> {
 
 export interface DatabaseOptions {
   readonly driver: SqliteDriver;
-  /** The database, not a link to it. */
+  /** The database's real path, with links resolved. */
   readonly file: string;
   readonly settings: SqliteSettings;
   readonly errors: StoreErrors;
@@ -96,14 +96,14 @@ async function prepareFile(connection: SqliteConnection, { file, settings, error
   if (mode !== 'wal') throw errors.refused(`the driver cannot switch SQLite to write-ahead logging (it says ${mode})`);
   if (lacksTables) await create(connection);
   /*
-   * What the log holds may have been written, but not synced, by a process that died: it would be read now, acted upon,
-   * and lost with the next power cut. Moving it into the database file syncs both. It also rewrites what an earlier,
-   * failed sync left in the page cache marked as clean.
+   * A crashed process may have left unsynced writes in the log. They would be read and acted on now, and lost in the
+   * next power cut. A checkpoint syncs both files. It also rewrites pages that an earlier failed sync left marked as
+   * clean in the page cache.
    */
   await query(connection, sql.truncateLog);
   /*
-   * Now the names of the database and of its log are durable, and a journal of an earlier switch to the log is gone for
-   * good. SQLite does the same with its first sync of a log that it created, but not for one that it found.
+   * Makes the directory entries of the database and its log durable, and the removal of the rollback journal from the
+   * switch to WAL. SQLite does this on the first sync of a log that it created, but not of one that it found.
    */
   syncDirectory(dirname(file));
 }
@@ -115,7 +115,7 @@ export interface Database {
   readonly log: WriteAheadLog;
 }
 
-/** Opens the file, locks it, creates what is missing and recovers what a dead process left. */
+/** Opens and locks the file, creates what is missing, and recovers from a crash. */
 export async function openDatabase(options: DatabaseOptions): Promise<Database> {
   const connection = await options.driver.open(options.file);
   try {

@@ -1,8 +1,9 @@
 import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
 
 /**
- * Descriptors of database files that were found in use, by device and inode. The user may be another thread of this process,
- * whose POSIX lock would go if one were closed; so it waits here for the next attempt. This mirrors a resource of the process.
+ * Descriptors of database files that were found in use, by device and inode. The user may be another thread of this
+ * process, whose POSIX lock would be dropped by closing one. So it is kept for the next attempt. This is global because
+ * POSIX locks are per process.
  */
 const parked = new Map<string, number>();
 

@@ -42,7 +42,7 @@ interface Parts extends Database {
   readonly tracker: SyncTracker;
 }
 
-/** One connection to the database file, which it owns. */
+/** The storage engine on one connection to the database file, which it owns. */
 export class SqliteEngine implements StorageEngine {
   readonly driverName: string;
   readonly checkpointer: Checkpointer;
@@ -119,8 +119,8 @@ export class SqliteEngine implements StorageEngine {
   }
 
   /**
-   * Without `flush` the batch goes into the same log, which is not synced: a power cut then takes the end of the log,
-   * whole batches in order, because each frame's checksum continues the one before.
+   * Without `flush`, the batch goes into the same log but is not synced. A power cut then loses only a suffix of
+   * complete batches, because the frames' checksums are chained.
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
     const commit = (): MaybePromise<void> => this.#records.write(ops, size);
@@ -133,7 +133,7 @@ export class SqliteEngine implements StorageEngine {
       this.#tracker.committed();
       if (!flush) return;
       this.#tracker.syncing();
-      // The disk is waited for where the driver does its own waiting.
+      // Sync in a thread if the driver is asynchronous, and inline otherwise.
       const synced = committed instanceof Promise ? this.#log.syncInThread() : this.#log.sync();
       return chainResult(synced, () => this.#tracker.synced());
     });
@@ -150,7 +150,7 @@ export class SqliteEngine implements StorageEngine {
     return translateErrors(() => this.#checkpoint(sql.checkpoint), this.#explainFailure);
   }
 
-  /** Writes the database anew without its free pages, then empties the log. */
+  /** Rewrites the database without its free pages, then empties the log. */
   compact(): MaybePromise<void> {
     return translateErrors(() => perform(this.#vacuum()), this.#explainFailure);
   }
@@ -199,7 +199,7 @@ export class SqliteEngine implements StorageEngine {
       yield this.#connection.exec('VACUUM');
     } catch (error) {
       if (this.#errors.diagnose(error) === 'full') {
-        // The part of the copy that fitted is in the log, and has taken the last free space.
+        // The partial copy is in the log, and has filled the disk.
         this.#tracker.transactionFailed();
         yield this.#checkpoint(sql.truncateLog);
       }
@@ -211,7 +211,7 @@ export class SqliteEngine implements StorageEngine {
     yield this.#checkpoint(sql.truncateLog);
   }
 
-  /** Where SQLite had no room, it has taken back what it began. */
+  /** On a full disk, SQLite has rolled the transaction back. */
   readonly #explainFailure = (error: unknown): unknown => {
     this.#tracker.transactionFailed();
     return this.#errors.diagnose(error) === 'full' ? this.#errors.full(error) : error;

@@ -32,7 +32,7 @@ function sqliteCode(error: unknown): string | undefined {
   return 'code' in error ? /^SQLITE_([A-Z]+)/.exec(String(error.code))?.[1] : undefined;
 }
 
-/** SQLite found no folder for a temporary file, or could not make one there. Nothing was begun then. */
+/** Whether SQLite could not create a temporary file. Nothing has been changed in that case. */
 export function lacksTemporaryFile(error: unknown): boolean {
   const { code, errcode } = error as { readonly code?: unknown; readonly errcode?: unknown };
   return sqliteCode(error) === 'CANTOPEN' || code === 'SQLITE_IOERR_GETTEMPPATH' || errcode === 6_410;

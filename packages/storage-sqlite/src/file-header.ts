@@ -1,6 +1,6 @@
 import { isOneBitApart, type StoreErrors } from '@raft/core/storage';
 
-/** `RAFT` in ASCII, in the header of the file: `file raft.db` and this package know by it what they have before them. */
+/** `RAFT` in ASCII. Identifies the file in its header, for this package and for `file raft.db`. */
 export const applicationId = 0x52_41_46_54;
 
 /** Format of the file, in the header as user version. 1: the table `kv` with key, sum and value. 2: also `change_buffer`. */
@@ -15,7 +15,7 @@ export const fileHeaderBytes = 100;
 export class FileHeader {
   readonly #bytes = Buffer.alloc(fileHeaderBytes);
 
-  /** What is missing of `page` reads as 0. */
+  /** Missing bytes of `page` read as 0. */
   constructor(page: Buffer) {
     page.copy(this.#bytes);
   }

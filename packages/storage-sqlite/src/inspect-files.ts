@@ -13,9 +13,9 @@ import { decodeMark } from './sync-mark.js';
 import { guessWalHeader, isSamePair, readWalHeader, WalFrames } from './wal-format.js';
 
 export interface InspectOptions {
-  /** The database, not a link to it. */
+  /** The database's real path, with links resolved. */
   readonly file: string;
-  /** Of the database. */
+  /** The database's descriptor. */
   readonly descriptor: number;
   readonly sideFiles: SideFiles;
   readonly errors: StoreErrors;
@@ -59,7 +59,7 @@ function findLoss({ file, descriptor, sideFiles, errors, sync }: InspectOptions,
     return { what: `${cause}the database file is older than ${basename(file)}-synced says` };
   }
   if (log === undefined || !sync || (mark !== undefined && mark.state !== 'closed')) return undefined;
-  // No mark speaks for this log.
+  // No sync mark covers this log.
   if (!hasLaterCommit(log, count, stored)) return undefined;
   return { what: `${name} is corrupt after frame ${count}, and valid commits follow` };
 }
@@ -75,8 +75,8 @@ function withLog<T>(path: string, use: (log?: number) => T): T {
 }
 
 /**
- * Rejects files that are not ours to open, or have lost synced writes. This comes before SQLite sees them: it takes a corrupt
- * frame for the end of the log, and removes the log when the connection closes.
+ * Rejects files that are foreign or have lost synced writes. Runs before SQLite opens them, because SQLite treats a
+ * corrupt frame as the end of the log, and removes the log on close.
  */
 export function inspectFiles(options: InspectOptions): void {
   const { file, descriptor, sideFiles, errors, allowsLoss } = options;
@@ -86,7 +86,7 @@ export function inspectFiles(options: InspectOptions): void {
     if (fstatSync(descriptor).size < fileHeaderBytes) {
       const hasLog = (statSync(log, { throwIfNoEntry: false })?.size ?? 0) > 0;
       if (fstatSync(descriptor).size === 0) sideFiles.assertNew(file, hasLog ? [log] : []);
-      // SQLite takes a file of one byte for an empty one.
+      // SQLite treats a one-byte file as empty.
       else if (!existsSync(`${file}-journal`)) throw errors.corrupt('the file ends within its header');
       return undefined;
     }

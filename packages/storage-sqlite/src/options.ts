@@ -4,7 +4,7 @@ import { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, wi
 import type { SqliteDriver } from './driver.js';
 import { type SqliteDriverName, sqliteDriverNames } from './drivers/pick.js';
 
-/** What `sqliteStorage` takes. A wrong value throws `RAFT_INVALID_CONFIG`, which lists every problem. */
+/** Options of `sqliteStorage`. Invalid values throw `RAFT_INVALID_CONFIG`, which lists every problem. */
 export interface SqliteStorageOptions {
   /**
    * The database file; `-wal` is appended for a second one beside it. A relative path is resolved at once. Missing
@@ -17,8 +17,8 @@ export interface SqliteStorageOptions {
    */
   readonly driver?: SqliteDriverName | SqliteDriver;
   /**
-   * `false`: no write waits for the disk, whatever its own `sync` says. A power cut then loses the last writes that were
-   * acknowledged, which Raft does not survive; the file stays intact. Warned about at every `open`. Default `true`.
+   * `false`: never wait for the disk, even for a write with `sync`. A power cut then loses acknowledged writes, which
+   * breaks Raft's guarantees; the file stays intact. Every `open` logs a warning. Default `true`.
    */
   readonly sync?: boolean;
   /** Bytes of the database kept in memory by SQLite; at least 65,536. Default 16 MiB. */
@@ -33,7 +33,7 @@ export interface SqliteStorageOptions {
    * writes; at least 65,536. Lower: shorter and more frequent pauses. A single large batch may exceed it. Default 4 MiB.
    */
   readonly walCheckpointBytes?: number;
-  /** Told about `sync: false` and about checkpoints that fail. Default: silent. */
+  /** Receives warnings about `sync: false` and failed checkpoints. Default: silent. */
   readonly logger?: LoggerLike;
 }
 

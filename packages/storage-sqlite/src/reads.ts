@@ -4,7 +4,7 @@ import { chainResult, type KeyRange, type MaybePromise, type StoredRecord } from
 import type { SqliteRow } from './driver.js';
 import { type Statements, sql } from './statements.js';
 
-/** SQLite's way to say: no limit. */
+/** SQLite's value for no limit. */
 const noLimit = -1;
 
 /** The columns are `BLOB NOT NULL` and `INTEGER NOT NULL`, in a strict table. */
@@ -23,13 +23,13 @@ export function getRange(
   return chainResult(found, (rows) => rows.map(recordOf));
 }
 
-/** The rows of the change buffer, oldest first. One that damage has given another type has no bytes. */
+/** The rows of the change buffer, oldest first. A row whose type is corrupt has no bytes. */
 export async function bufferedBatches(statements: Statements): Promise<Buffer[]> {
   const rows = await statements.all(sql.buffered);
   return rows.map(({ batch }) => Buffer.from(isUint8Array(batch) ? batch : []));
 }
 
-/** What SQLite finds wrong with its pages and indexes, in its own words. */
+/** The problems that SQLite's own check finds in its pages and indexes. */
 export function checkStructure(statements: Statements): MaybePromise<string[]> {
   return chainResult(statements.all(sql.integrity), (rows) =>
     rows.map((row) => String(Object.values(row)[0])).filter((line) => line !== 'ok'),

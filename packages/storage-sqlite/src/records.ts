@@ -13,7 +13,10 @@ import { isIntact, pack, unpack } from './packed-batch.js';
 import { bufferedBatches, get, getRange } from './reads.js';
 import { type Statements, sql } from './statements.js';
 
-/** Keys and values of a batch that is buffered. Larger ones share their page with too few others to pay for being written twice. */
+/**
+ * Maximum bytes of keys and values in a buffered batch. For larger batches, the saved pages do not pay for writing
+ * twice.
+ */
 const maxBatchBytes = 1024;
 
 /** Bounds the memory of the buffer, and how long its merge holds up a write. */
@@ -22,9 +25,9 @@ const maxBufferedRecords = 512;
 const isSet = (op: BatchOp): op is Extract<BatchOp, { type: 'set' }> => op.type === 'set';
 
 /**
- * The records of a store. SQLite writes whole pages, and in `kv` a lone log entry changes three: its own, one of the index,
- * and that of the record that says where the log ends. So a small batch of `set` steps is appended as one row, on one page,
- * to `change_buffer`. Any other batch, and one for which there is no room, merges that into `kv` in its own transaction.
+ * The records of a store. SQLite writes whole pages, and a single log entry in `kv` changes three: its own, an index
+ * page, and that of the log-end record. So a small batch of `set` steps is appended to `change_buffer` as one row, on
+ * one page. Any other batch, or one that does not fit, merges the buffer into `kv` within its transaction.
  */
 export class Records {
   readonly #statements: Statements;
@@ -34,11 +37,11 @@ export class Records {
     this.#statements = statements;
   }
 
-  /** Reads what a store that was not closed has left in the buffer. */
+  /** Loads the buffer left by a crash. */
   async recover(errors: StoreErrors): Promise<void> {
     for (const packed of await bufferedBatches(this.#statements)) {
-      // Without it, older values of its keys would be believed.
-      if (!isIntact(packed)) throw errors.corrupt('a batch in the change buffer is damaged');
+      // Skipping the batch would bring back older values of its keys.
+      if (!isIntact(packed)) throw errors.corrupt('a batch in the change buffer is corrupt');
       this.#buffer.add(packed, unpack(packed).length);
     }
   }

@@ -5,8 +5,8 @@ import { diagnose } from './errors.js';
 import { type SqliteSettings, type SqliteStorageOptions, settingsFrom } from './options.js';
 
 /**
- * A `Storage` in a SQLite file, with what an operator needs besides. While SQLite checks the structure in `check`, and for
- * all of `compact`, a synchronous driver blocks the event loop.
+ * A `Storage` in a SQLite file, with maintenance operations. A synchronous driver blocks the event loop during the
+ * structure check of `check`, and for all of `compact`.
  */
 export interface SqliteStorage extends MaintainedStorage {
   /** The database file, absolute. */
@@ -36,7 +36,7 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
 
   override batch(ops: readonly BatchOp[], options?: WriteOptions): Promise<void> {
     const written = super.batch(ops, options);
-    // With a synchronous driver, a caller who only awaits one write after another never lets the loop go on to it.
+    // With a synchronous driver, back-to-back awaited writes never yield, so the scheduled checkpoint would starve.
     if (this.engine?.checkpointer.isOverdue === true) this.#checkpoint();
     return written;
   }
@@ -55,7 +55,9 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
     });
   }
 
-  /** Before the log goes into the database file: there, damage is to cost one record, which a node can have from others. */
+  /**
+   * Merge before a checkpoint, so that corruption in the database file costs only one record, which a peer can supply.
+   */
   #merge(): void {
     this.session
       ?.write((engine) => engine.merge())

@@ -4,7 +4,7 @@ export interface SyncMark {
   readonly state: (typeof states)[number];
   /** The database file has at least this epoch once the frames are in it. */
   readonly epoch: number;
-  /** Of the database file. */
+  /** The database file's change counter. */
   readonly changeCounter: number;
   /** The generation of the log. */
   readonly salts: readonly [number, number];

@@ -8,9 +8,9 @@ import type { WriteAheadLog } from './write-ahead-log.js';
 /**
  * Keeps the sync mark up to date.
  *
- * A count of frames cannot tell a deleted log from one that was checkpointed, perhaps by a program that knows no mark. So
- * each generation of the log raises the epoch in the database's header before its first write: the file has that epoch
- * exactly when the generation has reached it.
+ * A frame count cannot distinguish a deleted log from a checkpointed one, since another program may checkpoint without
+ * updating the mark. So each generation of the log raises the epoch in the database header before its first write. The
+ * file has that epoch exactly when the generation has been checkpointed into it.
  */
 export class SyncTracker {
   readonly #sideFiles: SideFiles;
@@ -25,7 +25,7 @@ export class SyncTracker {
   #isGenerationKnown = false;
   /** A failed transaction may have left frames behind the last commit: from then on frames are verified. */
   #hasFailed = false;
-  /** At least the number of transactions that `#frames` does not include. */
+  /** An upper bound on the transactions that `#frames` does not include. */
   #uncounted = 0;
 
   /** @param database a descriptor of the database file, whose log is empty */

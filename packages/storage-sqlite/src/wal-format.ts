@@ -43,7 +43,7 @@ export function readWalHeader(descriptor: number): WalHeader | undefined {
   return { pageBytes: bytes.readUInt32BE(8), isLittleEndian, salts: pairAt(bytes, 16) };
 }
 
-/** What a corrupt header must have said, by the first frame. */
+/** Reconstructs a corrupt header from the first frame. */
 export function guessWalHeader(descriptor: number, pageBytes: number): WalHeader | undefined {
   const bytes = readAt(descriptor, headerBytes, frameHeaderBytes);
   return bytes.length < frameHeaderBytes ? undefined : { pageBytes, isLittleEndian: true, salts: pairAt(bytes, 8) };

@@ -12,13 +12,13 @@ function openLog(path: string): number {
 }
 
 /**
- * SQLite's write-ahead log, opened a second time to sync commits. SQLite would use `fsync`, as the drivers build it, which
- * also waits for the time of the last change: where the file system has a journal, that is a second commit, of the journal.
- * `fdatasync` waits for the bytes and the length, which is all that a recovery reads. On macOS Node makes it `F_FULLFSYNC`.
+ * SQLite's write-ahead log, opened a second time to sync commits. The drivers' SQLite builds use `fsync`, which also
+ * writes the modification time and so costs an extra commit on a journalling file system. `fdatasync` covers the data
+ * and the length, which is all that recovery reads. On macOS, Node uses `F_FULLFSYNC` for it.
  *
- * This sync is what `synchronous = FULL` adds to `NORMAL` (sqlite.org/pragma.html#pragma_synchronous): those around a
- * checkpoint stay with SQLite. The file is the same for as long as the connection is open, and SQLite has no lock on it
- * that a second descriptor could drop.
+ * This sync is what `synchronous = FULL` adds to `NORMAL` (sqlite.org/pragma.html#pragma_synchronous); SQLite still
+ * does the syncs around a checkpoint. The file stays the same while the connection is open, and SQLite has no lock on
+ * it that a second descriptor could drop.
  */
 export class WriteAheadLog {
   readonly path: string;
@@ -35,7 +35,7 @@ export class WriteAheadLog {
     fdatasyncSync(this.descriptor);
   }
 
-  /** As `sync`, while the event loop goes on. */
+  /** Like `sync`, but without blocking the event loop. */
   syncInThread(): Promise<void> {
     return promisify(fdatasync)(this.descriptor);
   }

@@ -8,7 +8,7 @@ import { sqliteError, watchedDriver } from './support/watched-driver.js';
 
 const set = (key: string, value: string): BatchOp => ({ type: 'set', key: text(key), value: text(value) });
 
-/** The files as the death of the process would leave them now. */
+/** Copies the files as a crash would leave them now. */
 function crashImage({ path }: SqliteStorage): string {
   const image = newPath();
   for (const suffix of ['', '-wal']) copyFileSync(path + suffix, image + suffix);
@@ -58,7 +58,7 @@ describe('the change buffer', () => {
     }
   });
 
-  it('shares no bytes with whoever writes or reads', async () => {
+  it('shares no buffers with its callers', async () => {
     const store = await openStore();
     const value = text('kept');
     await store.set(text('a'), value);
@@ -97,18 +97,15 @@ describe('the change buffer', () => {
     expect(await store.get(text('a'))).toEqual(Buffer.from('kept'));
   });
 
-  it.each(['zeroblob(length(batch))', 'substr(batch, 2)', "x''"])(
-    'is not believed with %s for a batch',
-    async (damage) => {
-      const store = await openStore();
-      await store.batch([set('a', '1')]);
-      const path = crashImage(store);
-      withFile(path, (file) => file.exec(`UPDATE change_buffer SET batch = ${damage}`));
-      await expect(openStore({ path })).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
-    },
-  );
+  it.each(['zeroblob(length(batch))', 'substr(batch, 2)', "x''"])('is rejected with %s for a batch', async (damage) => {
+    const store = await openStore();
+    await store.batch([set('a', '1')]);
+    const path = crashImage(store);
+    withFile(path, (file) => file.exec(`UPDATE change_buffer SET batch = ${damage}`));
+    await expect(openStore({ path })).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+  });
 
-  it('is added to a file of format 1, which older versions refuse from then on', async () => {
+  it('is added to a file of format 1, which older versions then reject', async () => {
     const store = await openStore();
     await store.batch([set('a', '1')]);
     await store.close();

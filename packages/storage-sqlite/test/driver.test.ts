@@ -35,7 +35,7 @@ describe('the driver', () => {
     expect(await store.get(text('a'))).toEqual(Buffer.from('1'));
   });
 
-  it('that is synchronous has written when the call returns, and settles without a turn of the loop', async () => {
+  it('that is synchronous has written when the call returns, and settles in the same event-loop iteration', async () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver });
     let turned = false;

@@ -24,7 +24,7 @@ async function watchedStore() {
 }
 
 describe('a write that finds the disk full', () => {
-  it.each(['INSERT', 'DELETE', 'COMMIT'])('at %s is taken back, and the store goes on', async (statement) => {
+  it.each(['INSERT', 'DELETE', 'COMMIT'])('at %s is rolled back, and the store keeps working', async (statement) => {
     const { driver, store } = await watchedStore();
     failNext(driver, 'before', statement, sqliteError('SQLITE_FULL'));
     await expect(store.batch(twoStatements, { sync: true })).rejects.toMatchObject({
@@ -36,13 +36,13 @@ describe('a write that finds the disk full', () => {
     expect(await store.get(text('a'))).toEqual(Buffer.from('new'));
   });
 
-  it('is known from the number that node:sqlite gives', async () => {
+  it('is recognized by the error number of node:sqlite', async () => {
     const { driver, store } = await watchedStore();
     failNext(driver, 'before', 'INSERT', Object.assign(new Error('full'), { code: 'ERR_SQLITE_ERROR', errcode: 13 }));
     await expect(store.set(text('a'), text('new'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_UNAVAILABLE' });
   });
 
-  it('goes on also when SQLite has taken the transaction back by itself', async () => {
+  it('is handled when SQLite has rolled the transaction back by itself', async () => {
     const { driver, store } = await watchedStore();
     // The library rolls back, then reports: our own ROLLBACK finds nothing to do.
     failNext(driver, 'before', 'DELETE', sqliteError('SQLITE_FULL'));
@@ -52,7 +52,7 @@ describe('a write that finds the disk full', () => {
     expect(await store.get(text('a'))).toEqual(Buffer.from('new'));
   });
 
-  it('poisons the store when the transaction cannot be taken back', async () => {
+  it('poisons the store when the transaction cannot be rolled back', async () => {
     const { driver, store } = await watchedStore();
     driver.before = (sql) => {
       if (sql.startsWith('DELETE')) throw sqliteError('SQLITE_FULL');
@@ -68,7 +68,7 @@ describe('a write whose outcome is unknown', () => {
     ['SQLITE_IOERR_FSYNC', 'RAFT_STORAGE_FAILED'],
     ['SQLITE_NOMEM', 'RAFT_STORAGE_FAILED'],
     ['SQLITE_CORRUPT', 'RAFT_STORAGE_CORRUPT'],
-  ])('because of %s is %s, and no write is taken until the store is reopened', async (sqliteCode, code) => {
+  ])('because of %s is %s, and writes are rejected until the store is reopened', async (sqliteCode, code) => {
     const { driver, store } = await watchedStore();
     failNext(driver, 'after', 'INSERT', sqliteError(sqliteCode));
     await expect(store.set(text('a'), text('new'), { sync: true })).rejects.toMatchObject({ code, fatal: true });
@@ -110,7 +110,7 @@ describe('a compaction that fails', () => {
   );
 
   it.each(['SQLITE_IOERR_FSYNC', 'SQLITE_CORRUPT'])(
-    'with %s may have changed anything: no write is taken',
+    'with %s has an unknown outcome, so writes are rejected',
     async (code) => {
       const { driver, store } = await watchedStore();
       failNext(driver, 'before', 'VACUUM', sqliteError(code));

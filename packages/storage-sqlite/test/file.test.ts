@@ -16,7 +16,7 @@ describe('the file', () => {
     expect(readdirSync(dirname(path))).toEqual(['raft.db', 'raft.db-synced']);
   });
 
-  it('is where the room is looked at that is left', async () => {
+  it('determines where free space is measured', async () => {
     const store = await openStore({ path: newPath() });
     const { freeBytes, totalBytes } = (await store.diskSpace?.())!;
     expect(freeBytes).toBeGreaterThan(0);
@@ -24,7 +24,7 @@ describe('the file', () => {
     await store.close();
   });
 
-  it('is refused to another driver in the same process, also by another name', async () => {
+  it('cannot be opened by another driver in the same process, even by another name', async () => {
     const store = await openStore({ driver: 'better-sqlite3' });
     const link = join(dirname(store.path), 'link.db');
     symlinkSync(store.path, link);
@@ -39,7 +39,7 @@ describe('the file', () => {
     await store.set(text('a'), text('1'), { sync: true });
   });
 
-  it('may be a link: the log lies beside what it leads to', async () => {
+  it('may be a link: the log is next to its target', async () => {
     const [real, link] = [newPath(), newPath()];
     writeFileSync(real, '');
     symlinkSync(real, link);
@@ -49,7 +49,7 @@ describe('the file', () => {
     expect(readdirSync(dirname(link))).toEqual(['raft.db']);
   });
 
-  it('of another application is refused and left as it is', async () => {
+  it('of another application is rejected and left unchanged', async () => {
     const path = newPath();
     const foreign = new Database(path);
     foreign.exec('CREATE TABLE accounts (id INTEGER); PRAGMA application_id = 7');
@@ -63,7 +63,7 @@ describe('the file', () => {
     expect(existsSync(`${path}-wal`)).toBe(false);
   });
 
-  it('of a newer version is refused and left as it is', async () => {
+  it('of a newer version is rejected and left unchanged', async () => {
     const store = await openStore();
     await store.close();
     const database = new Database(store.path);
@@ -76,7 +76,7 @@ describe('the file', () => {
   });
 
   it.each(['better-sqlite3', 'sqlite3'] as const)(
-    'that is no database is reported as damaged by %s',
+    'that is not a database is reported as corrupt by %s',
     async (driver) => {
       const path = newPath();
       writeFileSync(path, 'not a database, but long enough to be looked at as one. '.repeat(100));
@@ -88,7 +88,7 @@ describe('the file', () => {
     },
   );
 
-  it('that is a directory is refused', async () => {
+  it('that is a directory is rejected', async () => {
     const path = temporaryDirectory();
     await expect(sqliteStorage({ path, driver: 'better-sqlite3' }).open()).rejects.toMatchObject({
       code: 'RAFT_STORAGE_UNAVAILABLE',
@@ -105,14 +105,14 @@ describe('the file', () => {
     await store.close();
   });
 
-  it('is made whole from the log before anything is read from it', async () => {
-    // What a dead process left in the log may be unsynced: acting on it before it is synced could lose what was promised.
+  it('is checkpointed before anything is read from it', async () => {
+    // A crashed process may have left unsynced writes in the log, which must be synced before they are acted on.
     const driver = await watchedDriver();
     await openStore({ driver });
     expect(driver.log.slice(-2)).toEqual(['PRAGMA wal_checkpoint(TRUNCATE)', expect.stringContaining('change_buffer')]);
   });
 
-  it('says what it is in its header', async () => {
+  it('identifies itself in its header', async () => {
     const store = await openStore();
     await store.close();
     expect(readFileSync(store.path).subarray(68, 72).toString()).toBe('RAFT');

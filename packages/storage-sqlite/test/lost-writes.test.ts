@@ -143,7 +143,7 @@ describe('the database file', () => {
     expect(spawnSync(process.execPath, ['-e', read, store.path], options).stderr).toContain('database is locked');
   });
 
-  it('of one byte is not taken for a new one', async () => {
+  it('of one byte is not mistaken for a new one', async () => {
     const store = await openStore();
     await store.close();
     truncateSync(store.path, 1);

@@ -35,7 +35,7 @@ describe.each(drivers)('check, with %s', (driver) => {
     expect(await store.get(text('a'))).toEqual(Buffer.from('sound'));
   });
 
-  it('says that it was interrupted, and not that the file is damaged, when the store is closed', async () => {
+  it('reports an interruption, not corruption, when the store is closed', async () => {
     const store = await openStore({ driver });
     for (let n = 0; n < 200; n++) await store.set(text(`k${n}`), text('v'));
     const checking = expect(store.check()).rejects.toThrow('closed during verification');
@@ -54,7 +54,7 @@ describe.each(drivers)('check, with %s', (driver) => {
 });
 
 describe.each(drivers)('compact, with %s', (driver) => {
-  it('gives back the space of what was removed, and keeps the rest', async () => {
+  it('reclaims the space of removed records, and keeps the rest', async () => {
     const store = await openStore({ driver });
     await store.batch(
       Array.from({ length: 64 }, (_, n) => ({ type: 'set', key: text(`k${n}`), value: new Uint8Array(32 * 1024) })),

@@ -59,7 +59,7 @@ describe.each([
     }
   });
 
-  it.each(['EIO', 'ENOSPC'])('that fails with %s is not tried again: no write is taken', async (code) => {
+  it.each(['EIO', 'ENOSPC'])('that fails with %s is not retried, and later writes are rejected', async (code) => {
     const store = await openStore({ driver });
     used.mockImplementationOnce(() => {
       throw Object.assign(new Error(code), { code });
@@ -81,7 +81,7 @@ describe('sync', () => {
     expect(driver.log.slice(-2)).toEqual(['COMMIT', 'sync']);
   });
 
-  it('can be turned off, loudly', async () => {
+  it('can be turned off, with a warning', async () => {
     const warnings: string[] = [];
     const logger: Logger = { ...silentLogger, warn: (_, message) => warnings.push(message) };
     const driver = await watchedDriver();

@@ -27,7 +27,7 @@ describe('the write-ahead log', () => {
     expect(await writeMuch(store, () => nextTurn())).toBeLessThan(2 * bound);
   });
 
-  it('stays bounded when the loop never turns', async () => {
+  it('stays bounded when the writer never yields to the event loop', async () => {
     const store = await openStore({ walCheckpointBytes: bound });
     expect(await writeMuch(store, () => Promise.resolve())).toBeLessThan(3 * bound);
   });
@@ -48,7 +48,7 @@ describe('the write-ahead log', () => {
     expect(logBytes(store)).toBeLessThanOrEqual(2 * bound + 8240);
   });
 
-  it('is moved into the database in a turn of its own, not inside a write', async () => {
+  it('is checkpointed in a separate event-loop iteration, not inside a write', async () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver, walCheckpointBytes: bound });
     await store.set(text('a'), new Uint8Array(bound), { sync: true });
@@ -57,7 +57,7 @@ describe('the write-ahead log', () => {
     expect(driver.log.at(-1)).toBe(checkpoint);
   });
 
-  it('goes on growing when a full disk has no room for it, and that is logged', async () => {
+  it('keeps growing when the disk is too full for a checkpoint, and that is logged', async () => {
     const driver = await watchedDriver();
     const warnings: unknown[] = [];
     const logger: Logger = { ...silentLogger, warn: (fields) => warnings.push(fields.error) };
@@ -72,7 +72,7 @@ describe('the write-ahead log', () => {
     expect(await store.get(text('b'))).toEqual(Buffer.from('1'));
   });
 
-  it('poisons the store when moving it fails in another way', async () => {
+  it('poisons the store when a checkpoint fails for another reason', async () => {
     const driver = await watchedDriver();
     const store = await openStore({ driver, walCheckpointBytes: bound });
     driver.before = (sql) => {

@@ -15,10 +15,10 @@ interface NodeSqlite {
   readonly DatabaseSync: new (path: string) => NodeDatabase;
 }
 
-/** No bytes, at an address. */
+/** An empty array with backing memory. */
 const emptyBlob = new Uint8Array(new ArrayBuffer(1), 0, 0);
 
-/** `node:sqlite` hands SQLite the address of an array. An empty one may have none, and is then bound as NULL. */
+/** `node:sqlite` passes SQLite the array's address. An empty array may have none, and would be bound as NULL. */
 const bindable = (value: SqlValue): SqlValue => (typeof value !== 'number' && value.length === 0 ? emptyBlob : value);
 
 function prepare(database: NodeDatabase, sql: string): SqliteStatement {

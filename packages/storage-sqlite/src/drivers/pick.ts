@@ -7,7 +7,7 @@ import { loadSqlite3 } from './sqlite3.js';
 
 interface Candidate {
   readonly load: () => MaybePromise<SqliteDriver>;
-  /** How a user gets it. */
+  /** How to install it. */
   readonly remedy: string;
 }
 
@@ -18,10 +18,10 @@ const candidates = {
   sqlite3: { load: loadSqlite3, remedy: 'npm install sqlite3' },
 } as const satisfies Record<string, Candidate>;
 
-/** The drivers that the package brings along. */
+/** The built-in drivers. */
 export type SqliteDriverName = keyof typeof candidates;
 
-/** Every name there is, in the order in which they are tried. */
+/** All driver names, in the order in which they are tried. */
 export const sqliteDriverNames: readonly SqliteDriverName[] = Object.freeze(
   Object.keys(candidates) as SqliteDriverName[],
 );
@@ -51,7 +51,7 @@ async function loadFirst(): Promise<SqliteDriver> {
   throw new RaftError('RAFT_INVALID_CONFIG', `no SQLite driver was found: ${remedies}`, { cause });
 }
 
-/** The driver that was handed in or named, or else the first that can be loaded. */
+/** The user-supplied or named driver, or else the first that can be loaded. */
 export async function pickDriver(choice: SqliteDriverName | SqliteDriver | undefined): Promise<SqliteDriver> {
   if (choice === undefined) return await loadFirst();
   return typeof choice === 'string' ? await loadNamed(choice) : choice;

@@ -4,7 +4,7 @@ import { importNative } from './import-native.js';
 
 type Callback<T> = (error: Error | null, result: T) => void;
 
-/** The promise of what `start` hands to its callback. */
+/** Promisifies a callback-style call. */
 function called<T = void>(start: (callback: Callback<T>) => void): Promise<T> {
   return new Promise((resolve, reject) => {
     start((error, result) => (error === null ? resolve(result) : reject(error)));

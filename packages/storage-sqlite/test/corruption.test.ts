@@ -6,7 +6,7 @@ import { newPath } from './support/place.js';
 
 const machine = { apply: () => 0, query: () => 0, async *snapshot() {}, restore: async () => {} };
 
-/** A cluster whose nodes, by name, are made anew over the same files with each call. */
+/** A cluster whose nodes are recreated on the same files by each call. */
 function clusterOf(...ids: readonly string[]): { path(id: string): string; make(id: string): RaftNode } {
   const network = new MemoryNetwork();
   const paths = new Map(ids.map((id) => [id, newPath()]));
@@ -38,7 +38,7 @@ it.each([
   ['h', 'term and vote'],
   ['l', Buffer.from('l').toString('hex')],
 ])(
-  'damage under key %s, with nobody to make it good, names the store, the record and the way out',
+  'corruption under key %s, with no peer to repair it, names the store, the record and the next step',
   async (key, record) => {
     const cluster = clusterOf('a');
     const node = cluster.make('a');
@@ -54,7 +54,7 @@ it.each([
   },
 );
 
-it.each(['h', 'l', 'p'])('damage under key %s is made good by the other members', async (key) => {
+it.each(['h', 'l', 'p'])('corruption under key %s is repaired from the other members', async (key) => {
   const cluster = clusterOf('a', 'b', 'c');
   const nodes = ['a', 'b', 'c'].map(cluster.make);
   await Promise.all(nodes.map((node) => node.start()));
