@@ -38,7 +38,9 @@ async function sampleMessages(load) {
   const data = Buffer.from('{"type":"set","key":"a","value":1}');
   const trace = `00-${'a1'.repeat(16)}-${'b2'.repeat(8)}-01`;
   const times = { clusterTime: 12_345, wallTime: 1_700_000_000_000 };
-  const proposals = Object.values(EntryType).map((type) => ({ type, data }));
+  const proposals = [EntryType.normal, EntryType.config, EntryType.noop, EntryType.barrier, EntryType.session].map(
+    (type) => ({ type, data }),
+  );
   const blocks = [
     EntryBlock.encode(11, 6, times, proposals),
     EntryBlock.encode(11 + proposals.length, 7, times, [{ type: EntryType.normal, data, trace }]),

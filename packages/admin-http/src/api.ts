@@ -155,5 +155,12 @@ async function bodyOf({ body, shorthand }: Route, request: Request, options: Adm
 
 function toResponse(route: Route, result: unknown): Response {
   if (result instanceof Response) return result;
-  return Response.json(result ?? null, { status: route.status ?? 200, headers: { 'Cache-Control': 'no-store' } });
+  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
+  return new Response(JSON.stringify(result ?? null, jsonValueOf), { status: route.status ?? 200, headers });
+}
+
+/** A state machine's results may hold what JSON has no type for. */
+function jsonValueOf(_key: string, value: unknown): unknown {
+  if (typeof value === 'bigint') return String(value);
+  return value instanceof Map || value instanceof Set ? [...value] : value;
 }

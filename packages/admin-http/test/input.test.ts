@@ -51,6 +51,15 @@ describe('commands and queries', () => {
     }
   });
 
+  it('can have results that JSON has no type for', async () => {
+    const query = () => new Map([['a', new Set([2n ** 64n])]]);
+    const { client } = await echo(
+      {},
+      { stateMachine: { apply() {}, query, async *snapshot() {}, async restore() {} } },
+    );
+    expect((await client.read(null)).value).toEqual([['a', ['18446744073709551616']]]);
+  });
+
   it('can be bytes', async () => {
     const { client } = await echo({}, { codec: rawCodec });
     expect((await client.apply(Uint8Array.of(0, 255))).value).toEqual({ bytes: [0, 255] });

@@ -123,7 +123,7 @@ export type {
   VoteResponse,
 } from './contracts/messages.js';
 export { laneOf } from './contracts/messages.js';
-export type { AppliedEntry, Codec, StateMachine } from './contracts/state-machine.js';
+export type { AppliedEntry, Codec, EntryContext, SnapshotContext, StateMachine } from './contracts/state-machine.js';
 export type { BatchOp, DiskSpace, KeyValue, RangeOptions, Storage, WriteOptions } from './contracts/storage.js';
 export type { TlsCredentials, TlsOptions, TlsSource } from './contracts/tls.js';
 export type {
@@ -150,6 +150,7 @@ export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.
 export type { TransferResult } from './node/leadership/transfer.js';
 export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership/changer.js';
 export type { NewMember } from './node/membership/changes.js';
+export type { Change, ChangesOptions } from './node/monitoring/changes.js';
 export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';
 export { ClientSession, type SessionOptions } from './node/writes/client-session.js';

@@ -49,7 +49,7 @@ const append = record({
   prevIndex: fc.nat(2 ** 40),
   prevTerm: fc.nat(1000),
   sizes: fc.array(fc.array(bytes, { minLength: 1, maxLength: 4 }), { maxLength: 4 }),
-  types: fc.infiniteStream(fc.constantFrom<EntryType>(0, 1, 2, 3, 4)),
+  types: fc.infiniteStream(fc.constantFrom<EntryType>(0, 1, 2, 3, 4, 5)),
   steps: fc.infiniteStream(fc.nat(3)),
   trace,
   time,

@@ -55,10 +55,20 @@ function codeOf({ cluster }: NodeStatus, rows: readonly MemberRow[]): ExitCode {
   return rows.every(isReachable) ? ExitCode.healthy : ExitCode.degraded;
 }
 
+function hasVersions({ applicationVersion = 1, nodes }: NodeStatus['cluster']): boolean {
+  return applicationVersion > 1 || nodes.some((member) => (member.applicationVersion ?? 1) > 1);
+}
+
+/** The application version is shown only for a state machine that has one. */
+function viewOf({ cluster }: NodeStatus): typeof memberView {
+  const columns = { ...memberView.columns, 'app version': ({ applicationVersion }: MemberRow) => applicationVersion };
+  return hasVersions(cluster) ? { ...memberView, columns } : memberView;
+}
+
 function summaryOf({ cluster }: NodeStatus): string {
   const { leader, term, healthyNodes, clusterSize, quorumSize, hasQuorum } = cluster;
   if (!hasQuorum) return 'WITHOUT A QUORUM: nothing can be written, and this status may be stale';
-  const led = `led by ${leader} in term ${term}`;
+  const led = `led by ${leader} in term ${term}${hasVersions(cluster) ? `, at application version ${cluster.applicationVersion}` : ''}`;
   if (healthyNodes === null) return led;
   return `${led}; ${healthyNodes} of ${clusterSize} voters reachable, ${healthyNodes - quorumSize} more may fail`;
 }
@@ -82,7 +92,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
                 `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`,
               );
           }
-          invocation.print.rows('members', rows, memberView);
+          invocation.print.rows('members', rows, viewOf(status));
           if (rows.some(({ own, status: reported }) => own === null && reported === null))
             io.noteLine(
               'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint',

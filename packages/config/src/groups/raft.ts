@@ -1,6 +1,6 @@
 import { defaultTuning as defaults } from '@raft/core';
 import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
-import { count, duration, flag, ratio, size } from '../schema/value-type.js';
+import { count, duration, flag, list, ratio, size, word } from '../schema/value-type.js';
 
 export const raft = group('Elections, replication, snapshots, and the limits of each.', {
   heartbeat_interval: key(
@@ -17,6 +17,12 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     'The upper bound of the election timeout. Also roughly how long a cluster has no leader after its leader fails.',
     duration({ min: 1 }),
     defaults.electionTimeoutMaxMs,
+  ),
+  skip_entries: key(
+    'Commands that are rejected without being applied, each as `INDEX:TERM` from the error that it caused. A last resort: ' +
+      'set the same list on every member.',
+    list(word('INDEX:TERM, such as 17:3', /^[1-9]\d*:[1-9]\d*$/)),
+    [],
   ),
   snapshot_interval: key(
     'The interval between snapshots, if there are new entries. 0 turns this off.',

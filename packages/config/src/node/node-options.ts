@@ -57,6 +57,7 @@ function identityOf(config: ResolvedConfig) {
     autoJoin: config.discovery.auto_join,
     ...(adminUrl !== undefined && { adminUrl }),
     ...(config.app_url !== undefined && { appUrl: config.app_url }),
+    ...(config.raft.skip_entries.length > 0 && { skipEntries: config.raft.skip_entries }),
     silentEvents: silentEvents(config),
   };
 }

@@ -28,6 +28,7 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['keyPassphrase', 'security.key_passphrase'],
   ['skipVerify', 'security.skip_verify'],
   ['allowUnauthenticated', 'admin_api.allow_unauthenticated'],
+  ['skipEntries', 'raft.skip_entries'],
   ['appUrl', 'app_url'],
   ['maxEventStreams', 'admin_api.max_event_streams'],
   ['corsOrigins', 'admin_api.cors_origins'],

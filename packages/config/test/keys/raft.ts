@@ -138,6 +138,14 @@ export const raft: Observations<RaftConfig> = {
       expect(await patience({ election_timeout_max: 5_000 }, 0.99)).toBeGreaterThan(4_000);
     },
   ],
+  skip_entries: [
+    'the command at that position is rejected',
+    async () => {
+      const [node] = (await formed({ skip_entries: ['4:2'] }, 1)).nodes;
+      const outcomes = await node!.applyMany([1, 1, 1, 1]);
+      expect(outcomes.filter(({ status }) => status === 'rejected')).toHaveLength(1);
+    },
+  ],
   snapshot_interval: [
     'a snapshot is taken after that time',
     async () => {

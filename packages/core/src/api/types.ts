@@ -141,6 +141,8 @@ export interface NodeInfo extends Member {
   readonly adminUrl: string | null;
   /** The member's `appUrl` option; null when it has none, or has not introduced itself. */
   readonly appUrl?: string | null;
+  /** The `version` of its state machine; null while it is not reached. */
+  readonly applicationVersion?: number | null;
 }
 
 /** A disagreement between the configured or discovered peers and the stored membership. */
@@ -184,6 +186,8 @@ export interface ClusterInfo {
   readonly featureLevel?: number;
   /** Absent while there are none. */
   readonly warnings?: readonly ClusterWarning[];
+  /** The cluster's application version, as far as this node has applied; see `StateMachine.version`. */
+  readonly applicationVersion?: number;
 }
 
 export interface Stats {

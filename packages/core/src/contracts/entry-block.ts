@@ -17,12 +17,14 @@ export const EntryType = Object.freeze({
   barrier: 3,
   /** A command of a client session, or the opening of one. */
   session: 4,
+  /** Raises the application version, or wakes the state machine. Needs feature level 3. */
+  control: 5,
 } as const);
 
 export type EntryTypeName = keyof typeof EntryType;
 export type EntryType = (typeof EntryType)[EntryTypeName];
 
-const highestType = EntryType.session;
+const highestType = EntryType.control;
 
 /** One entry of the log. */
 export interface LogEntry {

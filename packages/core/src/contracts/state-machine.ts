@@ -1,11 +1,30 @@
-/** A committed command, as the state machine sees it. */
-export interface AppliedEntry<C> {
+/** The position and times of a committed entry. They are identical on every node. */
+export interface EntryContext {
   /** Log index. Strictly increasing from call to call, with gaps for core's own entries. */
   readonly index: number;
   readonly term: number;
-  readonly command: C;
-  /** Cluster time in milliseconds: identical on every node and never decreasing. The only clock `apply` may use. */
+  /** Milliseconds that never decrease, for durations and deadlines. Not a date. Stands still while there is no leader. */
   readonly clusterTime: number;
+  /** The leader's `Date.now()` when it appended the entry, for dates. It can go backwards. */
+  readonly wallTime: number;
+  /** The cluster's application version at this entry; see `StateMachine.version`. */
+  readonly version: number;
+}
+
+/**
+ * A committed command, as the state machine sees it. A node always sets `wallTime` and `version`; they are optional for
+ * callers that make entries themselves. To rely on them, declare the parameter as `AppliedEntry<C> & EntryContext`.
+ */
+export interface AppliedEntry<C>
+  extends Omit<EntryContext, 'wallTime' | 'version'>,
+    Partial<Pick<EntryContext, 'wallTime' | 'version'>> {
+  readonly command: C;
+}
+
+/** What `snapshot` and `restore` are told. */
+export interface SnapshotContext {
+  /** The cluster's application version at the snapshot. Every member can read that version's format. */
+  readonly version: number;
 }
 
 /**
@@ -32,12 +51,12 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * stream is read must not appear in it. A generator is started at the call, so it can capture the state before its
    * first `await` or `yield`. Each chunk is copied before the next is requested, so the stream may reuse its buffer.
    */
-  snapshot(): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
+  snapshot(context?: SnapshotContext): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
   /**
    * Replaces the entire state from a snapshot. Chunk boundaries may differ from those written. A persistent state
    * machine must have made the new state durable when this resolves.
    */
-  restore(snapshot: AsyncIterable<Uint8Array>): void | Promise<void>;
+  restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): void | Promise<void>;
   /**
    * A hash of the entire state, such as a checksum that `apply` maintains: equal for equal states, and very likely
    * different otherwise. Members compare it periodically, and one that differs from a majority stops. Called between
@@ -58,6 +77,38 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * it was applied and that its result is lost.
    */
   resultAt?(index: number): { readonly value: R } | undefined | Promise<{ readonly value: R } | undefined>;
+  /**
+   * Checks a command before it is proposed, on the node that takes it, after a round trip through the codec. If it throws or
+   * returns false, the caller gets `RAFT_INVALID_COMMAND` and nothing enters the log. It must be synchronous, and should not
+   * read the state, which may be stale.
+   */
+  validate?(command: C): unknown;
+  /**
+   * The application version of this code: an integer from 1, read once. Default 1. The cluster's version starts at 1, and
+   * rises through the log to the lowest of its members'. The code must behave as each earlier version did for as long as
+   * entries and snapshots have that version.
+   */
+  readonly version?: number;
+  /**
+   * The lowest application version that has this command; default 1. A command above the cluster's version is rejected
+   * with `RAFT_UNSUPPORTED_VERSION`, and never reaches `apply`. Must depend only on the command.
+   */
+  versionOf?(command: C): number;
+  /**
+   * Applies the entry that raises the cluster's version from `previousVersion` to `version`, perhaps by several steps: the
+   * place to migrate the state. Deterministic, like `apply`. Any throw stops the node.
+   */
+  onVersionChange?(entry: EntryContext & { readonly previousVersion: number }): void | Promise<void>;
+  /**
+   * The cluster time at which `onWake` is to be called; undefined for never. Must depend only on the state, and be cheap: it
+   * is called after every batch of entries.
+   */
+  nextWakeTime?(): number | undefined;
+  /**
+   * Applies an entry that the leader appends once `nextWakeTime` has come. It does what is due by `entry.clusterTime`, and so
+   * moves `nextWakeTime`. Deterministic, like `apply`. Any throw stops the node.
+   */
+  onWake?(entry: EntryContext): void | Promise<void>;
 }
 
 /**

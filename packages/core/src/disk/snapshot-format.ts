@@ -5,18 +5,22 @@ import { newerFormat } from '../contracts/newer-format.js';
  * The bytes of a snapshot:
  *    0 u8   version
  *    1 u32  little-endian, bytes of the sessions
- *    5      the sessions, as UTF-8 text
+ *    5 u32  only in version 3: little-endian, the application version
+ *           the sessions, as UTF-8 text
  *           the state machine's own bytes
  */
 const version = 1;
 /** The same layout, with a session table that keeps evicted sessions: the first release would misread it. */
 const keepsEvictedVersion = 2;
+/** Written once the application version is above 1. */
+const withApplicationVersion = 3;
 const headerBytes = 5;
 
 /** The state of a node at one index. */
 export interface State {
   /** The text of a `SessionTable`. */
   readonly sessions: string;
+  readonly applicationVersion: number;
   /** The state machine's own bytes. */
   readonly machine: AsyncIterable<Uint8Array>;
 }
@@ -55,14 +59,19 @@ export async function* joinState(
   machine: AsyncIterable<Uint8Array>,
   turn: () => Promise<void> = () => Promise.resolve(),
   keepsEvicted = false,
+  applicationVersion = 1,
 ): AsyncGenerator<Uint8Array> {
   const pieces: Buffer[] = [];
   for (const piece of sessions) {
     pieces.push(Buffer.from(piece));
     await turn();
   }
-  const header = Buffer.alloc(headerBytes);
+  const header = Buffer.alloc(applicationVersion > 1 ? headerBytes + 4 : headerBytes);
   header[0] = keepsEvicted ? keepsEvictedVersion : version;
+  if (applicationVersion > 1) {
+    header[0] = withApplicationVersion;
+    header.writeUInt32LE(applicationVersion, headerBytes);
+  }
   header.writeUInt32LE(
     pieces.reduce((bytes, { length }) => bytes + length, 0),
     1,
@@ -74,7 +83,8 @@ export async function* joinState(
 
 /** Throws `RAFT_UNSUPPORTED_VERSION` when the snapshot that begins with these bytes has a newer format. */
 export function checkStateVersion(first: Uint8Array): void {
-  if (first[0] !== version && first[0] !== keepsEvictedVersion) throw newerFormat(`a snapshot has version ${first[0]}`);
+  const found = first[0] ?? 0;
+  if (found < version || found > withApplicationVersion) throw newerFormat(`a snapshot has version ${found}`);
 }
 
 /** Reads a snapshot to its end, for the errors that this throws. */
@@ -104,9 +114,14 @@ export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<Sta
   };
   const header = await atLeast(headerBytes);
   checkStateVersion(header);
-  const end = headerBytes + header.readUInt32LE(1);
+  const start = header[0] === withApplicationVersion ? headerBytes + 4 : headerBytes;
+  const end = start + header.readUInt32LE(1);
   const section = await atLeast(end);
-  return { sessions: section.toString('utf8', headerBytes, end), machine: rest(section.subarray(end), chunks) };
+  return {
+    applicationVersion: start > headerBytes ? section.readUInt32LE(headerBytes) : 1,
+    sessions: section.toString('utf8', start, end),
+    machine: rest(section.subarray(end), chunks),
+  };
 }
 
 async function* rest(first: Uint8Array, chunks: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -6,10 +6,12 @@ export const FeatureLevel = Object.freeze({
   sessionTombstones: 2,
   /** Client sessions survive the jump of cluster time at a restore or recovery. */
   timeJump: 2,
+  /** Control entries, and snapshots of version 3: application versions and wake-ups. */
+  controlEntries: 3,
 });
 
 /** The highest level that this release supports. */
-export const supportedLevel: number = FeatureLevel.sessionTombstones;
+export const supportedLevel: number = FeatureLevel.controlEntries;
 
 export interface MemberCapabilities {
   readonly featureLevel: number;

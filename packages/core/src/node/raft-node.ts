@@ -34,6 +34,7 @@ import { timeoutOf } from './loop/pending-calls.js';
 import { within } from './loop/with-deadline.js';
 import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/changer.js';
 import type { NewMember } from './membership/changes.js';
+import { type Change, type ChangesOptions, followChanges } from './monitoring/changes.js';
 import { makeParts, type NodeParts } from './node-parts.js';
 import { ReportingNode } from './node-status.js';
 import { IndexCall } from './reads/read-index.js';
@@ -43,7 +44,7 @@ import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
 import { traceField } from './telemetry/trace-field.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
-import { encodeCommand } from './writes/commands.js';
+import { checkCommand, encodeCommand } from './writes/commands.js';
 import { ApplyCall } from './writes/proposal.js';
 import { numbered, SessionCalls } from './writes/session-proposer.js';
 
@@ -164,7 +165,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       const data = sharesMemory(this.options.codec) ? runtime.proposals.staging.copy(encoded) : encoded;
       const { term, forward = true } = options ?? {};
       const call = new ApplyCall<R>(data, traceField(options), term, forward, this.knowsLeader, resolve, reject);
-      runtime.proposals.add(call, options, timeoutMs);
+      call.version = checkCommand(data, this.options);
+      runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     });
   }
 
@@ -234,6 +236,23 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       lateRead(`entry ${index} was not applied here before the deadline; this node is behind`);
     const isNear = ({ replica }: { readonly replica: Replica }): boolean => index <= replica.log.lastIndex;
     return this.indexCall(late, isNear, options, (runtime, call) => runtime.applied.add(index, call));
+  }
+
+  /**
+   * Follows what this node's state machine applies, in log order. It holds no memory for a slow reader, who gets a change of
+   * type `snapshot` instead of what is no longer known. Throws `RAFT_STOPPED` when the node stops.
+   */
+  changes<T = C>(options: ChangesOptions = {}): AsyncGenerator<Change<T>> {
+    const runtime = this.lifecycle.running();
+    const from = options.from ?? runtime.applied.current + 1;
+    checkIndex('from', from);
+    const changes: AsyncGenerator<Change<unknown>> = followChanges(
+      () => this.lifecycle.running(),
+      Math.max(1, from),
+      options.signal,
+    );
+    // Returning `C` itself would stop a node from being assignable to `RaftNode<never>`.
+    return changes as AsyncGenerator<Change<T>>;
   }
 
   /** Appends an empty entry. Resolves once it and everything before it are applied here, with the index applied by then. */

@@ -11,6 +11,7 @@ import type { Instrumentation } from '../../src/node/telemetry/instrumentation.j
 import type { Proposals } from '../../src/node/writes/proposer.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 import { until } from '../node/support/clock.js';
+import { machineParts } from '../node/support/machine-parts.js';
 
 function entry(index: number, term: number): EntryBlock {
   const times = { clusterTime: 0, wallTime: 0 };
@@ -37,8 +38,7 @@ it('never applies an entry that was replaced while the one before it was being a
     restore: () => {},
   };
   const applier = new Applier<Uint8Array, void, unknown, unknown>({
-    stateMachine,
-    codec: rawCodec,
+    ...machineParts(stateMachine, rawCodec),
     log,
     durable: {} as DurableLog,
     snapshots: {} as SnapshotStore,

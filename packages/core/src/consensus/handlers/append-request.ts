@@ -29,6 +29,8 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
     return;
   }
   for (const block of blocks) appendNew(replica, block);
+  const newest = blocks.at(-1);
+  if (newest?.term === term) replica.clusterClock.observe(term, newest.clusterTime, replica.time.now);
   const last = blocks.at(-1)?.lastIndex ?? prevIndex;
   commitTo(replica, Math.min(message.commit, last));
   const index = Math.max(last, replica.commit);

@@ -12,5 +12,6 @@ export function onLeaderMessage(replica: RaftState, leader: string): void {
   }
   replica.resetElectionDeadline();
   replica.leaderHeardAt = replica.time.now;
+  replica.clusterClock.contact(replica.term, replica.time.now);
   replica.stickyUntil = Math.max(replica.stickyUntil, replica.time.now + replica.options.leaderStickinessMs);
 }

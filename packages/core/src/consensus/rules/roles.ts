@@ -10,7 +10,8 @@ export function becomeLeader(replica: RaftState): void {
   replica.setRole('leader', 'won the election');
   replica.setLeader(replica.id);
   replica.campaign = null;
-  const leadership = new Leadership(log.lastIndex + 1, time.now, log.clusterTime, options);
+  const clusterTime = Math.max(log.clusterTime, replica.clusterClock.known);
+  const leadership = new Leadership(log.lastIndex + 1, time.now, clusterTime, options);
   leadership.track(replica.otherMembers(), log.lastIndex + 1, time.now, log.configurationIndex);
   replica.leadership = leadership;
   appendOwn(replica, leadership, [{ type: EntryType.noop, data: new Uint8Array(0) }]);
@@ -18,6 +19,8 @@ export function becomeLeader(replica: RaftState): void {
 
 /** Steps down within the current term. */
 export function stepDown(replica: RaftState, reason: string): void {
+  const { leadership, term, time } = replica;
+  if (leadership !== null) replica.clusterClock.observe(term, leadership.clusterTime(time.now), time.now);
   abandonReads(replica);
   replica.leadership = null;
   replica.setRole('follower', reason);

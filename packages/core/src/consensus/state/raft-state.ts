@@ -2,6 +2,7 @@ import type { Configuration, Member, Role } from '../../contracts/configuration.
 import type { ConsensusMessage, SnapshotMetadata } from '../../contracts/messages.js';
 import { isLearner, isVoter, memberOf } from '../../log/configuration.js';
 import type { RaftLog } from '../../log/raft-log.js';
+import { ClusterClock } from './cluster-clock.js';
 import type { HardState, ReplicaEvent } from './effects.js';
 import type { Leadership } from './leader-state.js';
 import type { ReplicaOptions, Time } from './options.js';
@@ -53,6 +54,7 @@ export class RaftState {
   time: Time;
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();
+  readonly clusterClock = new ClusterClock();
 
   constructor(
     readonly options: ReplicaOptions,

@@ -1,19 +1,20 @@
 import type { Clock } from '../../contracts/clock.js';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
-import { CommandRejected, RaftError } from '../../contracts/errors.js';
+import { RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { joinState, splitState, startStream } from '../../disk/snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
-import { commandRejected, Rejection } from '../../sessions/rejection.js';
+import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { Proposals } from '../writes/proposer.js';
+import type { MachineRunner } from './machine-runner.js';
 import type { StateHashes } from './state-hashes.js';
 
 /** How long applying may block the event loop before it yields to timers and sockets. */
@@ -40,6 +41,7 @@ interface CaptureRequest {
 export interface ApplierParts<C, R, Q, A> {
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly codec: Codec<C>;
+  readonly runner: MachineRunner<C, R>;
   readonly log: RaftLog;
   readonly durable: Pick<DurableLog, 'read'>;
   readonly snapshots: SnapshotStore;
@@ -61,9 +63,6 @@ export interface ApplierParts<C, R, Q, A> {
  * promises, in the same order.
  */
 export class Applier<C, R, Q, A> {
-  /** Commands applied since the start, and those of them that the state machine rejected. */
-  appliedCommands = 0;
-  rejectedCommands = 0;
   private target = 0;
   /** A persistent state machine has already applied the entries up to here; only the sessions replay them. */
   private machineApplied = 0;
@@ -88,7 +87,14 @@ export class Applier<C, R, Q, A> {
     this.machineApplied = machineApplied;
     this.parts.stateHashes.startAt(index, machineApplied > index);
     this.clusterTime = clusterTime;
+    this.parts.runner.outcomes.startAfter(index);
+    this.parts.runner.readWakeTime();
     this.parts.applied.advance(index);
+  }
+
+  /** The state machine is exactly at the applied index, and nothing is changing it. */
+  get isIdle(): boolean {
+    return !this.busy && !this.stopped && this.parts.applied.current >= this.machineApplied;
   }
 
   /** Entries up to `index` are committed and durable here. */
@@ -303,6 +309,7 @@ export class Applier<C, R, Q, A> {
     const first = entries[0]!.index;
     const last = entries.at(-1)!.index;
     this.clusterTime = block.clusterTime;
+    this.parts.runner.readWakeTime();
     instrumentation.applied(block, first, last);
     if (first > this.machineApplied) stateHashes.applied(entries.at(-1)!, results.at(-1));
     else stateHashes.startAt(last, true);
@@ -316,50 +323,32 @@ export class Applier<C, R, Q, A> {
   private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
     this.parts.sessions.expire(entry);
     if (entry.index <= this.machineApplied) return this.replayEntry(entry);
-    if (entry.type === EntryType.normal) return this.applyCommand(entry, entry.data);
+    const { runner } = this.parts;
+    runner.outcomes.begin(entry.index);
+    if (entry.type === EntryType.normal) return runner.applyCommand(entry, entry.data);
+    if (entry.type === EntryType.control) return runner.applyControl(entry) as R | Promise<R>;
     if (entry.type !== EntryType.session) return undefined as R;
     // Returns a `DeduplicationResult` instead of an `R`; the session proposer unwraps it.
-    return this.parts.sessions.apply(entry, (data) => this.applyCommand(entry, data)) as R | Promise<R>;
+    return this.parts.sessions.apply(entry, (data) => runner.applyCommand(entry, data)) as R | Promise<R>;
   }
 
   private replayEntry(entry: LogEntry): R | Promise<R> {
-    const { sessions, stateMachine } = this.parts;
+    const { sessions, stateMachine, runner } = this.parts;
+    runner.outcomes.startAfter(entry.index);
+    if (entry.type === EntryType.control) runner.replayControl(entry);
     if (entry.type !== EntryType.session) return undefined as R;
     return sessions.replay(entry, stateMachine.resultAt?.bind(stateMachine)) as Promise<R>;
   }
 
-  private applyCommand(
-    { index, term, clusterTime }: LogEntry,
-    data: Uint8Array,
-  ): R | Rejection | Promise<R | Rejection> {
-    this.appliedCommands++;
-    try {
-      const command = this.parts.codec.decode(data);
-      const result = this.parts.stateMachine.apply({ index, term, command, clusterTime });
-      if (!isPromiseLike(result)) return result;
-      return result.then(undefined, (error: unknown) => this.rejection(index, error));
-    } catch (error) {
-      return this.rejection(index, error);
-    }
-  }
-
-  /** `CommandRejected` is a result. Any other error stops the node, because an entry is never skipped. */
-  private rejection(index: number, error: unknown): Rejection {
-    if (error instanceof CommandRejected) {
-      this.rejectedCommands++;
-      return new Rejection(commandRejected(index, error));
-    }
-    const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
-    const next = 'The node has stopped without skipping the entry; fix the state machine and start it again';
-    throw new RaftError('RAFT_STATE_MACHINE_FAILED', `${what}. ${next}`, { cause: error, details: { index } });
-  }
-
   private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
-    const { stateMachine, sessions, snapshots, applied, proposals, onRestored } = this.parts;
+    const { stateMachine, sessions, snapshots, applied, proposals, onRestored, runner } = this.parts;
     const state = await splitState(snapshots.stream(snapshot));
     await applied.holdAfterQueries();
     if (this.stopped) return;
-    await stateMachine.restore(state.machine);
+    runner.setVersion(state.applicationVersion);
+    await stateMachine.restore(state.machine, { version: runner.version });
+    runner.outcomes.startAfter(snapshot.metadata.index);
+    runner.readWakeTime();
     sessions.restore(state.sessions);
     this.machineApplied = 0;
     this.parts.stateHashes.startAt(snapshot.metadata.index);
@@ -389,9 +378,11 @@ export class Applier<C, R, Q, A> {
         const { clusterTime } = this;
         const clients = sessions.pieces();
         const turn = (): Promise<void> => new Promise((resolved) => clock.defer(resolved));
-        const machine = startStream(await stateMachine.snapshot());
+        const { version } = this.parts.runner;
+        const machine = startStream(await stateMachine.snapshot({ version }));
         const close = async (): Promise<unknown> => machine[Symbol.asyncIterator]().return?.();
-        resolve({ index, term, clusterTime, stream: joinState(clients, machine, turn, sessions.keepsEvicted), close });
+        const stream = joinState(clients, machine, turn, sessions.keepsEvicted, version);
+        resolve({ index, term, clusterTime, stream, close });
       } catch (error) {
         reject(error);
       }

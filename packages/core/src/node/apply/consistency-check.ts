@@ -13,6 +13,9 @@ const repeatAfterMs = 3_600_000;
 /** A follower sends its leader a state hash at most this often. */
 const restMs = 250;
 
+/** A follower that has applied nothing for this long compares its current state. */
+const quietMs = 1_000;
+
 type Part = 'log' | 'state' | 'result';
 
 /** The outcome of the leader's comparison at one index. */
@@ -27,8 +30,11 @@ export interface ConsistencyCheckParts {
   readonly replica: Replica;
   readonly peerRpc: PeerRpc;
   readonly clock: Clock;
+  readonly applied: { readonly current: number };
   readonly options: { readonly logger: Logger; readonly electionTimeoutMinMs: number };
   readonly stateHashes: StateHashes;
+  /** The applied index; null while the state is changing. */
+  idleAt(): number | null;
   onFailure(error: RaftError): void;
 }
 
@@ -43,14 +49,17 @@ export class ConsistencyCheck {
   /** Limits that log line, since versions may return different results for as long as they run side by side. */
   private silentUntil = Number.NEGATIVE_INFINITY;
 
+  private quiet = { index: 0, dueAt: Number.POSITIVE_INFINITY };
+
   constructor(private readonly parts: ConsistencyCheckParts) {
-    const { peerRpc, stateHashes } = parts;
+    const { peerRpc } = parts;
     peerRpc.on('compare', (_, theirs: StateHash) => {
-      const ours = stateHashes.at(theirs.index);
+      const ours = this.hashAt(theirs.index);
       const part = ours === undefined ? null : differenceOf(ours, theirs);
       if (part !== null) this.findOut(theirs.index, part);
+      return { isBehind: ours === undefined && theirs.index > parts.applied.current };
     });
-    peerRpc.on('checkpoint', (_, index: number) => stateHashes.at(index));
+    peerRpc.on('checkpoint', (_, index: number) => this.hashAt(index));
     peerRpc.on('diverged', (from, finding: Finding) => {
       if (from.id === parts.replica.leader) this.heard(finding);
     });
@@ -63,6 +72,29 @@ export class ConsistencyCheck {
     if (leader === null || leader === id || clock.now() - this.comparedAt < restMs) return;
     this.comparedAt = clock.now();
     peerRpc.ask(leader, 'compare', stateHash, () => {});
+  }
+
+  /** A quiet cluster does not reach the next regular index, so its followers compare their last state. */
+  poll(now: number): void {
+    const { replica, peerRpc, applied, onFailure } = this.parts;
+    if (applied.current !== this.quiet.index) this.quiet = { index: applied.current, dueAt: now + quietMs };
+    const { quiet } = this;
+    if (now < quiet.dueAt || replica.leader === null || replica.leader === replica.id) return;
+    quiet.dueAt = now + quietMs;
+    try {
+      const stateHash = this.hashAt(quiet.index);
+      if (stateHash === undefined) return;
+      peerRpc.ask(replica.leader, 'compare', stateHash, (response: { readonly isBehind: boolean } | null) => {
+        if (response?.isBehind !== true) quiet.dueAt = Number.POSITIVE_INFINITY;
+      });
+    } catch (error) {
+      onFailure(RaftError.from(error, 'RAFT_STATE_MACHINE_FAILED'));
+    }
+  }
+
+  private hashAt(index: number): StateHash | undefined {
+    const { stateHashes, idleAt } = this.parts;
+    return idleAt() === index ? stateHashes.current(index) : stateHashes.at(index);
   }
 
   /** Collects the hashes of all voters, and sends the majority's value to all members. */

@@ -8,6 +8,7 @@ import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
 import type { ResolvedOptions } from '../config/options.js';
+import type { MachineRunner } from './machine-runner.js';
 
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
@@ -16,6 +17,7 @@ export interface RecoverStateParts<R> {
   readonly options: Pick<ResolvedOptions<never, R, never, unknown>, 'stateMachine' | 'resultCodec' | 'syncWrites'> & {
     readonly storage: Storage;
   };
+  readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'replayControl'>;
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
   readonly state: StoredState;
@@ -51,8 +53,9 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
     throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: their data do not belong together`);
   }
   if (snapshot !== null) {
-    const { sessions: clients, machine } = await splitState(store.stream(snapshot));
-    if (machineApplied < snapshotIndex) await stateMachine.restore(machine);
+    const { sessions: clients, machine, applicationVersion: version } = await splitState(store.stream(snapshot));
+    parts.runner.setVersion(version);
+    if (machineApplied < snapshotIndex) await stateMachine.restore(machine, { version });
     sessions.restore(clients);
   }
   const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));
@@ -60,9 +63,9 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   return { sessions, applied, machineApplied };
 }
 
-/** Replays the entries that the state machine applied since the snapshot, on the sessions only. */
+/** Replays the entries that the state machine applied since the snapshot, on the sessions and the application version only. */
 async function replaySessions<R>(
-  { options, durable }: RecoverStateParts<R>,
+  { options, durable, runner }: RecoverStateParts<R>,
   sessions: Sessions<R>,
   from: number,
   to: number,
@@ -75,6 +78,7 @@ async function replaySessions<R>(
       if (block.firstIndex > to) break;
       for (const entry of block.entries(block.firstIndex, Math.min(block.lastIndex, to))) {
         sessions.expire(entry);
+        if (entry.type === EntryType.control) runner.replayControl(entry);
         if (entry.type !== EntryType.session) continue;
         await sessions.replay(entry, resultAt);
       }

@@ -21,6 +21,8 @@ export interface StateHash {
 /** Hashes the applied log and state, at the same indexes on every member. */
 export class StateHashes {
   private readonly recent = new Map<number, StateHash>();
+  /** Made between the regular indexes. */
+  private readonly partial = new Map<number, StateHash>();
   private checksum = 0;
   /** The checksum covers all entries since the last hash. */
   private isComplete = false;
@@ -44,7 +46,19 @@ export class StateHashes {
   }
 
   at(index: number): StateHash | undefined {
-    return this.recent.get(index);
+    return this.recent.get(index) ?? this.partial.get(index);
+  }
+
+  /**
+   * The hash of the current state, which is at `index`. Between the regular indexes it has only the digest, and its `log` is
+   * empty. The first release would take that for a difference, but has no hash at such an index.
+   */
+  current(index: number): StateHash | undefined {
+    if (index % spacing !== 0 && !this.partial.has(index) && this.stateMachine.digest !== undefined) {
+      this.partial.set(index, { index, log: '', state: String(this.stateMachine.digest()), result: 0 });
+      if (this.partial.size > remembered) this.partial.delete(this.partial.keys().next().value!);
+    }
+    return this.at(index);
   }
 
   /** These entries are about to be applied. They are hashed now, because the state machine may change their bytes. */

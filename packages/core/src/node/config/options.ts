@@ -13,6 +13,7 @@ import { messageOverheadBytes } from '../../log/message-limit.js';
 import { boundedLogger } from '../../util/bounded-logger.js';
 import { systemClock, systemRandom } from '../../util/system-clock.js';
 import { Observers } from '../loop/observers.js';
+import { applicationVersionOf } from './application-version.js';
 import { jsonCodec } from './codecs.js';
 
 /** The options of a `RaftNode`. */
@@ -43,6 +44,11 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly adminUrl?: string;
   /** The origin at which the other members reach this node's application, `http://host:port`. `@raft/middleware` routes requests to it. */
   readonly appUrl?: string;
+  /**
+   * Commands that are rejected without being applied, each as `INDEX:TERM` from the error that it caused. A last resort, and
+   * the same on every member: see docs/state-machines.md.
+   */
+  readonly skipEntries?: readonly string[];
   /** Event types that are not delivered to listeners. Default: none. */
   readonly silentEvents?: readonly RaftEventType[];
   /** Serializes commands. Default: JSON. */
@@ -73,6 +79,9 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly transport: Transport;
   readonly adminUrl?: string;
   readonly appUrl?: string;
+  readonly skipEntries?: readonly string[];
+  /** Of the state machine, when the node was made. */
+  readonly applicationVersion: number;
   readonly codec: Codec<C>;
   readonly resultCodec: Codec<R>;
   /** Adds the ids of node and cluster to every line. */
@@ -172,6 +181,7 @@ export function resolveOptions<C, R, Q, A>(
     clock: systemClock,
     random: systemRandom,
     ...given,
+    applicationVersion: applicationVersionOf(given.stateMachine ?? {}),
     codec: given.codec ?? jsonCodec<C>(),
     logger,
     observers: new Observers(logger, given.observer),
@@ -229,6 +239,13 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   }
   if (options.appUrl !== undefined && !isHttpOrigin(options.appUrl)) {
     problems.push('appUrl must be an http or https URL without a path or credentials, such as http://10.0.0.1:3000');
+  }
+  const { skipEntries = [] } = options;
+  if (!Array.isArray(skipEntries) || !skipEntries.every((entry) => /^[1-9]\d*:[1-9]\d*$/.test(entry))) {
+    problems.push("skipEntries must be a list of INDEX:TERM, such as ['17:3']");
+  }
+  if ((options.stateMachine?.nextWakeTime === undefined) !== (options.stateMachine?.onWake === undefined)) {
+    problems.push('the state machine must have both nextWakeTime and onWake, or neither');
   }
   for (const part of ['stateMachine', 'storage', 'transport'] as const) {
     if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);

@@ -16,6 +16,7 @@ export interface Described {
   readonly driver: Pick<Driver, 'time'>;
   readonly nodeMonitor: NodeMonitor;
   readonly capabilities: Capabilities;
+  readonly runner: { readonly version: number };
   readonly bootstrapper: { readonly agreement: { readonly warnings: readonly ClusterWarning[] } };
 }
 
@@ -46,6 +47,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
     lastApplied: runtime?.applied.current ?? 0,
     configurationIndex: replica?.log.configurationIndex ?? 0,
     featureLevel: runtime?.capabilities.level ?? FeatureLevel.initial,
+    applicationVersion: runtime?.runner.version ?? 1,
     ...(warnings.length > 0 && { warnings }),
     inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
   };
@@ -71,6 +73,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
     lastContactMs: silenceOf(replica, id, now),
     version,
     featureLevel: capabilities.levelOf(id),
+    applicationVersion: nodeMonitor.applicationVersionOf(id),
     adminUrl,
     appUrl: appUrl ?? null,
   };

@@ -29,6 +29,7 @@ export interface NodeMonitorParts {
     readonly statsPeriodMs: number;
     readonly adminUrl?: string;
     readonly appUrl?: string;
+    readonly applicationVersion: number;
   };
   /** From the call of `apply` to its result, of calls on this node. */
   readonly applyLatency: Histogram;
@@ -74,7 +75,9 @@ export class NodeMonitor {
       peerRpc,
       self: () => this.introduction(),
       members: () => replica.others(),
-      onIntroduced: (id, { capabilities }) => {
+      onIntroduced: (id, { capabilities, leaderTime }) => {
+        if (leaderTime !== undefined)
+          replica.clusterClock.observe(leaderTime.term, leaderTime.clusterTime, clock.now());
         parts.capabilities.learn(id, capabilities);
         parts.disk.review(clock.now());
       },
@@ -94,6 +97,12 @@ export class NodeMonitor {
   /** The fraction of the last minute's commands that failed. */
   get errorRate(): number {
     return this.rates.errorShare(this.sample());
+  }
+
+  /** The application version of a member's code; null while it is not reached. */
+  applicationVersionOf(id: string): number | null {
+    if (id === this.parts.replica.id) return this.parts.options.applicationVersion;
+    return this.peers.isReached(id) ? (this.peers.introductionOf(id)?.applicationVersion ?? 1) : null;
   }
 
   start(): void {
@@ -132,11 +141,14 @@ export class NodeMonitor {
   introduction(): Introduction {
     const { clock, options } = this.parts;
     const { adminUrl = null, appUrl } = options;
+    const { leadership, term } = this.parts.replica;
     const times = { now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
     return {
       version: coreVersion(),
       adminUrl,
       ...(appUrl !== undefined && { appUrl }),
+      applicationVersion: options.applicationVersion,
+      ...(leadership !== null && { leaderTime: { term, clusterTime: leadership.clusterTime(times.now) } }),
       capabilities: this.parts.capabilities.stated,
       isDiskLow: this.parts.disk.isLow,
       ...times,

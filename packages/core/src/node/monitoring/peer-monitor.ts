@@ -10,6 +10,10 @@ export interface Introduction extends ClockReading {
   /** The URL of its admin API. */
   readonly adminUrl: string | null;
   readonly appUrl?: string;
+  /** Of its state machine; absent: 1. */
+  readonly applicationVersion?: number;
+  /** Only from a leader, for a follower that has restarted since the last entry. */
+  readonly leaderTime?: { readonly term: number; readonly clusterTime: number };
   readonly capabilities?: StatedCapabilities;
   /** Its disk is below the free-space reserve. */
   readonly isDiskLow?: boolean;

@@ -7,7 +7,7 @@ interface AnyRuntime extends Described {
   readonly snapshots: { readonly total: number };
   readonly proposals: { readonly pending: number };
   readonly sessions: { readonly size: number };
-  readonly applier: { readonly appliedCommands: number; readonly rejectedCommands: number };
+  readonly runner: { readonly version: number; readonly appliedCommands: number; readonly rejectedCommands: number };
 }
 
 type Lifecycle = Pick<Stats, 'nodeId' | 'clusterId' | 'state' | 'syncWrites' | 'startedAt' | 'uptimeMs'>;
@@ -66,8 +66,8 @@ function consensusStats(runtime: AnyRuntime | null) {
 
 function operationStats(runtime: AnyRuntime | null) {
   return {
-    appliedOps: runtime?.applier.appliedCommands ?? 0,
-    failedOps: runtime?.applier.rejectedCommands ?? 0,
+    appliedOps: runtime?.runner.appliedCommands ?? 0,
+    failedOps: runtime?.runner.rejectedCommands ?? 0,
     operationsPerSecond: runtime?.nodeMonitor.operationsPerSecond ?? 0,
     errorRate: runtime?.nodeMonitor.errorRate ?? 0,
     sessions: runtime?.sessions.size ?? 0,

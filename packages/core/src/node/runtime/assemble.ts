@@ -6,6 +6,8 @@ import type { Identity } from '../../disk/identity.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
 import { ConsistencyCheck } from '../apply/consistency-check.js';
+import { ControlProposer } from '../apply/control-proposer.js';
+import { OutcomeCheck } from '../apply/outcome-check.js';
 import { StateHashes } from '../apply/state-hashes.js';
 import { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
@@ -34,6 +36,7 @@ import { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { ForwardedProposals } from '../writes/forward-handler.js';
 import { ApplyCall } from '../writes/proposal.js';
 import { Proposals } from '../writes/proposer.js';
+import { VersionGate } from '../writes/version-gate.js';
 import { EffectHandler } from './effects.js';
 import type { Loaded } from './load.js';
 import { addressOf, type Loop, type Parts } from './parts.js';
@@ -51,7 +54,7 @@ export interface Owner<C, R, Q, A> {
 type Later<C, R, Q, A> = () => Parts<C, R, Q, A>;
 
 /** Creates the parts of a node, from the lowest layer up, and connects them. */
-export function assemble<C, R, Q, A>(owner: Owner<C, R, Q, A>, loaded: Loaded<R>): Parts<C, R, Q, A> {
+export function assemble<C, R, Q, A>(owner: Owner<C, R, Q, A>, loaded: Loaded<C, R>): Parts<C, R, Q, A> {
   const later: Later<C, R, Q, A> = () => parts;
   const loop = createLoop(owner, loaded, later);
   const requests = { ...loop, ...createRequests(loop, later) };
@@ -62,7 +65,7 @@ export function assemble<C, R, Q, A>(owner: Owner<C, R, Q, A>, loaded: Loaded<R>
 
 function createLoop<C, R, Q, A>(
   { options, emitter, onFailed, onHealthChanged }: Owner<C, R, Q, A>,
-  { identity, durable, state: { log, hardState }, recovered, promisedStickinessMs }: Loaded<R>,
+  { identity, durable, state: { log, hardState }, recovered, promisedStickinessMs, runner }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): Loop<C, R, Q, A> {
   const { transport, observers } = options;
@@ -89,6 +92,7 @@ function createLoop<C, R, Q, A>(
     emitter,
     clock,
     replica,
+    runner,
     durable,
     instrumentation,
     proposalMetrics,
@@ -109,7 +113,7 @@ function createLoop<C, R, Q, A>(
   };
 }
 
-type Requests = 'disk' | 'proposals' | 'forwarded' | 'reads';
+type Requests = 'disk' | 'proposals' | 'versionGate' | 'forwarded' | 'reads';
 
 /** Writes and reads. */
 function createRequests<C, R, Q, A>(
@@ -136,17 +140,22 @@ function createRequests<C, R, Q, A>(
   return {
     disk,
     proposals: new Proposals(calls, clock, transport, options, wake, ids, proposalMetrics, memory, capabilities, disk),
+    versionGate: new VersionGate<R>({
+      ...loop,
+      versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),
+      release: (call) => later().proposals.enqueue(call),
+    }),
     forwarded: new ForwardedProposals({ ...loop, transport, disk }),
     reads: new ReadIndexes(clock, options, wake, ids),
   };
 }
 
-type State = 'sessions' | 'repairManager' | 'applier' | 'stickiness' | 'peerGate' | 'snapshots';
+type State = 'sessions' | 'repairManager' | 'applier' | 'applyTasks' | 'stickiness' | 'peerGate' | 'snapshots';
 
 /** The state machine, and the parts that keep this node's data intact. */
 function createState<C, R, Q, A>(
   below: Pick<Parts<C, R, Q, A>, keyof Loop<C, R, Q, A> | Requests>,
-  { identity, store, state, recovered }: Loaded<R>,
+  { identity, store, state, recovered }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): Pick<Parts<C, R, Q, A>, State> {
   const { options, replica } = below;
@@ -155,7 +164,10 @@ function createState<C, R, Q, A>(
   const repairing = { ...below, snapshots: (): Snapshots => snapshots };
   const repairManager = new RepairManager(repairing);
   const stateHashes = new StateHashes(stateMachine, (stateHash) => consistencyCheck.reached(stateHash));
-  const consistencyCheck = new ConsistencyCheck({ ...repairing, stateHashes });
+  const idleAt = (): number | null => (applier.isIdle ? below.applied.current : null);
+  const consistencyCheck = new ConsistencyCheck({ ...repairing, stateHashes, idleAt });
+  const outcomeCheck = new OutcomeCheck({ ...below, outcomes: below.runner.outcomes });
+  const controls = new ControlProposer({ ...below, versionOf: (id) => later().nodeMonitor.applicationVersionOf(id) });
   const applier: Applier<C, R, Q, A> = new Applier({
     ...below,
     stateMachine,
@@ -166,7 +178,11 @@ function createState<C, R, Q, A>(
     sessions,
     stateHashes,
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
-    onApplied: (index) => snapshots.consider(index),
+    onApplied: (index) => {
+      snapshots.consider(index);
+      below.versionGate.poll();
+      controls.schedule();
+    },
     onRestored: (snapshot) => snapshots.restored(snapshot),
   });
   applier.startAt(recovered.applied, state.log.clusterTime, recovered.machineApplied);
@@ -189,7 +205,8 @@ function createState<C, R, Q, A>(
       calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
     },
   });
-  return { sessions, repairManager, applier, stickiness, peerGate, snapshots };
+  const applyTasks = [consistencyCheck, outcomeCheck, controls, below.versionGate];
+  return { sessions, repairManager, applier, applyTasks, stickiness, peerGate, snapshots };
 }
 
 type Cluster = 'nodeMonitor' | 'leaderService' | 'bootstrapper' | 'elections' | 'events';
@@ -197,10 +214,10 @@ type Cluster = 'nodeMonitor' | 'leaderService' | 'bootstrapper' | 'elections' | 
 /** Monitoring, the leader's services, and joining a cluster. */
 function createCluster<C, R, Q, A>(
   below: Omit<Parts<C, R, Q, A>, Cluster>,
-  { identity, held }: Loaded<R>,
+  { identity, held }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): Pick<Parts<C, R, Q, A>, Cluster> {
-  const { options, replica, calls, applier } = below;
+  const { options, replica, calls, runner } = below;
   const { admission } = below.peerGate;
   /** Voters with no known message loss, including this node. */
   const reachedVoters = (): number =>
@@ -208,11 +225,12 @@ function createCluster<C, R, Q, A>(
   const nodeMonitor: NodeMonitor = new NodeMonitor({
     ...below,
     applyLatency: below.proposalMetrics.latency,
-    applied: () => ({ applied: applier.appliedCommands, failed: applier.rejectedCommands }),
+    applied: () => ({ applied: runner.appliedCommands, failed: runner.rejectedCommands }),
     onTick: (now) => {
       leaderService.autopilot.poll(now);
       bootstrapper.poll(now);
       below.disk.poll(now);
+      for (const task of below.applyTasks) task.poll(now);
       below.snapshots.considerAgain(below.applied.current);
     },
     quorumStatus: () => quorumStatus(clusterInfo(options.clusterId, later()), reachedVoters()),

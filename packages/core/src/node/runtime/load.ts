@@ -6,6 +6,7 @@ import type { StoredState } from '../../disk/load.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
 import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
+import { MachineRunner } from '../apply/machine-runner.js';
 import { type RecoveredState, recoverState } from '../apply/replay.js';
 import type { ResolvedOptions } from '../config/options.js';
 import { loadPromisedStickiness } from '../leadership/lease-promise.js';
@@ -13,7 +14,8 @@ import type { Emitter } from '../loop/emitter.js';
 import { openData } from './open-storage.js';
 
 /** What a node has read from its storage. */
-export interface Loaded<R> {
+export interface Loaded<C, R> {
+  readonly runner: MachineRunner<C, R>;
   readonly identity: Identity & { readonly life: Boot };
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
@@ -29,7 +31,7 @@ export async function load<C, R, Q, A>(
   emitter: Emitter,
   lostWrites: boolean,
   onFailed: (error: RaftError) => void,
-): Promise<Loaded<R>> {
+): Promise<Loaded<C, R>> {
   const { storage, stateMachine, logCacheBytes, clock } = options;
   const durable = new DurableLog(storage, options.syncWrites);
   const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)));
@@ -47,7 +49,9 @@ export async function load<C, R, Q, A>(
   const start = await holdStart(state, { storage, durable, hasPeers });
   const machineApplied = last === undefined || kept === 0 ? kept : validLastApplied(kept, last, state);
   if (state.damaged.length === 0 && state.log.isWhole) await store.removeOthers(state.snapshot);
+  const runner = new MachineRunner<C, R>(options);
   const recovered = await recoverState({
+    runner,
     options,
     durable,
     store,
@@ -59,5 +63,5 @@ export async function load<C, R, Q, A>(
   // From now on the state machine's `lastApplied` is trusted again.
   if (last !== undefined) await storage.delete(inheritedEndKey, { sync: true });
   const promisedStickinessMs = await loadPromisedStickiness(storage);
-  return { identity, durable, store, ...start, recovered, promisedStickinessMs };
+  return { runner, identity, durable, store, ...start, recovered, promisedStickinessMs };
 }

@@ -4,6 +4,7 @@ import type { DurableLog } from '../../disk/durable-log.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
+import type { MachineRunner } from '../apply/machine-runner.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { PeerGate } from '../identity/peer-gate.js';
@@ -27,6 +28,7 @@ import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import type { ForwardedProposals } from '../writes/forward-handler.js';
 import type { Proposals } from '../writes/proposer.js';
+import type { VersionGate } from '../writes/version-gate.js';
 import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
 
 /** The base that every feature of a node depends on. */
@@ -46,6 +48,7 @@ export interface Loop<C, R, Q, A> {
   readonly ids: RequestIds;
   readonly peerRpc: PeerRpc;
   readonly applied: AppliedIndex;
+  readonly runner: MachineRunner<C, R>;
   readonly capabilities: Capabilities;
   notLeader(): RaftError;
   /** Stops the node. An error that is not a `RaftError` counts as a storage failure. */
@@ -59,10 +62,13 @@ export interface Parts<C, R, Q, A> extends Loop<C, R, Q, A> {
   readonly sessions: Sessions<R>;
   readonly disk: DiskReserve;
   readonly proposals: Proposals<R>;
+  readonly versionGate: VersionGate<R>;
   readonly forwarded: ForwardedProposals;
   readonly reads: ReadIndexes;
   readonly repairManager: RepairManager;
   readonly applier: Applier<C, R, Q, A>;
+  /** Polled on every tick. */
+  readonly applyTasks: readonly { poll(now: number): void }[];
   readonly stickiness: PromisedStickiness;
   readonly peerGate: PeerGate;
   readonly snapshots: Snapshots;

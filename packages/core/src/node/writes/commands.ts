@@ -1,7 +1,8 @@
 import { EntryType, type Proposal } from '../../contracts/entry-block.js';
-import { RaftError } from '../../contracts/errors.js';
-import type { Codec } from '../../contracts/state-machine.js';
+import { CommandRejected, RaftError } from '../../contracts/errors.js';
+import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import { commandBytesOf } from '../../log/session-entry.js';
+import { isPromiseLike } from '../../util/promise-like.js';
 import { isBytes } from '../config/codecs.js';
 import { tooLarge } from '../loop/error-factories.js';
 
@@ -18,6 +19,32 @@ export function encodeCommand<C>(command: C, { codec, maxCommandBytes }: Command
   }
   if (data.length > maxCommandBytes) throw tooLarge(data.length, maxCommandBytes);
   return data;
+}
+
+/** Runs the state machine's `validate` on a command as `apply` would get it. Returns the application version that it needs. */
+export function checkCommand<C>(
+  data: Uint8Array,
+  {
+    codec,
+    stateMachine,
+  }: { readonly codec: Codec<C>; readonly stateMachine: Pick<StateMachine<C>, 'validate' | 'versionOf'> },
+): number {
+  if (stateMachine.validate === undefined && stateMachine.versionOf === undefined) return 1;
+  try {
+    // A copy, because `decode` may keep or modify its input.
+    const command = codec.decode(Buffer.from(data));
+    const result = stateMachine.validate?.(command);
+    if (result === false) throw new Error('validate() returned false');
+    if (isPromiseLike(result)) {
+      result.then(undefined, () => {});
+      throw new Error('validate() must be synchronous');
+    }
+    return stateMachine.versionOf?.(command) ?? 1;
+  } catch (cause) {
+    const why = cause instanceof Error ? cause.message : String(cause);
+    const details = cause instanceof CommandRejected ? { reason: cause.reason } : {};
+    throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${why}`, { cause, details });
+  }
 }
 
 /** The size of a proposed command, without its session header. */

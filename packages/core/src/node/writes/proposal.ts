@@ -8,6 +8,8 @@ import { Call } from '../loop/pending-calls.js';
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   /** `normal`, or `session` for a command that is applied once however often it is proposed. */
   type: EntryType = EntryType.normal;
+  /** The application version that the command needs. */
+  version = 1;
   /** Sent to a leader, so the command may commit. */
   proposed = false;
   /** The outcome of an earlier attempt is unknown: it may still commit, whatever happens to this one. */

@@ -19,6 +19,7 @@ import { commandBytes } from './commands.js';
 import { type ApplyCall, unsettled } from './proposal.js';
 import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
+import type { VersionGate } from './version-gate.js';
 
 interface Forwarded<R> {
   readonly leader: string;
@@ -100,7 +101,8 @@ export class Proposals<R> {
     return lists.reduce((sum, calls) => sum + calls.filter((call) => !call.settled).length, 0);
   }
 
-  add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number): void {
+  /** `gate` may keep the call, and pass it to `enqueue` later. */
+  add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number, gate?: VersionGate<R>): void {
     const rejection = this.rejection(call);
     if (rejection !== null) {
       this.calls.reject(call, overloaded(rejection, this.limits.heartbeatIntervalMs));
@@ -112,6 +114,11 @@ export class Proposals<R> {
       return;
     }
     if (!this.calls.open(call, timeoutMs, options?.signal)) return;
+    if (gate?.holds(call) === true) this.staging.pin();
+    else this.enqueue(call);
+  }
+
+  enqueue(call: ApplyCall<R>): void {
     this.queue.add(call);
     this.wake();
   }

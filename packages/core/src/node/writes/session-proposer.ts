@@ -13,9 +13,10 @@ import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
 import { traceField } from '../telemetry/trace-field.js';
-import { encodeCommand } from './commands.js';
+import { checkCommand, encodeCommand } from './commands.js';
 import { ApplyCall } from './proposal.js';
 import type { Proposals } from './proposer.js';
+import type { VersionGate } from './version-gate.js';
 
 /** Identifies a command within its session. */
 export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
@@ -49,6 +50,7 @@ const noCommand = new Uint8Array(0);
 type Options<C, R> = Pick<
   ResolvedOptions<C, R, unknown, unknown>,
   | 'codec'
+  | 'stateMachine'
   | 'resultCodec'
   | 'maxCommandBytes'
   | 'maxPendingProposals'
@@ -64,6 +66,7 @@ export interface SessionCallsParts<C, R> {
   /** Throws if the node is not running. */
   running(): {
     readonly proposals: Proposals<R>;
+    readonly versionGate: VersionGate<R>;
     readonly sessions: Sessions<R>;
     readonly calls: Calls;
     readonly conditions: Conditions;
@@ -105,7 +108,7 @@ export class SessionCalls<C, R> {
   async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
     const encoded = encodeCommand(command, this.parts.options);
     const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
-    const { decision, uncertain } = await this.propose(numbered, data, options);
+    const { decision, uncertain } = await this.propose(numbered, data, options, checkCommand(data, this.parts.options));
     // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
     const mayBeDone = uncertain || numbered.holder === 0;
     return responseOf(decision, { ...numbered, mayBeDone }, this.parts.options.resultCodec);
@@ -122,6 +125,7 @@ export class SessionCalls<C, R> {
     numbered: Numbered,
     command: Uint8Array,
     options: ApplyOptions,
+    version = 1,
   ): Promise<{ readonly decision: DeduplicationResult; readonly uncertain: boolean }> {
     const { running, knowsLeader } = this.parts;
     const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
@@ -136,8 +140,9 @@ export class SessionCalls<C, R> {
     const { value: decision } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
       call.type = EntryType.session;
+      call.version = version;
       // Entries of this type resolve with a `DeduplicationResult`; see `Applier`.
-      runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs);
+      runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs, runtime.versionGate);
     });
     if (decision.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
     const { written } = runtime.sessions;

@@ -12,6 +12,7 @@ import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Sessions } from '../../../src/sessions/sessions.js';
 import { after, clock } from '../support/clock.js';
 import { type Add, Counter } from '../support/counter.js';
+import { machineParts } from '../support/machine-parts.js';
 
 /** A persistent state machine at `lastApplied` 10 is given the snapshot of entry 5, in which the total is 50. */
 async function restored() {
@@ -22,8 +23,7 @@ async function restored() {
   const skipped: number[] = [];
   const stream = () => joinState(sessions.pieces(), new Counter50().snapshot());
   const applier = new Applier<Add, number, 'total', number>({
-    stateMachine: machine,
-    codec: jsonCodec<Add>(),
+    ...machineParts(machine, jsonCodec<Add>()),
     log,
     snapshots: { stream },
     sessions,
@@ -59,8 +59,7 @@ function sessionsAfter(...steps: readonly number[]): string {
     EntryBlock.encode(3, 1, { clusterTime: 500, wallTime: 0 }, [entry('long', 2, 1_000), entry('new', 1, 10)]),
   );
   const applier = new Applier<Add, number, 'total', number>({
-    stateMachine: new Counter(),
-    codec: jsonCodec<Add>(),
+    ...machineParts(new Counter(), jsonCodec<Add>()),
     log,
     sessions,
     proposals: { concerns: () => false },

@@ -89,6 +89,8 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
       clock: { now: () => 0, setTimer: (callback: () => void) => timers.push(callback) } as unknown as Clock,
       options: { logger: silentLogger, electionTimeoutMinMs: 1 },
       stateHashes: { at: () => stateHash } as unknown as StateHashes,
+      applied: { current: 0 },
+      idleAt: () => null,
       onFailure: () => void stopped.push(id),
     });
     return { consistencyCheck, stateHash: stateHash as StateHash | undefined };

@@ -40,7 +40,7 @@ describe('data that a node cannot read are rejected before anything is written',
   const newer = ['RAFT_UNSUPPORTED_VERSION', /upgrade/];
   it.each([
     ['a newer log block', ...newer, (storage) => lastBlockWith(storage, 4, 2)],
-    ['a newer entry type', ...newer, (storage) => lastBlockWith(storage, 44, 5)],
+    ['a newer entry type', ...newer, (storage) => lastBlockWith(storage, 44, 6)],
     ['a newer session entry', ...newer, (storage) => lastBlockWith(storage, 50, 9)],
     [
       'newer records',

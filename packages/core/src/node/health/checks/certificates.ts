@@ -38,7 +38,8 @@ export function certificatesCheck(transport: Transport, clock: Clock): HealthPro
 
 const severity = ({ level }: HealthFinding): number => ['healthy', 'degraded', 'unhealthy'].indexOf(level);
 
-const nameOf = ({ subject = 'without a name' }: X509Certificate): string => `the authority ${subject.replaceAll('\n', ', ')}`;
+const nameOf = ({ subject = 'without a name' }: X509Certificate): string =>
+  `the authority ${subject.replaceAll('\n', ', ')}`;
 
 function parse(pem: string | null | undefined): X509Certificate[] {
   const blocks = pem?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];

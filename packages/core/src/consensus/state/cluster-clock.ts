@@ -1,0 +1,26 @@
+/**
+ * A follower's estimate of the cluster time, from which it continues if it becomes leader. The log has the time of the last
+ * entry only, and would lose the idle time since.
+ *
+ * Invariant: `known` is not ahead of real time on the leader's clock, and does not advance without a leader.
+ */
+export class ClusterClock {
+  /** The cluster time at the last contact with a leader. */
+  known = 0;
+  private term = 0;
+  /** The cluster time of the leader of `term`, minus this node's monotonic time. Too low by a message's delay. */
+  private offset = Number.NEGATIVE_INFINITY;
+
+  /** The leader of `term` had this cluster time a moment ago. */
+  observe(term: number, clusterTime: number, now: number): void {
+    if (term < this.term) return;
+    this.offset = term === this.term ? Math.max(this.offset, clusterTime - now) : clusterTime - now;
+    this.term = term;
+    this.known = now + this.offset;
+  }
+
+  /** The leader of `term` is still there. */
+  contact(term: number, now: number): void {
+    if (term === this.term) this.known = now + this.offset;
+  }
+}

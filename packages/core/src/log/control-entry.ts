@@ -1,0 +1,15 @@
+import { newerFormat } from '../contracts/newer-format.js';
+
+/** The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level. */
+export type Control = { readonly kind: 'version'; readonly version: number } | { readonly kind: 'wake' };
+
+export function encodeControl(control: Control): Uint8Array {
+  return Buffer.from(JSON.stringify(control));
+}
+
+export function decodeControl(data: Uint8Array): Control {
+  const control: Control = JSON.parse(Buffer.from(data).toString());
+  const { kind } = control;
+  if (kind !== 'version' && kind !== 'wake') throw newerFormat(`a control entry is of the kind '${kind}'`);
+  return control;
+}

@@ -1,0 +1,98 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import type { Logger } from '../../contracts/logger.js';
+import { type Control, encodeControl } from '../../log/control-entry.js';
+import { FeatureLevel } from '../../log/feature-level.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Driver } from '../loop/driver.js';
+
+export interface ControlProposerParts {
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly clock: Clock;
+  readonly applied: { readonly current: number };
+  readonly runner: { readonly version: number; readonly wakeTime: number | undefined };
+  readonly capabilities: Pick<Capabilities, 'use'>;
+  readonly options: {
+    readonly applicationVersion: number;
+    readonly heartbeatIntervalMs: number;
+    readonly logger: Logger;
+  };
+  /** The application version of a member's code; null while it is not reached. */
+  versionOf(id: string): number | null;
+}
+
+/** On the leader: appends the entries that raise the application version and wake the state machine, one at a time. */
+export class ControlProposer {
+  /** The last entry that was appended, and when. */
+  private last = { term: 0, index: 0, at: Number.NEGATIVE_INFINITY, wakeTime: Number.NaN };
+  private timer: { readonly timer: Timer; readonly at: number } | null = null;
+  private hasWarned = false;
+
+  constructor(private readonly parts: ControlProposerParts) {}
+
+  /** Call on every tick. */
+  poll(): void {
+    const { driver } = this.parts;
+    const control = this.due();
+    if (control === null) this.schedule();
+    else driver.input(() => this.append(control));
+  }
+
+  /** Call when entries were applied. Sets a timer for a wake-up that comes before the next tick. */
+  schedule(): void {
+    const { clock, options } = this.parts;
+    const delayMs = this.untilWake();
+    if (!(delayMs < options.heartbeatIntervalMs)) return;
+    const at = clock.now() + delayMs;
+    if (this.timer !== null && this.timer.at <= at + 1) return;
+    this.timer?.timer.cancel();
+    const fire = (): void => {
+      this.timer = null;
+      this.poll();
+    };
+    this.timer = { timer: clock.setTimer(fire, Math.max(1, Math.ceil(delayMs))), at };
+  }
+
+  /** This leader has applied an entry of its own term, and its last control entry. */
+  private get isReady(): boolean {
+    const { replica, applied } = this.parts;
+    if (replica.leadership === null || replica.log.termAt(applied.current) !== replica.term) return false;
+    return this.last.term !== replica.term || this.last.index <= applied.current;
+  }
+
+  private untilWake(): number {
+    const { runner, replica, clock, options } = this.parts;
+    const { wakeTime } = runner;
+    if (wakeTime === undefined || !this.isReady) return Number.POSITIVE_INFINITY;
+    const now = clock.now();
+    // A state machine that does not move its time must not flood the log.
+    const pauseMs = wakeTime === this.last.wakeTime ? this.last.at + options.heartbeatIntervalMs - now : 0;
+    return Math.max(0, pauseMs, wakeTime - replica.leadership!.clusterTime(now));
+  }
+
+  private due(): Control | null {
+    const { replica, runner, options, versionOf } = this.parts;
+    if (options.applicationVersion > runner.version && this.isReady) {
+      // A member that is down holds the version back: it may be being rolled back.
+      const version = Math.min(options.applicationVersion, ...replica.others().map((id) => versionOf(id) ?? 1));
+      if (version > runner.version) return { kind: 'version', version };
+    }
+    return this.untilWake() === 0 ? { kind: 'wake' } : null;
+  }
+
+  private append(control: Control): void {
+    const { replica, driver, runner, clock, capabilities, options } = this.parts;
+    const wakeTime = control.kind === 'wake' ? runner.wakeTime! : Number.NaN;
+    this.last = { ...this.last, at: clock.now(), wakeTime };
+    if (!capabilities.use(FeatureLevel.controlEntries)) {
+      if (!this.hasWarned)
+        options.logger.warn({}, 'the state machine is not woken until every member has feature level 3');
+      this.hasWarned = true;
+      return;
+    }
+    const outcome = replica.propose([{ type: EntryType.control, data: encodeControl(control) }], driver.time());
+    if (outcome.accepted) this.last = { ...this.last, term: outcome.term, index: outcome.firstIndex };
+  }
+}

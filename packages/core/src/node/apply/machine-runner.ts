@@ -1,0 +1,141 @@
+import type { LogEntry } from '../../contracts/entry-block.js';
+import { CommandRejected, RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { Codec, EntryContext, StateMachine } from '../../contracts/state-machine.js';
+import { decodeControl } from '../../log/control-entry.js';
+import { commandRejected, Rejection } from '../../sessions/rejection.js';
+import { isPromiseLike } from '../../util/promise-like.js';
+import { checkApplicationVersion } from '../config/application-version.js';
+import { Outcomes } from './outcomes.js';
+
+export interface MachineOptions<C, R> {
+  readonly stateMachine: StateMachine<C, R, never, unknown>;
+  readonly codec: Codec<C>;
+  readonly applicationVersion: number;
+  readonly skipEntries?: readonly string[];
+  readonly logger: Logger;
+}
+
+function failure({ index, term }: LogEntry, error: unknown, next: string): RaftError {
+  const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
+  const message = `${what}. The node has stopped without skipping the entry; ${next}`;
+  return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { index, term } });
+}
+
+const fixAdvice = 'fix the state machine and start it again';
+
+/** Gives one entry to the state machine, and keeps what core needs to know of its state. `Applier` decides when. */
+export class MachineRunner<C, R> {
+  /** Commands applied since the start, and those of them that were rejected. */
+  appliedCommands = 0;
+  rejectedCommands = 0;
+  /** The cluster's application version at the applied index. Invariant: `version ≤ options.applicationVersion`. */
+  version = 1;
+  /** The state machine's `nextWakeTime` at the applied index. */
+  wakeTime: number | undefined;
+  readonly outcomes = new Outcomes();
+
+  constructor(private readonly options: MachineOptions<C, R>) {}
+
+  /** Throws if this node's code is too old for `version`. */
+  setVersion(version: number): void {
+    checkApplicationVersion(version, this.options.applicationVersion);
+    this.version = version;
+  }
+
+  /** Call between applies, when the state may have changed. */
+  readWakeTime(): void {
+    this.wakeTime = this.options.stateMachine.nextWakeTime?.() ?? undefined;
+  }
+
+  applyCommand(entry: LogEntry, data: Uint8Array): R | Rejection | Promise<R | Rejection> {
+    const { index, term, clusterTime, wallTime } = entry;
+    const { stateMachine, codec, skipEntries } = this.options;
+    const { version } = this;
+    this.appliedCommands++;
+    if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
+    try {
+      const command = codec.decode(data);
+      // A member with older code does not know the command's version, and may have proposed it.
+      const needed = stateMachine.versionOf?.(command) ?? 1;
+      if (needed > version) return this.tooNew(index, needed);
+      const result = stateMachine.apply({ index, term, command, clusterTime, wallTime, version });
+      if (!isPromiseLike(result)) return this.succeeded(index, result);
+      return result.then(
+        (value) => this.succeeded(index, value),
+        (error: unknown) => this.thrown(entry, error),
+      );
+    } catch (error) {
+      return this.thrown(entry, error);
+    }
+  }
+
+  applyControl(entry: LogEntry): undefined | Promise<undefined> {
+    const { stateMachine } = this.options;
+    const control = decodeControl(entry.data);
+    if (control.kind === 'wake') {
+      if (stateMachine.onWake === undefined) {
+        throw failure(entry, 'it has no onWake', 'deploy the code that the leader had, and start it again');
+      }
+      // Two leaders may each have appended a wake-up for the same time, or a command may have moved it.
+      this.readWakeTime();
+      if (!((this.wakeTime ?? Number.POSITIVE_INFINITY) <= entry.clusterTime)) return undefined;
+      return this.call(entry, (context) => stateMachine.onWake?.(context));
+    }
+    const previousVersion = this.version;
+    if (control.version <= previousVersion) return undefined;
+    this.setVersion(control.version);
+    this.options.logger.info({ version: this.version, index: entry.index }, 'the application version has risen');
+    return this.call(entry, (context) => stateMachine.onVersionChange?.({ ...context, previousVersion }));
+  }
+
+  /** For a control entry that a persistent state machine applied before the restart. */
+  replayControl({ data }: LogEntry): void {
+    const control = decodeControl(data);
+    if (control.kind === 'version') this.setVersion(Math.max(this.version, control.version));
+  }
+
+  private call(entry: LogEntry, hook: (context: EntryContext) => void | Promise<void>): undefined | Promise<undefined> {
+    const { index, term, clusterTime, wallTime } = entry;
+    const fail = (error: unknown): never => {
+      throw failure(entry, error, fixAdvice);
+    };
+    this.outcomes.result(index, undefined);
+    try {
+      const done = hook({ index, term, clusterTime, wallTime, version: this.version });
+      return isPromiseLike(done) ? done.then(() => undefined, fail) : undefined;
+    } catch (error) {
+      return fail(error);
+    }
+  }
+
+  private succeeded(index: number, result: R): R {
+    this.outcomes.result(index, result);
+    return result;
+  }
+
+  private reject(index: number, error: RaftError): Rejection {
+    this.rejectedCommands++;
+    this.outcomes.rejection(index);
+    return new Rejection(error);
+  }
+
+  private tooNew(index: number, needed: number): Rejection {
+    const message = `the command needs application version ${needed}, and the cluster was at ${this.version}; it was not applied. Deploy that version to every member first`;
+    const details = { index, version: needed, clusterVersion: this.version };
+    return this.reject(index, new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details }));
+  }
+
+  private skip({ index, term }: LogEntry): Rejection {
+    this.options.logger.warn({ index, term }, 'skipped a command that is listed in skipEntries');
+    return this.reject(index, commandRejected(index, new CommandRejected('an operator has skipped the command')));
+  }
+
+  /** `CommandRejected` is a result. Any other error stops the node, because only an operator may skip an entry. */
+  private thrown(entry: LogEntry, error: unknown): Rejection {
+    const { index, term } = entry;
+    if (error instanceof CommandRejected) return this.reject(index, commandRejected(index, error));
+    const skip = `If it stops every node, add '${index}:${term}' to skipEntries on all of them: see docs/state-machines.md#a-command-that-stops-every-node`;
+    throw failure(entry, error, `${fixAdvice}. ${skip}`);
+  }
+}

@@ -1,0 +1,68 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { AppliedIndex } from '../loop/applied-index.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { Outcomes } from './outcomes.js';
+
+const compareEveryMs = 1_000;
+/** Versions of an application may differ for as long as they run side by side. */
+const logEveryMs = 60_000;
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface OutcomeCheckParts {
+  readonly replica: Pick<Replica, 'id' | 'leader'>;
+  readonly peerRpc: PeerRpc;
+  readonly applied: Pick<AppliedIndex, 'current'>;
+  readonly outcomes: Outcomes;
+  readonly options: { readonly logger: Logger };
+}
+
+/**
+ * Compares the outcome of every command on a follower with that on its leader. A difference is only logged: it does not
+ * prove that the states differ, nor say which member is wrong.
+ */
+export class OutcomeCheck {
+  private comparedTo = 0;
+  private nextAt = Number.NEGATIVE_INFINITY;
+  private silentUntil = Number.NEGATIVE_INFINITY;
+
+  constructor(private readonly parts: OutcomeCheckParts) {
+    parts.peerRpc.on('outcomes', (_, range: Range) => {
+      const { from, to } = this.known(range);
+      return { from, to, checksum: parts.outcomes.checksum(from, to) };
+    });
+  }
+
+  poll(now: number): void {
+    const { replica, peerRpc, applied } = this.parts;
+    const { leader } = replica;
+    if (leader === null || leader === replica.id || now < this.nextAt || applied.current <= this.comparedTo) return;
+    this.nextAt = now + compareEveryMs;
+    const range = this.known({ from: this.comparedTo + 1, to: applied.current });
+    const compare = (theirs: Range & { readonly checksum: number }): void => this.compare(leader, theirs, now);
+    // The first release does not have the method.
+    const giveUp = (): void => {
+      this.comparedTo = range.to;
+    };
+    peerRpc.ask(leader, 'outcomes', range, compare, giveUp);
+  }
+
+  private known({ from, to }: Range): Range {
+    return { from: Math.max(from, this.parts.outcomes.first), to: Math.min(to, this.parts.applied.current) };
+  }
+
+  private compare(leader: string, { from, to, checksum }: Range & { readonly checksum: number }, now: number): void {
+    const { outcomes, options } = this.parts;
+    this.comparedTo = Math.max(this.comparedTo, to);
+    if (from < outcomes.first || outcomes.checksum(from, to) === checksum || now < this.silentUntil) return;
+    this.silentUntil = now + logEveryMs;
+    options.logger.error(
+      { from, to, leader },
+      `a command from entry ${from} to ${to} had another outcome here than on ${leader}, so their states may differ. The members run different code, or the state machine is not deterministic: see docs/state-machines.md#deploying-a-change`,
+    );
+  }
+}

@@ -1,0 +1,93 @@
+/** How many entries back outcomes are known. A power of two. */
+const capacity = 65_536;
+/** A large result is hashed only in part, so that the cost of a command stays bounded. */
+const maxValues = 64;
+const maxCharacters = 64;
+
+const notApplied = 0;
+const rejected = 1;
+
+const mix = (hash: number, value: number): number => Math.imul(hash ^ (hash >>> 15) ^ value, 0x01_00_01_93);
+
+function mixText(hash: number, text: string): number {
+  let mixed = mix(hash, text.length);
+  for (let at = Math.min(text.length, maxCharacters) - 1; at >= 0; at--) mixed = mix(mixed, text.charCodeAt(at));
+  return mixed;
+}
+
+/** Hashes a result. Members compare these hashes, so a change needs a new method in `OutcomeCheck`. */
+class ResultHasher {
+  private valuesLeft = 0;
+
+  hash(result: unknown): number {
+    this.valuesLeft = maxValues;
+    try {
+      return this.mixValue(0x81_1c_9d_c5, result);
+    } catch {
+      // A getter has thrown.
+      return 0;
+    }
+  }
+
+  private mixValue(hash: number, value: unknown): number {
+    if (typeof value === 'number' && (value | 0) === value) return mix(hash, value);
+    if (typeof value === 'function') return hash;
+    if (typeof value !== 'object' || value === null) return mixText(hash, String(value));
+    if (value instanceof Date) return this.mixValue(hash, value.getTime());
+    const isList = Array.isArray(value) || value instanceof Map || value instanceof Set || ArrayBuffer.isView(value);
+    let mixed = mix(hash, -1);
+    for (const member of isList ? (value as Iterable<unknown>) : Object.values(value)) {
+      if (this.valuesLeft-- <= 0) break;
+      mixed = this.mixValue(mixed, member);
+    }
+    return mixed;
+  }
+}
+
+/**
+ * What the state machine did with each recent entry: nothing, a rejection, or a result, which is kept as a hash.
+ *
+ * Invariant: outcomes are known from `first` to the applied index.
+ */
+export class Outcomes {
+  private readonly ring = new Int32Array(capacity);
+  private readonly hasher = new ResultHasher();
+  private start = 1;
+  private last = 0;
+
+  get first(): number {
+    return Math.max(this.start, this.last - capacity + 1);
+  }
+
+  /** The outcomes up to `index` are unknown: a snapshot or an earlier process has applied those entries. */
+  startAfter(index: number): void {
+    this.start = index + 1;
+    this.last = index;
+  }
+
+  /** Call for every entry, in order. */
+  begin(index: number): void {
+    this.last = index;
+    this.ring[index % capacity] = notApplied;
+  }
+
+  /** Call at once: a later command may change an object that this one returned. */
+  result(index: number, value: unknown): void {
+    this.ring[index % capacity] = this.hasher.hash(value) | (1 << 31);
+  }
+
+  rejection(index: number): void {
+    this.ring[index % capacity] = rejected;
+  }
+
+  /** False for core's own entries, rejected commands, and retries that a session answered from its cache. */
+  tookEffect(index: number): boolean {
+    return this.ring[index % capacity]! < 0;
+  }
+
+  checksum(from: number, to: number): number {
+    let sum = 0;
+    for (let index = from; index <= to; index++) sum = mix(sum, this.ring[index % capacity]!);
+    return sum;
+  }
+}

@@ -1,0 +1,15 @@
+import { RaftError } from '../../contracts/errors.js';
+import type { StateMachine } from '../../contracts/state-machine.js';
+
+/** The version of this node's code. A `version` that is not a positive integer is the state machine's own business. */
+export function applicationVersionOf({ version }: Pick<StateMachine, 'version'>): number {
+  return typeof version === 'number' && Number.isInteger(version) && version >= 1 && version < 2 ** 32 ? version : 1;
+}
+
+/** Throws unless code of version `own` can apply entries and snapshots of version `needed`. */
+export function checkApplicationVersion(needed: number, own: number): void {
+  if (needed <= own) return;
+  const what = `the cluster is at application version ${needed}, and this node's state machine has version ${own}`;
+  const message = `${what}. Its data are intact; deploy version ${needed} or later, and start it again`;
+  throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { version: needed, ownVersion: own } });
+}
