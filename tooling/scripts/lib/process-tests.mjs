@@ -29,6 +29,7 @@ export const processTests = {
   'packages/storage-postgres/test/faults.test.ts': all,
   'packages/storage-sqlite/test/conformance.test.ts': childProcessSuites,
   'tooling/test/bench/run.test.ts': all,
+  'tooling/test/deploy/rolling-deploy.test.ts': all,
   'tooling/test/services.test.ts': all,
 };
 

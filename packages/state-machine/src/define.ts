@@ -1,0 +1,95 @@
+import { type ApplyOptions, RaftError, type ReadOptions } from '@raft/core';
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { decode, encode } from './codec.js';
+import { type AnyDefinition, Machine, own } from './machine.js';
+import type { Client, DefinedStateMachine, Definition, Message } from './types.js';
+import { checkValue } from './values.js';
+
+type SchemaTable = Readonly<Record<string, StandardSchemaV1 | undefined>>;
+
+function problemsOf<S>(
+  { initial, commands, version = 1, since = {}, migrate = {} }: AnyDefinition<S>,
+  schemas: SchemaTable,
+): string[] {
+  const problems: string[] = [];
+  const isVersion = (value: unknown, least: number): boolean =>
+    Number.isInteger(value) && Number(value) >= least && Number(value) <= version;
+  try {
+    checkValue(initial, 'initial');
+  } catch (error) {
+    problems.push((error as Error).message);
+  }
+  if (typeof initial !== 'object' || initial === null) problems.push('initial must be an object, such as { count: 0 }');
+  if (!isVersion(version, 1)) problems.push('version must be an integer from 1');
+  for (const name of [...Object.keys(since), ...Object.keys(schemas)]) {
+    if (own(commands, name) === undefined) problems.push(`since or schemas names '${name}', which is not a command`);
+  }
+  for (const [name, value] of Object.entries(since)) {
+    if (!isVersion(value, 1)) problems.push(`since.${name} must be from 1 to version, which is ${version}`);
+  }
+  for (const key of Object.keys(migrate)) {
+    if (!isVersion(Number(key), 2))
+      problems.push(`the key ${key} of migrate must be from 2 to version, which is ${version}`);
+  }
+  return problems;
+}
+
+function parsed(schema: StandardSchemaV1, payload: unknown): unknown {
+  const result = schema['~standard'].validate(payload);
+  if (result instanceof Promise) {
+    result.catch(() => {});
+    throw new TypeError('its schema must be synchronous');
+  }
+  if (result.issues === undefined) return result.value;
+  const issues = result.issues.map(({ path = [], message }) => {
+    const keys = path.map((segment) => String(typeof segment === 'object' ? segment.key : segment));
+    return `${['payload', ...keys].join('.')}: ${message}`;
+  });
+  throw new TypeError(issues.join('; '));
+}
+
+/** Schemas run here, once and on one node, so their defaults and transforms need not be deterministic. */
+function encodeCommand(command: Message, schemas: SchemaTable): Uint8Array {
+  try {
+    const { type, payload: given, ...others } = command;
+    if (typeof command !== 'object' || Object.keys(others).length > 0)
+      throw new TypeError('it must be { type, payload }');
+    const schema = own(schemas, type);
+    const payload = schema === undefined ? given : parsed(schema, given);
+    checkValue(payload, 'payload');
+    return encode({ type, payload });
+  } catch (cause) {
+    throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${(cause as Error).message}`, { cause });
+  }
+}
+
+/**
+ * Makes a state machine from plain functions. It brings snapshots, a digest, and a codec for `Map`, `Set`, `Date`, `BigInt`
+ * and bytes.
+ *
+ * @throws {RaftError} `RAFT_INVALID_CONFIG`, listing all problems of the definition
+ */
+export function defineStateMachine<S extends object, C, Q = unknown, V = unknown>(
+  definition: Definition<S, C, Q, V>,
+): DefinedStateMachine<C, Q, V> {
+  const untyped = definition as AnyDefinition<S>;
+  const schemas = (definition.schemas ?? {}) as SchemaTable;
+  const problems = problemsOf(untyped, schemas);
+  if (problems.length > 0) {
+    throw new RaftError('RAFT_INVALID_CONFIG', `invalid state machine: ${problems.join('; ')}`, {
+      details: { problems },
+    });
+  }
+  return {
+    create: () => ({
+      stateMachine: new Machine(untyped),
+      codec: { encode: (command) => encodeCommand(command, schemas), decode },
+      resultCodec: { encode, decode },
+    }),
+    client: (node) =>
+      ({
+        apply: (type: string, payload?: unknown, options?: ApplyOptions) => node.apply({ type, payload }, options),
+        read: (type: string, payload?: unknown, options?: ReadOptions) => node.read({ type, payload }, options),
+      }) as Client<C, Q, V>,
+  };
+}
