@@ -5,6 +5,7 @@ import { damage } from './damage.mjs';
 import { disk } from './disk.mjs';
 import { elections } from './elections.mjs';
 import { identity } from './identity.mjs';
+import { leaderTasks } from './leader-tasks.mjs';
 import { membership } from './membership.mjs';
 import { offline } from './offline.mjs';
 import { reads } from './reads.mjs';
@@ -30,5 +31,6 @@ export const mutants = [
   ...offline,
   ...backups,
   ...transfers,
+  ...leaderTasks,
   ...admission,
 ];

@@ -16,6 +16,8 @@ export default defineConfig({
     include: ['test/**/*.test.ts', 'src/**/*.test.ts'],
     environment: 'node',
     pool: 'forks',
+    // Many tests make a node without a logger fail.
+    execArgv: ['--disable-warning=RaftNodeFailedWarning'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
     maxWorkers: 3,

@@ -32,16 +32,12 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
         process.on('SIGHUP', reload);
         node.watchConfig();
         try {
-          const failed = new Promise<ExitCode>((resolve) => {
-            node.on('node.failed', ({ data }) => {
-              if (data.nodeId === node.nodeId) resolve(ExitCode.error);
-            });
-          });
           await node.start();
           invocation.print.data('started', { nodeId: node.nodeId, clusterId: node.config.cluster_id });
-          const ended = io.signal.aborted ? undefined : once(io.signal, 'abort');
+          const interrupted = io.signal.aborted ? undefined : once(io.signal, 'abort');
           // A failed node ends the process, so that its supervisor restarts it.
-          return await Promise.race([failed, Promise.resolve(ended).then(() => ExitCode.healthy)]);
+          await Promise.race([node.closed, interrupted]);
+          return ExitCode.healthy;
         } finally {
           process.off('SIGHUP', reload);
           await node.stop();

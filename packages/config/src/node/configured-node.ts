@@ -81,6 +81,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   override stop(options?: StopOptions): Promise<void> {
+    // The caller may be a leader task that the first stop is waiting for. `#stopping` reports any error.
+    if (this.#stopping !== undefined) super.stop(options).catch(() => {});
     this.#stopping ??= this.#stopAll(options);
     return this.#stopping;
   }

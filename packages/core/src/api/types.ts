@@ -102,11 +102,12 @@ export interface BackupOptions extends CallOptions {
 }
 
 export interface StopOptions {
-  /** Waits for pending requests before closing. Default true. */
+  /** Waits for leader tasks, transfers leadership and waits for pending requests before closing. Default true. */
   readonly graceful?: boolean;
   /**
-   * Maximum wait for the leadership transfer and pending requests, in milliseconds. Default 5 000. Closing the storage
-   * is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`.
+   * Maximum wait for leader tasks and pending requests together, in milliseconds. Default 5 000. The leadership
+   * transfer may add as much, but at most `electionTimeoutMaxMs`. Closing the storage is not included: if that takes
+   * more than 30 s, `stop` rejects with `RAFT_TIMEOUT`.
    */
   readonly timeoutMs?: number;
 }

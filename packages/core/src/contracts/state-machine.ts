@@ -118,4 +118,6 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
 export interface Codec<T> {
   encode(value: T): Uint8Array;
   decode(bytes: Uint8Array): T;
+  /** True for a general-purpose format, which then also encodes results unless `resultCodec` is set. Default false. */
+  readonly encodesAnyValue?: boolean;
 }

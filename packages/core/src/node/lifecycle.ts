@@ -1,6 +1,7 @@
 import type { HealthProbe } from '../api/health.js';
 import type { NodeState, StopOptions } from '../api/types.js';
 import { RaftError, TimeoutError } from '../contracts/errors.js';
+import { silentLogger } from '../contracts/logger.js';
 import { openStorage } from '../disk/open-storage.js';
 import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
@@ -9,6 +10,7 @@ import { why } from './health/why.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
+import { NodeEnd, warnOfFailure } from './node-end.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
 
 const stopTimeoutMs = 5_000;
@@ -17,6 +19,7 @@ const closeTimeoutMs = 30_000;
 
 /** Starts and stops a node: opens and closes its parts, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
+  readonly ending = new NodeEnd();
   private current: NodeState = 'created';
   private failureReason: RaftError | null = null;
   private loaded: Runtime<C, R, Q, A> | null = null;
@@ -95,8 +98,11 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   stop({ graceful = true, timeoutMs = stopTimeoutMs }: StopOptions = {}): Promise<void> {
-    this.closing ??= this.close(graceful ? timeoutMs : 0);
-    return this.closing;
+    const stop = (): Promise<void> => {
+      this.closing ??= this.close(graceful ? timeoutMs : 0);
+      return this.closing;
+    };
+    return this.live?.leaderService.tasks.exemptCaller(stop) ?? stop();
   }
 
   /** All pending requests are settled by now. Only exiting the process can end a stalled storage. */
@@ -154,6 +160,7 @@ export class Lifecycle<C, R, Q, A> {
       await this.loaded?.stop(why).catch(() => {});
       if (isOpen) await storage.close().catch(() => {});
       this.emitter.close();
+      this.ending.reached(this.closing !== null && why.code === 'RAFT_STOPPED' ? null : why);
       throw why;
     }
     logger.info({ ...transport.address() }, 'started');
@@ -183,11 +190,11 @@ export class Lifecycle<C, R, Q, A> {
     if (this.current === 'created') {
       this.current = 'stopped';
       this.emitter.close();
+      this.ending.reached(null);
     }
     if (this.current !== 'running') return;
     const runtime = this.loaded;
-    if (drainMs > 0) await this.transferLeadership(drainMs);
-    if (drainMs > 0) await this.drain(drainMs);
+    if (drainMs > 0) await this.windDown(drainMs);
     if (this.current !== 'running') {
       // It failed meanwhile: wait for that shutdown instead.
       await this.shuttingDown;
@@ -195,7 +202,24 @@ export class Lifecycle<C, R, Q, A> {
     }
     this.current = 'stopping';
     this.health.stop();
-    await this.unlessItHangs(this.end(runtime!));
+    try {
+      await this.unlessItHangs(this.end(runtime!));
+      this.ending.reached(null);
+    } catch (error) {
+      this.ending.reached(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
+      throw error;
+    }
+  }
+
+  /** The graceful part of a stop: leader tasks, then leadership, then pending requests. */
+  private async windDown(timeoutMs: number): Promise<void> {
+    const { clock } = this.options;
+    const deadline = clock.now() + timeoutMs;
+    // It rejects only if the node fails meanwhile, which `close` handles.
+    await this.loaded!.leaderService.taskDrain.beforeStop(timeoutMs).catch(() => {});
+    const leftMs = deadline - clock.now();
+    if (this.current === 'running') await this.transferLeadership(timeoutMs);
+    await this.drain(leftMs);
   }
 
   private async end(runtime: Runtime<C, R, Q, A>): Promise<void> {
@@ -210,7 +234,7 @@ export class Lifecycle<C, R, Q, A> {
   private async transferLeadership(timeoutMs: number): Promise<void> {
     if (this.loaded?.replica.leadership === null) return;
     const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
-    await this.loaded!.leaderService.transfers.transfer(null, limit).catch((error: unknown) => {
+    await this.loaded!.leaderService.transfers.transferNow(null, limit).catch((error: unknown) => {
       this.options.logger.info({ err: error }, 'stopping without transferring leadership');
     });
   }
@@ -233,10 +257,13 @@ export class Lifecycle<C, R, Q, A> {
     if (this.current === 'starting') return;
     this.current = 'failed';
     this.health.stop();
+    const isReported =
+      this.options.logger !== silentLogger || this.emitter.hasListener('node.failed') || this.ending.isAwaited;
+    if (!isReported) warnOfFailure(this.nodeId, error);
     this.emitter.emit('node.failed', { nodeId: this.nodeId, error: error.message });
     this.shuttingDown = this.unlessItHangs(this.shutDown());
     // `stop` reports this error, but may never be called.
-    this.shuttingDown.catch(() => {});
+    void this.shuttingDown.catch(() => {}).then(() => this.ending.reached(error));
     this.closing = this.shuttingDown;
   }
 

@@ -36,6 +36,14 @@ export abstract class ReportingNode {
     return this.parts.lifecycle.failure;
   }
 
+  /**
+   * Settles once the node has ended and closed its storage: resolves after `stop`, and rejects with `failure` if the
+   * node or its start has failed. A program that never reads this property gets no unhandled rejection.
+   */
+  get closed(): Promise<void> {
+    return this.parts.lifecycle.ending.closed;
+  }
+
   get role(): Role {
     return this.parts.lifecycle.live?.replica.publicRole ?? 'follower';
   }

@@ -25,7 +25,7 @@ import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../off
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
 import { sharesMemory } from './config/codecs.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
-import type { LeaderArguments, LeaderMethod, MembershipMethod } from './leadership/rpc-methods.js';
+import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { TransferResult } from './leadership/transfer.js';
 import type { Lifecycle } from './lifecycle.js';
@@ -138,8 +138,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Settles all pending requests and closes. A graceful stop, the default, first waits up to `timeoutMs` for them.
-   * Idempotent; a node that was never started just becomes `stopped`.
+   * Settles all pending requests and closes. A graceful stop, the default, first waits up to `timeoutMs` for them
+   * and for the leader tasks. Idempotent; a node that was never started just becomes `stopped`.
    */
   stop(options?: StopOptions): Promise<void> {
     return this.lifecycle.stop(options);
@@ -334,10 +334,10 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /** Like `transferLeadership()` without a target, but only on the leader itself. */
   async stepDown(options?: CallOptions): Promise<TransferResult> {
-    const { transfers } = this.lifecycle.running().leaderService;
+    const { transfers, tasks } = this.lifecycle.running().leaderService;
     const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
     options?.signal?.throwIfAborted();
-    return transfers.transfer(null, timeoutMs, options);
+    return tasks.exemptCaller(() => transfers.transfer(null, timeoutMs, options));
   }
 
   /**
@@ -419,7 +419,9 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     options: CallOptions | undefined,
   ): Promise<unknown> {
     const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
-    return this.lifecycle.running().leaderService.calls.call(method, args, timeoutMs, repeatable, options);
+    const { calls, tasks } = this.lifecycle.running().leaderService;
+    const call = (): Promise<unknown> => calls.call(method, args, timeoutMs, repeatable, options);
+    return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
   }
 
   private indexCall(

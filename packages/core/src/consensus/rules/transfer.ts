@@ -13,6 +13,16 @@ export type TransferOutcome =
 /** A second request for the same target joins the transfer in progress. */
 export function beginTransfer(replica: RaftState, wanted: string | null): TransferOutcome {
   const { leadership, time, options } = replica;
+  const outcome = checkTransfer(replica, wanted);
+  if (leadership !== null && outcome.accepted && outcome.target !== replica.id) {
+    leadership.transfer ??= { target: outcome.target, deadline: time.now + options.electionTimeoutMaxMs, sent: false };
+  }
+  return outcome;
+}
+
+/** The outcome that `beginTransfer` would have now. Changes nothing. */
+export function checkTransfer(replica: RaftState, wanted: string | null): TransferOutcome {
+  const { leadership } = replica;
   if (leadership === null) return { accepted: false, reason: 'notLeader' };
   const target = wanted ?? leadership.transfer?.target ?? furthestVoter(replica, leadership);
   if (target === null) {
@@ -22,9 +32,6 @@ export function beginTransfer(replica: RaftState, wanted: string | null): Transf
   if (!replica.configuration.voters.includes(target)) return { accepted: false, reason: 'notVoter' };
   if (leadership.transfer !== null && leadership.transfer.target !== target) {
     return { accepted: false, reason: 'inProgress' };
-  }
-  if (target !== replica.id) {
-    leadership.transfer ??= { target, deadline: time.now + options.electionTimeoutMaxMs, sent: false };
   }
   return { accepted: true, target };
 }

@@ -1,23 +1,46 @@
 import { isUint8Array } from 'node:util/types';
 import { RaftError } from '../../contracts/errors.js';
 import type { Codec } from '../../contracts/state-machine.js';
+import { findJsonLoss, type JsonLoss } from './json-loss.js';
 
 function encodeJson(value: unknown): Uint8Array {
   let text: string | undefined;
   try {
     text = JSON.stringify(value);
   } catch (cause) {
-    throw new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be serialized as JSON', { cause });
+    throw unserializable(value, cause);
   }
+  const loss = findJsonLoss(value);
+  if (loss !== null) throw lossy(loss);
   if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
   return Buffer.from(text);
+}
+
+function unserializable(value: unknown, cause: unknown): RaftError {
+  try {
+    const loss = findJsonLoss(value, new Set());
+    if (loss !== null) return lossy(loss, { cause });
+  } catch {
+    // A getter that throws, or too deep a nesting: `cause` says which.
+  }
+  return new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be serialized as JSON', { cause });
+}
+
+function lossy(loss: JsonLoss, options?: ErrorOptions): RaftError {
+  const path = `command${loss.path}`;
+  const message = `${path} is ${loss.what}, which JSON cannot represent: convert it, or give the node another codec`;
+  return new RaftError('RAFT_INVALID_COMMAND', message, { ...options, details: { path } });
 }
 
 function decodeJson<T>(bytes: Uint8Array): T {
   return JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8')) as T;
 }
 
-/** Commands as UTF-8 JSON: the default. A command that cannot be serialized is rejected before it is proposed. */
+/**
+ * Commands as UTF-8 JSON: the default. A command with a value that JSON would lose, such as a `Map` or `NaN`, is
+ * rejected with `RAFT_INVALID_COMMAND` and the value's path before it is proposed. An object with `toJSON` arrives in
+ * that form, a class instance as a plain object, and properties that are `undefined` or functions are left out.
+ */
 export function jsonCodec<T>(): Codec<T> {
   return { encode: encodeJson, decode: decodeJson };
 }
@@ -40,4 +63,26 @@ export function sharesMemory<T>(codec: Codec<T>): boolean {
 
 export function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || isUint8Array(value);
+}
+
+/** Precedes a cached result that the command codec has encoded. No JSON text starts with this byte. */
+const byCommandCodec = Uint8Array.of(0);
+
+/**
+ * The codec for the cached results of session commands. They are replicated state: every release must encode a result
+ * to the same bytes. So JSON results are not checked for loss, which would also come too late to reject the command.
+ */
+export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefined): Codec<R> {
+  if (given !== undefined) return given?.encode === encodeJson ? { ...given, encode: encodeUnchecked } : given;
+  return {
+    encode: (result) =>
+      codec.encodesAnyValue === true ? Buffer.concat([byCommandCodec, codec.encode(result)]) : encodeUnchecked(result),
+    // The bytes say how they were encoded, because they may be older than the codec's declaration.
+    decode: (bytes) => (bytes[0] === byCommandCodec[0] ? (codec.decode(bytes.subarray(1)) as R) : decodeJson(bytes)),
+  };
+}
+
+/** Throws for a value that has no JSON text. */
+function encodeUnchecked(value: unknown): Uint8Array {
+  return Buffer.from(JSON.stringify(value));
 }

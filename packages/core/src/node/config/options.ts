@@ -14,7 +14,7 @@ import { boundedLogger } from '../../util/bounded-logger.js';
 import { systemClock, systemRandom } from '../../util/system-clock.js';
 import { Observers } from '../loop/observers.js';
 import { applicationVersionOf } from './application-version.js';
-import { jsonCodec } from './codecs.js';
+import { jsonCodec, resultCodecOf } from './codecs.js';
 
 /** The options of a `RaftNode`. */
 export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {
@@ -53,7 +53,7 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly silentEvents?: readonly RaftEventType[];
   /** Serializes commands. Default: JSON. */
   readonly codec?: Codec<C>;
-  /** Serializes the results of session commands, which are cached for retries. Default: JSON. */
+  /** Serializes the results of session commands, cached for retries. Default: `codec` if it `encodesAnyValue`, else JSON. */
   readonly resultCodec?: Codec<R>;
   /** A pino logger, or `console`, which gets the lines from `info` up. Default: silent. */
   readonly logger?: LoggerLike;
@@ -162,6 +162,7 @@ export function resolveOptions<C, R, Q, A>(
   const leaderStickinessMs = options.electionTimeoutMinMs ?? defaultTuning.electionTimeoutMinMs;
   const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
   const { nodeId, clusterId = 'default' } = given;
+  const codec = given.codec ?? jsonCodec<C>();
   const logger = boundedLogger(
     toLogger(given.logger ?? silentLogger).child({ nodeId, clusterId }),
     given.clock ?? systemClock,
@@ -177,12 +178,12 @@ export function resolveOptions<C, R, Q, A>(
     peers: [],
     autoJoin: true,
     silentEvents: [],
-    resultCodec: jsonCodec<R>(),
     clock: systemClock,
     random: systemRandom,
     ...given,
     applicationVersion: applicationVersionOf(given.stateMachine ?? {}),
-    codec: given.codec ?? jsonCodec<C>(),
+    codec,
+    resultCodec: resultCodecOf(codec, given.resultCodec),
     logger,
     observers: new Observers(logger, given.observer),
   };

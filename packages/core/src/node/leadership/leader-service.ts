@@ -20,6 +20,7 @@ import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import { Spans } from '../telemetry/spans.js';
 import { leaderMethods } from './rpc-methods.js';
+import { TaskDrain } from './task-drain.js';
 import { LeadershipTasks } from './tasks.js';
 import { Transfers } from './transfer.js';
 
@@ -44,26 +45,33 @@ export interface LeaderServiceParts extends Pick<NewMembersParts, 'peers'> {
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
 
+/** How long a transfer that no caller has requested waits for the leader tasks. */
+const taskTimeoutMs = 5_000;
+
 /** The operations that run on the leader, and the RPC through which any member requests them. */
 export class LeaderService {
   readonly autopilot: Autopilot;
   readonly transfers: Transfers;
   /** The tasks of `onLeadership`. */
   readonly tasks: LeadershipTasks;
+  readonly taskDrain: TaskDrain;
   readonly calls: LeaderRpc;
   private readonly membership: Membership;
 
   constructor(private readonly parts: LeaderServiceParts) {
     const { options, replica, clock, emitter } = parts;
     this.autopilot = new Autopilot(parts);
-    this.transfers = new Transfers(parts);
-    this.membership = new Membership({ ...parts, autopilot: this.autopilot, newMembers: new NewMembers(parts) });
     this.tasks = new LeadershipTasks({
       replica,
       clock,
       logger: options.logger,
       onThrow: () => this.transferLeadership(),
+      onIdle: () => parts.conditions.poll(),
     });
+    this.taskDrain = new TaskDrain({ ...parts, tasks: this.tasks });
+    const { autopilot, taskDrain } = this;
+    this.transfers = new Transfers({ ...parts, taskDrain });
+    this.membership = new Membership({ ...parts, autopilot, taskDrain, newMembers: new NewMembers(parts) });
     const methods = leaderMethods(this.membership, this.transfers, (_, timeoutMs) => this.barrier(timeoutMs));
     const spans = new Spans(options.observers, emitter);
     this.calls = new LeaderRpc({ ...parts, transport: options.transport, methods: spans.around(methods) });
@@ -100,11 +108,22 @@ export class LeaderService {
     this.membership.readmit(id, incarnation, this.parts.options.electionTimeoutMaxMs);
   }
 
+  /** A transfer on this node's own initiative. */
+  resign(target: string | null): Promise<unknown> {
+    return this.transfers.transfer(target, taskTimeoutMs + this.parts.options.electionTimeoutMaxMs);
+  }
+
   /** A task of `onLeadership` has failed here. */
   private transferLeadership(): void {
     const { driver, replica, options } = this.parts;
-    this.transfers
-      .transfer(null, options.electionTimeoutMaxMs)
-      .catch(() => driver.input(() => replica.stepDown('onLeadership failed', driver.time())));
+    const { leadership } = replica;
+    const resign = async (): Promise<void> => {
+      if (replica.leadership !== leadership) return;
+      await this.transfers
+        .transferNow(null, options.electionTimeoutMaxMs)
+        .catch(() => driver.input(() => replica.stepDown('onLeadership failed', driver.time())));
+    };
+    // It rejects only if the node stops meanwhile.
+    this.taskDrain.before(resign, taskTimeoutMs + options.electionTimeoutMaxMs).catch(() => {});
   }
 }

@@ -31,6 +31,13 @@ export interface LeaderArguments {
 export type MembershipMethod = `${'add' | 'remove' | 'promote' | 'demote' | 'update' | 'replace'}Node` | 'replaceNodes';
 export type LeaderMethod = keyof LeaderArguments;
 
+/** Whether the request, if it succeeds, ends the leadership of `leader`. */
+export function deposes(leader: string, method: LeaderMethod, args: LeaderArguments[LeaderMethod]): boolean {
+  if (method === 'removeNode' || method === 'demoteNode') return 'id' in args && args.id === leader;
+  if (method === 'replaceNodes') return 'remove' in args && args.remove.includes(leader);
+  return method === 'transferLeadership';
+}
+
 type Handler<M extends LeaderMethod> = (args: LeaderArguments[M], timeoutMs: number) => Promise<unknown>;
 
 /** The handlers that the leader runs for members' requests. */

@@ -2,6 +2,7 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import { hasQuorum } from '../loop/failure-detector.js';
+import { callerNames, newMarker, runMarked } from './call-stack.js';
 
 /** The context of a leader task. */
 export interface LeadershipContext {
@@ -9,11 +10,18 @@ export interface LeadershipContext {
    * Aborts when the leader's lease ends: before another node can become leader, provided that this process is running
    * and clock rates differ by less than `maxClockDrift`. A paused process learns of it late, so pass `fencingToken` to
    * the systems you write to, and have them reject smaller tokens.
+   *
+   * It also aborts before a graceful stop or a transfer of leadership, which then wait for the task to return.
    */
   readonly signal: AbortSignal;
   readonly term: number;
   /** Grows with every change of leadership. */
   readonly fencingToken: number;
+  /**
+   * Whether this node holds the lease of `term` right now. It reads the clock, so it is correct after a blocked event
+   * loop, when `signal` has not aborted yet. It stays true while a stop or a transfer waits for the task.
+   */
+  readonly holdsLease: () => boolean;
 }
 
 /** Work that must run on only one node at a time. If it throws, the node transfers leadership. */
@@ -24,6 +32,8 @@ export interface LeadershipTasksParts {
   readonly clock: Clock;
   readonly logger: Logger;
   onThrow(): void;
+  /** `isIdle` may have become true. */
+  onIdle(): void;
 }
 
 /**
@@ -39,11 +49,21 @@ interface Running {
   readonly controller: AbortController;
 }
 
+/** One run of a task. */
+interface Run {
+  /** Identifies the run in a stack trace. */
+  readonly marker: string;
+  /** Its pending calls that wait for the tasks to finish. */
+  exemptions: number;
+}
+
 /** Runs tasks while this node is the leader and its lease holds. */
 export class LeadershipTasks {
   private readonly tasks = new Set<LeadershipTask>();
   /** Tasks whose last run has not finished. The next run waits for it. */
-  private readonly busy = new Set<LeadershipTask>();
+  private readonly busy = new Map<LeadershipTask, Run>();
+  private pauses = 0;
+  private isStopped = false;
   private running: Running | null = null;
   private timer: Timer | null = null;
   private restMs = firstRestMs;
@@ -66,6 +86,31 @@ export class LeadershipTasks {
     this.tasks.delete(task);
   }
 
+  /** Every run has finished, except those that are themselves waiting for that. */
+  get isIdle(): boolean {
+    return [...this.busy.values()].every(({ exemptions }) => exemptions > 0);
+  }
+
+  /** Aborts the tasks, and starts none until the returned function is called. */
+  pause(): () => void {
+    this.pauses++;
+    this.end();
+    return () => {
+      this.pauses--;
+      this.poll();
+    };
+  }
+
+  /** Makes a call that waits for the tasks. If a task is the caller, it is not waited for: that would deadlock. */
+  exemptCaller<T>(call: () => Promise<T>): Promise<T> {
+    const names = this.busy.size === 0 ? [] : callerNames();
+    const run = [...this.busy.values()].find(({ marker }) => names.includes(marker));
+    if (run === undefined) return call();
+    run.exemptions++;
+    this.parts.onIdle();
+    return call().finally(() => run.exemptions--);
+  }
+
   /** Called after every flush: starts the tasks when the lease begins, and aborts them when it ends. */
   poll(): void {
     if (this.tasks.size === 0 && this.running === null) return;
@@ -74,7 +119,19 @@ export class LeadershipTasks {
     const holds = replica.leadership !== null && now < replica.tasksUntil(now);
     this.noteBlocked(holds, now);
     if (this.running !== null && (!holds || this.running.term !== replica.term)) this.end();
-    if (this.running === null && holds && now >= this.restsUntil) this.begin(now);
+    if (this.running === null && holds && now >= this.restsUntil && !this.isResigning()) this.begin(now);
+  }
+
+  /** A transfer or a removal can outlast the call that paused the tasks for it. */
+  private isResigning(): boolean {
+    const { leadership, configuration, id } = this.parts.replica;
+    return this.pauses > 0 || leadership?.isTransferring === true || !configuration.voters.includes(id);
+  }
+
+  private holdsLease(term: number): boolean {
+    const { replica, clock } = this.parts;
+    const now = clock.now();
+    return !this.isStopped && replica.term === term && now < replica.tasksUntil(now);
   }
 
   /** A leader with a quorum but no lease has followers with too little stickiness, or too slow a network. */
@@ -90,6 +147,7 @@ export class LeadershipTasks {
   }
 
   stop(): void {
+    this.isStopped = true;
     this.end();
     this.tasks.clear();
   }
@@ -97,14 +155,18 @@ export class LeadershipTasks {
   private begin(since: number): void {
     this.running = { term: this.parts.replica.term, since, controller: new AbortController() };
     this.armLeaseTimer();
-    for (const task of this.tasks) this.run(task, this.running);
+    const { running } = this;
+    // A task may end the others at once, by calling `stepDown`.
+    for (const task of this.tasks) if (this.running === running) this.run(task, running);
   }
 
   private end(): void {
     this.timer?.cancel();
     this.timer = null;
-    this.running?.controller.abort(new Error('leadership has ended'));
+    const { running } = this;
+    // Cleared first, because abort listeners may call the node.
     this.running = null;
+    running?.controller.abort(new Error('leadership has ended'));
   }
 
   private armLeaseTimer(): void {
@@ -122,13 +184,15 @@ export class LeadershipTasks {
 
   private run(task: LeadershipTask, running: Running): void {
     if (this.busy.has(task)) return;
-    this.busy.add(task);
+    const marker = newMarker();
+    this.busy.set(task, { marker, exemptions: 0 });
     const { term, controller } = running;
-    const context = { signal: controller.signal, term, fencingToken: term };
-    new Promise<void>((resolve) => resolve(task(context)))
+    const context = { signal: controller.signal, term, fencingToken: term, holdsLease: () => this.holdsLease(term) };
+    runMarked(marker, () => task(context))
       .catch((error: unknown) => this.failed(error, running))
       .finally(() => {
         this.busy.delete(task);
+        this.parts.onIdle();
         // The lease ended and was regained while the task was still finishing.
         const { running: now } = this;
         if (now !== null && now !== running && this.tasks.has(task)) this.run(task, now);

@@ -1,10 +1,11 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import type { TransferOutcome, TransferRejection } from '../../consensus/rules/transfer.js';
+import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
+import type { TaskDrain } from './task-drain.js';
 
 export interface TransferResult {
   readonly leader: string;
@@ -16,6 +17,7 @@ export interface TransfersParts {
   readonly driver: Driver;
   readonly conditions: Conditions;
   readonly emitter: Emitter;
+  readonly taskDrain: Pick<TaskDrain, 'before'>;
   notLeader(): RaftError;
 }
 
@@ -31,7 +33,17 @@ export class Transfers {
     this.failure = new RaftError('RAFT_TRANSFER_FAILED', `leadership was not transferred to ${target}: ${why}`);
   }
 
-  async transfer(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
+  /** Ends the leader tasks first, unless the request is rejected or changes nothing. */
+  transfer(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
+    const { replica, taskDrain } = this.parts;
+    const outcome = checkTransfer(replica, target);
+    if (!outcome.accepted) return Promise.reject(this.rejection(outcome.reason, target));
+    if (outcome.target === replica.id) return this.transferNow(target, timeoutMs, options);
+    return taskDrain.before((leftMs, call) => this.transferNow(target, leftMs, call), timeoutMs, options);
+  }
+
+  /** Does not wait for leader tasks. */
+  async transferNow(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
     const { replica, driver, conditions, emitter } = this.parts;
     this.failure = null;
     let outcome: TransferOutcome | undefined;

@@ -38,6 +38,10 @@ export class Emitter {
     this.listeners.get(type)?.delete(listener as Listener);
   }
 
+  hasListener(type: RaftEventType): boolean {
+    return (this.listeners.get(type)?.size ?? 0) > 0;
+  }
+
   emit<T extends RaftEventType>(type: T, data: RaftEvents[T]): void {
     const listeners = this.listeners.get(type);
     const observer = this.observers.current;

@@ -1,6 +1,6 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import { type MembershipRejection, rejectionOf } from '../../consensus/rules/membership.js';
+import { type MembershipRejection, type MembershipTarget, rejectionOf } from '../../consensus/rules/membership.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
@@ -52,6 +52,10 @@ export interface MembershipParts {
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
   readonly newMembers: NewMembers;
+  /** Ends the leader tasks before a change that costs this node its leadership. */
+  readonly taskDrain: {
+    before<T>(resign: (timeoutMs: number) => Promise<T>, timeoutMs: number, options?: CallOptions): Promise<T>;
+  };
   notLeader(): RaftError;
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
@@ -223,7 +227,12 @@ export class Membership {
     return configuration.oldVoters === null && log.configurationIndex <= commit;
   }
 
-  private async change(plan: Plan, timeoutMs: number, options?: MembershipOptions): Promise<MembershipResult> {
+  private async change(
+    plan: Plan,
+    timeoutMs: number,
+    options?: MembershipOptions,
+    isDrained = false,
+  ): Promise<MembershipResult> {
     const { replica, driver } = this.parts;
     await this.untilReady(timeoutMs, options);
     const expected = options?.expectedIndex;
@@ -240,6 +249,10 @@ export class Membership {
     }
     checkConfigurationSize(replica.configuration, target, this.parts.capabilities.limit);
     const isDry = options?.dryRun === true;
+    if (!isDry && !isDrained && this.deposesLeader(target)) {
+      // The configuration may change during the wait, so everything is checked again.
+      return this.parts.taskDrain.before((leftMs) => this.change(plan, leftMs, options, true), timeoutMs, options);
+    }
     let rejected: MembershipRejection | null = isDry ? rejectionOf(replica, replica.leadership!, target) : null;
     if (isDry && rejected === null) return { index: actual };
     let index = 0;
@@ -262,6 +275,13 @@ export class Membership {
       },
     );
     return { index: replica.log.configurationIndex };
+  }
+
+  /** Whether the change would be accepted, and leaves this leader without a vote. */
+  private deposesLeader(target: MembershipTarget): boolean {
+    const { replica } = this.parts;
+    const { leadership, id } = replica;
+    return leadership !== null && !target.voters.includes(id) && rejectionOf(replica, leadership, target) === null;
   }
 
   /** "Nothing to change" holds only if no newer leader exists. */

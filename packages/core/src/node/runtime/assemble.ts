@@ -133,8 +133,8 @@ function createRequests<C, R, Q, A>(
     },
     compactLog: () => compactLog(later()),
     transferTo: (id) => {
-      const { transfers } = later().leaderService;
-      transfers.transfer(id, options.electionTimeoutMaxMs).catch(() => {});
+      const { leaderService } = later();
+      leaderService.resign(id).catch(() => {});
     },
   });
   return {

@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
-import { silentLogger } from '../../../src/index.js';
+import { type LeadershipContext, silentLogger } from '../../../src/index.js';
 import { LeadershipTasks, type LeadershipTasksParts } from '../../../src/node/leadership/tasks.js';
 import { after, clock } from '../support/clock.js';
 
 function leader() {
   const replica = {
     leadership: {} as object | null,
+    id: 'a',
+    configuration: { voters: ['a'] },
     term: 1,
     leaseUntil: Number.POSITIVE_INFINITY,
     tasksUntil() {
@@ -13,7 +15,11 @@ function leader() {
     },
   };
   const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } }, clock, logger: silentLogger };
-  const tasks = new LeadershipTasks({ ...parts, onThrow: () => {} } as unknown as LeadershipTasksParts);
+  const tasks = new LeadershipTasks({
+    ...parts,
+    onThrow: () => {},
+    onIdle: () => {},
+  } as unknown as LeadershipTasksParts);
   return { replica: parts.replica, tasks };
 }
 
@@ -44,4 +50,17 @@ it('the signal of a task aborts when the lease ends, though nothing else happens
     tasks.add(async ({ signal }) => signal.addEventListener('abort', () => resolve(clock.now())));
   });
   expect(await ended).toBe(replica.leaseUntil);
+});
+
+it('holdsLease turns false before the signal aborts, and stays false in a later term', () => {
+  const { replica, tasks } = leader();
+  const contexts: LeadershipContext[] = [];
+  tasks.add(async (context) => void contexts.push(context));
+  const { holdsLease, signal } = contexts[0]!;
+  expect(holdsLease()).toBe(true);
+  replica.leaseUntil = clock.now();
+  expect([holdsLease(), signal.aborted]).toEqual([false, false]);
+  Object.assign(replica, { term: 2, leaseUntil: Number.POSITIVE_INFINITY });
+  expect(holdsLease()).toBe(false);
+  tasks.stop();
 });

@@ -289,7 +289,7 @@ describe('a transfer of leadership', () => {
     const driver = { input: (run: () => void) => run(), time: () => ({ now: 0, wall: 0 }) };
     const transfers = new Transfers({ replica, driver, conditions } as unknown as TransfersParts);
     const startedAt = clock.now();
-    const transfer = transfers.transfer('b', 30_000).catch((error: unknown) => error);
+    const transfer = transfers.transferNow('b', 30_000).catch((error: unknown) => error);
     Object.assign(replica, { leader: null, leadership: null });
     conditions.poll();
     Object.assign(replica, { leader: 'a', leadership: {} });

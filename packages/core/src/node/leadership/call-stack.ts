@@ -1,0 +1,37 @@
+/**
+ * Finds out which leader task is calling the node, from V8's stack trace, which includes the async functions that await
+ * the current one. `AsyncLocalStorage` could tell too, but before Node 24 it slows down every promise of the process.
+ */
+
+let markers = 0;
+
+/** Returns a function name that is unique in this process. */
+export function newMarker(): string {
+  return `raftLeaderTask${++markers}`;
+}
+
+/** Calls and awaits `work` in a function with the name `marker`. */
+export function runMarked(marker: string, work: () => Promise<void>): Promise<void> {
+  const marked = async (): Promise<void> => {
+    await work();
+  };
+  return Object.defineProperty(marked, 'name', { value: marker })();
+}
+
+/** The names of the functions that call or await the current one. A callback of a timer or an event starts a new stack. */
+export function callerNames(): readonly (string | null)[] {
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  const trace: { stack?: unknown } = {};
+  try {
+    // `Reflect.set` does not throw under --frozen-intrinsics.
+    Reflect.set(Error, 'stackTraceLimit', Number.POSITIVE_INFINITY);
+    Reflect.set(Error, 'prepareStackTrace', (_: Error, sites: NodeJS.CallSite[]) =>
+      sites.map((site) => site.getFunctionName()),
+    );
+    Error.captureStackTrace(trace);
+    return Array.isArray(trace.stack) ? trace.stack : [];
+  } finally {
+    Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
+    Reflect.set(Error, 'prepareStackTrace', prepareStackTrace);
+  }
+}

@@ -1,0 +1,67 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import { TimeoutError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { Conditions } from '../loop/conditions.js';
+import type { LeadershipTasks } from './tasks.js';
+
+export interface TaskDrainParts {
+  readonly options: { readonly logger: Logger; readonly electionTimeoutMaxMs: number };
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly conditions: Conditions;
+  readonly tasks: LeadershipTasks;
+}
+
+/**
+ * Ends the leader tasks before this node gives up leadership voluntarily. It stays the leader while they finish, so no
+ * successor's task can begin, and their last commands are still accepted.
+ */
+export class TaskDrain {
+  constructor(private readonly parts: TaskDrainParts) {}
+
+  /** Aborts the tasks for good, and waits up to `timeoutMs` for them. */
+  async beforeStop(timeoutMs: number): Promise<void> {
+    const { tasks } = this.parts;
+    tasks.pause();
+    if (!tasks.isIdle) await this.wait(() => tasks.isIdle, timeoutMs);
+  }
+
+  /**
+   * Aborts the tasks, waits for them, and then calls `resign` with the remaining time. The wait ends early enough to
+   * leave time for an election. The tasks start again if this node is still the leader afterwards.
+   */
+  async before<T>(
+    resign: (timeoutMs: number, options: CallOptions) => Promise<T>,
+    timeoutMs: number,
+    { signal }: CallOptions = {},
+  ): Promise<T> {
+    const { tasks, replica, clock, options } = this.parts;
+    signal?.throwIfAborted();
+    const { leadership } = replica;
+    const deadline = clock.now() + timeoutMs;
+    const resume = tasks.pause();
+    // A signal that the pause has aborted is a task's own, and must not cancel what that task requested.
+    const call = signal === undefined || signal.aborted ? {} : { signal };
+    try {
+      const waitMs = Math.max(timeoutMs / 2, timeoutMs - options.electionTimeoutMaxMs);
+      if (!tasks.isIdle) await this.wait(() => tasks.isIdle || replica.leadership !== leadership, waitMs, call);
+      return await resign(Math.max(1, deadline - clock.now()), call);
+    } finally {
+      resume();
+    }
+  }
+
+  /** Resolves after `timeoutMs` too: a task that ignores its signal must not keep this node the leader. */
+  private async wait(isDone: () => boolean, timeoutMs: number, call?: CallOptions): Promise<void> {
+    const { conditions, options } = this.parts;
+    const late = new TimeoutError('a leader task has not finished in time after its signal aborted');
+    try {
+      await conditions.until(isDone, () => late, timeoutMs, call);
+    } catch (error) {
+      if (error !== late) throw error;
+      options.logger.warn({ timeoutMs }, `${late.message}; it may overlap with the task of the next leader`);
+    }
+  }
+}
