@@ -66,11 +66,9 @@ async function run(path: string): Promise<void> {
   const orphaned = (): void => void stop('the process that started this node has ended', false);
   process.on('disconnect', orphaned);
   if (process.send !== undefined && !process.connected) return orphaned();
-  node.on('node.failed', ({ data }) => {
-    if (data.nodeId === node.nodeId) void fail(node.failure);
-  });
 
   await node.start();
+  node.closed.catch(fail);
   try {
     await http.listen(host, port);
   } catch (error) {

@@ -31,12 +31,10 @@ try {
   process.on('SIGINT', () => stop(true));
   // The whole cluster is stopping, so leadership is not transferred.
   process.on('disconnect', () => stop(false));
-  node.on('node.failed', ({ data }) => {
-    if (data.nodeId === node.nodeId) void fail(node.failure);
-  });
   if (process.connected) {
     await node.start();
     await reportToLauncher({ type: 'serving' });
+    await node.closed;
   }
 } catch (error) {
   await fail(error);
