@@ -1,4 +1,5 @@
 import { admission } from './admission.mjs';
+import { application } from './application.mjs';
 import { backups } from './backups.mjs';
 import { calls } from './calls.mjs';
 import { damage } from './damage.mjs';
@@ -33,4 +34,5 @@ export const mutants = [
   ...transfers,
   ...leaderTasks,
   ...admission,
+  ...application,
 ];

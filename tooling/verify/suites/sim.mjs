@@ -14,7 +14,17 @@ import { parseArgs } from 'node:util';
 const commonly = ['leaderChanges', 'truncations', 'snapshotInstalls', 'recoveryCrashes', 'lostWrites', 'partitions'];
 
 /** What must have happened at all. */
-const sometimes = ['backups', 'restores', 'recoveries', 'formerMembers', 'slowQueries', 'changesWhileHarmed'];
+const sometimes = [
+  'backups',
+  'restores',
+  'recoveries',
+  'formerMembers',
+  'slowQueries',
+  'changesWhileHarmed',
+  'versionChanges',
+  'gatedCommands',
+  'wakes',
+];
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {

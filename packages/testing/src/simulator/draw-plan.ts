@@ -1,6 +1,6 @@
 import { drawMonitoring } from './draw-monitoring.js';
 import { Rng } from './engine/random.js';
-import { faultKinds } from './faults/index.js';
+import { applicationKinds, faultKinds } from './faults/index.js';
 import type { Plan, PlanOverrides, RaftTuningNumbers } from './plan.js';
 
 /** Faults that destroy storage. */
@@ -20,6 +20,9 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const nodes = drawNodes(rng.stream('nodes'));
   const faults = rng.stream('faults');
   const drawn = [...faultKinds, ...disasters].filter(({ chance }) => faults.chance(chance)).map(({ name }) => name);
+  const application = rng.stream('application');
+  for (const { name, chance } of applicationKinds) if (application.chance(chance)) drawn.push(name);
+  for (const name of overrides.with ?? []) if (!drawn.includes(name)) drawn.push(name);
   const { beyondBudget = false } = overrides;
   const wanted = overrides.only ?? (beyondBudget ? [...new Set([...drawn, ...harms])] : drawn);
   const excluded = excludedFrom(wanted, overrides, faults);
@@ -35,6 +38,7 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
     nodes: overrides.nodes ?? nodes,
     spares: on.includes('membership') ? rng.stream('spares').int(1, 2) : 0,
     faults: on,
+    latestVersion: on.includes('deploys') ? 3 : 1,
     beyondBudget,
     safetyMs: overrides.safetyMs ?? 600_000,
     clients,

@@ -32,6 +32,8 @@ export class SimulatedHost implements Host {
   maxLatenessMs = 0;
   maxApplyMs = 0;
   maxQueryMs = 0;
+  applicationVersion: number;
+  highestVersion: number;
   maxSnapshotPieceMs = 0;
   snapshotFailureRate = 0;
   harm: Harm | null = null;
@@ -57,6 +59,8 @@ export class SimulatedHost implements Host {
     readonly id: string,
   ) {
     this.address = { id, address: id, port: 7_000 + number };
+    this.applicationVersion = world.plan.latestVersion ?? 1;
+    this.highestVersion = this.applicationVersion;
     this.rng = world.rng.stream(`host ${id}`);
     this.random = world.rng.stream(`node ${id}`);
     this.clock = new MachineClock(this.rng.between(1_000, 1_000_000));
@@ -172,6 +176,7 @@ export class SimulatedHost implements Host {
     const { world } = this;
     const run = new Run(++this.runs, this.disk.live.keys.length > 0);
     this.run = run;
+    run.applicationVersion = this.applicationVersion;
     run.clock = new VirtualClock(this, run);
     run.machine = world.options.application.machine(this, run);
     const { RaftNode } = world.engine;
@@ -223,6 +228,17 @@ export class SimulatedHost implements Host {
     if (error.code === 'RAFT_INTERNAL' && !this.world.options.countAssertions) run.excuse('assertions do not count');
     if (error.code === 'RAFT_NODE_REMOVED' && this.world.plan.faults.includes('membership'))
       run.excuse('it was removed');
+    if (error.code === 'RAFT_UNSUPPORTED_VERSION' && run.applicationVersion < (this.world.plan.latestVersion ?? 1)) {
+      run.excuse('its application is too old');
+      // The operator follows the error.
+      this.applicationVersion = Math.max(
+        this.applicationVersion,
+        run.applicationVersion + 1,
+        Number(error.details.version),
+      );
+      this.applicationVersion = Math.min(this.applicationVersion, this.world.plan.latestVersion ?? 1);
+      this.highestVersion = Math.max(this.highestVersion, this.applicationVersion);
+    }
     if (run.excused === null) {
       const name = error.code === 'RAFT_INTERNAL' ? 'engine assertion' : 'unexpected failure';
       const cause = error.cause instanceof Error ? ` (${error.cause.stack})` : '';

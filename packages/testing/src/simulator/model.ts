@@ -59,6 +59,9 @@ export interface Host {
   maxLatenessMs: number;
   maxApplyMs: number;
   maxQueryMs: number;
+  /** The application version of its next start, and the highest that it has ever had. */
+  applicationVersion: number;
+  highestVersion: number;
   maxSnapshotPieceMs: number;
   snapshotFailureRate: number;
   /** What was done to the storage and is not repaired yet. */

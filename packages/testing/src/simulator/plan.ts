@@ -8,6 +8,8 @@ export interface Plan {
   readonly spares: number;
   /** Names of the kinds of faults that are on. */
   readonly faults: readonly string[];
+  /** The application version that every host has in the end. Default 1. */
+  readonly latestVersion?: number;
   /** Storage is destroyed on more hosts than the cluster tolerates. It may become unavailable, but must stay safe. */
   readonly beyondBudget: boolean;
   /** Virtual milliseconds with faults. */
@@ -61,6 +63,8 @@ type Settings = Pick<Plan, 'sessionClients' | 'sessionHolders' | 'durableMachine
 /** Overrides of a plan, for shrinking or experiments. */
 export interface PlanOverrides {
   readonly without?: readonly string[] | undefined;
+  /** Kinds that are on in addition to those that the seed draws. */
+  readonly with?: readonly string[] | undefined;
   readonly only?: readonly string[] | undefined;
   readonly safetyMs?: number | undefined;
   readonly nodes?: number | undefined;

@@ -19,6 +19,8 @@ export class Run {
   node!: RaftNode;
   clock!: Clock & { readonly armed: number };
   machine!: SimulatedMachine;
+  /** The host's application version at the start. */
+  applicationVersion = 1;
   /** Operations of its storage that the disk has not completed. */
   operations = 0;
   /** When each command that this machine had appended as the leader was applied. */

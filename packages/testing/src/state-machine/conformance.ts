@@ -5,6 +5,7 @@ import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import { answersOf, difference } from './answers.js';
 import { withShiftedClock } from './shifted-clock.js';
 import type { StateMachineSubject } from './subject.js';
+import { contextOf } from './subject.js';
 
 const commandsPerCase = 200;
 const timeoutMs = 60_000;
@@ -12,7 +13,16 @@ const timeoutMs = 60_000;
 /** A command's result, or the reason for its rejection. */
 async function outcome<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: C, index: number): Promise<string> {
   try {
-    return canonical(await machine.apply({ index, term: 1, command, clusterTime: index * 10 }));
+    return canonical(
+      await machine.apply({
+        index,
+        term: 1,
+        command,
+        clusterTime: index * 10,
+        wallTime: index * 10,
+        ...contextOf(machine),
+      }),
+    );
   } catch (error) {
     if (error instanceof CommandRejected) return `refused: ${canonical(error.reason)}`;
     throw error;
@@ -79,10 +89,10 @@ export function stateMachineConformance<C, R, Q, A>(
     it('restores a snapshot from chunks of any size', async () => {
       const machine = await applied(3);
       const expected = await answersOf(machine, subject);
-      const bytes = await collect(await machine.snapshot());
+      const bytes = await collect(await machine.snapshot(contextOf(machine)));
       for (const size of [1, 7, bytes.length + 1]) {
         const copy = subject.create();
-        await copy.restore(pieces(bytes, size));
+        await copy.restore(pieces(bytes, size), contextOf(copy));
         mustEqual(expected, await answersOf(copy, subject), `restored from chunks of ${size} bytes`);
       }
     });
@@ -90,18 +100,18 @@ export function stateMachineConformance<C, R, Q, A>(
     it('captures the state at the call, even if commands are applied while the snapshot is read', async () => {
       const machine = await applied(4);
       const expected = await answersOf(machine, subject);
-      const stream = startStream(await machine.snapshot());
+      const stream = startStream(await machine.snapshot(contextOf(machine)));
       for (const [i, command] of commands(5).entries()) await outcome(machine, command, commandsPerCase + i + 1);
       const copy = subject.create();
-      await copy.restore(pieces(await collect(stream), 64));
+      await copy.restore(pieces(await collect(stream), 64), contextOf(copy));
       mustEqual(expected, await answersOf(copy, subject), 'later commands show in the snapshot');
     });
 
     it('discards its previous state on restore', async () => {
       const machine = await applied(6);
-      const bytes = await collect(await machine.snapshot());
+      const bytes = await collect(await machine.snapshot(contextOf(machine)));
       const other = await applied(7);
-      await other.restore(pieces(bytes, 64));
+      await other.restore(pieces(bytes, 64), contextOf(other));
       mustEqual(
         await answersOf(machine, subject),
         await answersOf(other, subject),
@@ -112,7 +122,7 @@ export function stateMachineConformance<C, R, Q, A>(
     it('continues after a restore as if it had applied every command itself', async () => {
       const machine = await applied(8);
       const copy = subject.create();
-      await copy.restore(pieces(await collect(await machine.snapshot()), 64));
+      await copy.restore(pieces(await collect(await machine.snapshot(contextOf(machine))), 64), contextOf(copy));
       for (const [i, command] of commands(9).entries()) {
         const index = commandsPerCase + i + 1;
         mustEqual(await outcome(machine, command, index), await outcome(copy, command, index), `command ${index}`);
@@ -125,7 +135,7 @@ export function stateMachineConformance<C, R, Q, A>(
       const digestOf = ({ digest }: StateMachine<C, R, Q, A>, self = machine): string => canonical(digest?.call(self));
       mustEqual(digestOf(machine), digestOf(other, other), 'the digests of the same commands');
       const copy = subject.create();
-      await copy.restore(pieces(await collect(await machine.snapshot()), 64));
+      await copy.restore(pieces(await collect(await machine.snapshot(contextOf(machine))), 64), contextOf(copy));
       mustEqual(digestOf(machine), digestOf(copy, copy), 'the digest after a restore');
     });
   });

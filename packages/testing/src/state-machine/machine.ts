@@ -1,10 +1,17 @@
-import { type AppliedEntry, CommandRejected, type StateMachine, startStream } from '@raft/core';
+import {
+  type AppliedEntry,
+  CommandRejected,
+  type EntryContext,
+  type SnapshotContext,
+  type StateMachine,
+  startStream,
+} from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import type { Host } from '../simulator/model.js';
 import type { Run, SimulatedMachine } from '../simulator/run.js';
 import { answersOf, difference, hashOf } from './answers.js';
 import { withShiftedClock } from './shifted-clock.js';
-import type { StateMachineSubject } from './subject.js';
+import { contextOf, type StateMachineSubject } from './subject.js';
 
 /** A user's command in the simulated cluster: its bytes and an id. */
 export interface TaggedCommand {
@@ -13,12 +20,11 @@ export interface TaggedCommand {
   readonly data: string;
 }
 
-/** What the first node to reach an index applied there. */
-export interface Applied<C> {
+/** What the first node to reach an index applied there, so that it can be applied to another instance. */
+export interface Applied<C, R, Q, A> {
   readonly index: number;
-  readonly term: number;
-  readonly clusterTime: number;
-  readonly command: C;
+  readonly version: number;
+  applyTo(machine: StateMachine<C, R, Q, A>): unknown;
 }
 
 interface Header {
@@ -36,31 +42,60 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   chain = 0;
   readonly inner: StateMachine<C, R, Q, A>;
   readonly digest?: () => string | number;
+  readonly version: number;
+  readonly versionOf?: (tagged: TaggedCommand) => number;
+  readonly validate?: (tagged: TaggedCommand) => unknown;
 
   constructor(
     private readonly host: Host,
     private readonly run: Run,
     private readonly subject: StateMachineSubject<C, R, Q, A>,
     private readonly decode: (tagged: TaggedCommand) => C,
-    private readonly onApplied: (entry: Applied<C>) => void,
+    private readonly onApplied: (entry: Applied<C, R, Q, A>) => void,
   ) {
     this.inner = subject.create();
     const { inner } = this;
     if (inner.digest !== undefined) this.digest = () => inner.digest!();
+    this.version = contextOf(inner).version;
+    if (inner.versionOf !== undefined) this.versionOf = (tagged) => inner.versionOf!(decode(tagged));
+    if (inner.validate !== undefined) this.validate = (tagged) => inner.validate!(decode(tagged));
   }
 
-  async apply({ index, term, command: tagged, clusterTime }: AppliedEntry<TaggedCommand>): Promise<R> {
+  onVersionChange(entry: EntryContext & { readonly previousVersion: number }): Promise<void> {
+    return this.control(entry, (machine) => machine.onVersionChange?.(entry));
+  }
+
+  nextWakeTime(): number | undefined {
+    return this.inner.nextWakeTime?.();
+  }
+
+  onWake(entry: EntryContext): Promise<void> {
+    return this.control(entry, (machine) => machine.onWake?.(entry));
+  }
+
+  private async control({ index, version }: EntryContext, applyTo: Applied<C, R, Q, A>['applyTo']): Promise<void> {
+    if (this.run.dead) return new Promise(() => {});
+    this.onApplied({ index, version, applyTo });
+    await applyTo(this.inner);
+    this.lastIndex = index;
+    this.chain = Math.imul(this.chain ^ index, 0x9e3779b1) ^ hashOf(await answersOf(this.inner, this.subject));
+    this.host.watch.restored(this);
+  }
+
+  async apply({ command: tagged, ...entry }: AppliedEntry<TaggedCommand>): Promise<R> {
+    const { index, version = 1 } = entry;
     const { host, run } = this;
     host.crashPoint('beforeApply');
     if (run.dead) return new Promise(() => {});
     const delay = host.applyDelay();
     if (delay > 0) await new Promise<void>((resolve) => host.post(run, delay, resolve));
-    const entry = { index, term, clusterTime, command: this.decode(tagged) };
-    this.onApplied(entry);
+    const applyTo = (machine: StateMachine<C, R, Q, A>): R | Promise<R> =>
+      machine.apply({ ...entry, command: this.decode(tagged) });
+    this.onApplied({ index, version, applyTo });
     let refusal: CommandRejected | null = null;
     let result: R | undefined;
     try {
-      const apply = (): R | Promise<R> => this.inner.apply({ ...entry, command: this.decode(tagged) });
+      const apply = (): R | Promise<R> => applyTo(this.inner);
       // Shift the clock on some nodes, so that a dependence on it shows. The real clock is back at the first await.
       const began =
         (host.number + index) % 2 === 0 ? { result: apply() } : withShiftedClock(() => ({ result: apply() }));
@@ -94,9 +129,9 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     return String(this.chain);
   }
 
-  async snapshot(): Promise<AsyncIterable<Uint8Array>> {
+  async snapshot(context?: SnapshotContext): Promise<AsyncIterable<Uint8Array>> {
     // Capture the snapshot before anything else, as the contract requires.
-    const stream = startStream(await this.inner.snapshot());
+    const stream = startStream(await this.inner.snapshot(context));
     const { lastIndex: index, chain } = this;
     const header: Header = { index, chain, answers: await answersOf(this.inner, this.subject) };
     return this.stream(Buffer.from(JSON.stringify(header)), stream);
@@ -114,14 +149,14 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     }
   }
 
-  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
+  async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
     const { host } = this;
     const parts: Uint8Array[] = [];
     for await (const part of snapshot) parts.push(part);
     const bytes = Buffer.concat(parts);
     const end = 4 + bytes.readUInt32LE(0);
     const header = JSON.parse(bytes.subarray(4, end).toString('utf8')) as Header;
-    await this.inner.restore(piecesOf(bytes.subarray(end), host.rng.int(1, 200)));
+    await this.inner.restore(piecesOf(bytes.subarray(end), host.rng.int(1, 200)), context);
     this.lastIndex = header.index;
     this.chain = header.chain;
     const answers = await answersOf(this.inner, this.subject);
@@ -133,6 +168,6 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   }
 }
 
-async function* piecesOf(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
+export async function* piecesOf(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
 }

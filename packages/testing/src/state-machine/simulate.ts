@@ -9,6 +9,11 @@ import { SubjectWorkload } from './workload.js';
 export interface SimulateOptions<C, R, Q, A> {
   /** Makes a new, empty instance. */
   stateMachine(): engine.StateMachine<C, R, Q, A>;
+  /**
+   * Makes an instance of the code that is deployed now. The nodes then start with it, and are upgraded to `stateMachine` and
+   * rolled back one at a time. Both must answer the workload's queries.
+   */
+  previous?(): engine.StateMachine<C, R, Q, A>;
   readonly workload: {
     /** Generates a command; `random` is uniform in [0, 1). */
     command(random: () => number): C;
@@ -46,7 +51,7 @@ export interface SimulateResult {
 const traceLines = 40;
 
 /** These test the engine, not a state machine. */
-const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries', 'restores'];
+const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries', 'restores', 'timers'];
 
 /**
  * Runs clusters with *your* state machine on a virtual clock, network and disk, with crashes, partitions and snapshots.
@@ -56,8 +61,11 @@ const without = ['damage', 'rot', 'wipes', 'old-copies', 'backups', 'recoveries'
  * Your state machine must not wait for real timers or I/O, which do not advance in virtual time.
  */
 export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>): Promise<SimulateResult> {
-  const { stateMachine, workload, seeds, from = 1, durationMs = 60_000, codec = jsonCodec<C>() } = options;
+  const { stateMachine, previous, workload, seeds, from = 1, durationMs = 60_000, codec = jsonCodec<C>() } = options;
   const subject: StateMachineSubject<C, R, Q, A> = { create: stateMachine, ...workload, codec };
+  const older = previous === undefined ? subject : { ...subject, create: previous };
+  const deploys = previous === undefined ? { without: [...without, 'deploys'] } : { without, with: ['deploys'] };
+  const plan = { safetyMs: durationMs, ...deploys, tuning: { snapshotThreshold: 25, trailingLogs: 10 } };
   const encode = (command: C): string => Buffer.from(codec.encode(command)).toString('base64');
   const decode = ({ data }: TaggedCommand): C => codec.decode(Buffer.from(data, 'base64'));
   const application = (): Application => {
@@ -68,13 +76,16 @@ export async function simulate<C, R, Q, A>(options: SimulateOptions<C, R, Q, A>)
         return clients;
       },
       snapshotsMayDiffer: true,
-      machine: (host, run) => new CheckedMachine(host, run, subject, decode, (entry) => clients.applied(entry)),
+      machine: (host, run) =>
+        new CheckedMachine(host, run, run.applicationVersion > 1 ? subject : older, decode, (entry) =>
+          clients.applied(entry),
+        ),
     };
   };
   const failures: SimulatedFailure[] = [];
   const totals = { applies: 0, snapshotInstalls: 0, crashes: 0 };
   for (let seed = from; seed < from + seeds; seed++) {
-    const run = { engine, plan: { safetyMs: durationMs, without } };
+    const run = { engine, plan };
     const { violation, coverage } = await runSeed(seed, { ...run, application: application() });
     for (const name of ['applies', 'snapshotInstalls', 'crashes'] as const) totals[name] += coverage[name];
     if (violation === null) continue;

@@ -1,4 +1,4 @@
-import type { Codec, StateMachine } from '@raft/core';
+import type { Codec, SnapshotContext, StateMachine } from '@raft/core';
 
 /** A state machine under test, with sample commands and queries. */
 export interface StateMachineSubject<C, R, Q, A> {
@@ -10,4 +10,9 @@ export interface StateMachineSubject<C, R, Q, A> {
   readonly queries: readonly Q[];
   /** How commands become bytes. Default: JSON. */
   readonly codec?: Codec<C>;
+}
+
+/** A cluster whose members all have this state machine's version. */
+export function contextOf({ version }: Pick<StateMachine, 'version'>): SnapshotContext {
+  return { version: typeof version === 'number' && version > 1 ? version : 1 };
 }

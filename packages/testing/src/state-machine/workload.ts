@@ -1,10 +1,14 @@
 import { CommandRejected, type RaftError, type StateMachine } from '@raft/core';
 import type { Rng } from '../simulator/engine/random.js';
+import { Violation } from '../simulator/engine/violation.js';
 import { membersOf } from '../simulator/liveness.js';
 import type { Host, Workload, World } from '../simulator/model.js';
 import { answersOf, difference } from './answers.js';
-import type { Applied, CheckedMachine, TaggedCommand } from './machine.js';
+import { type Applied, type CheckedMachine, piecesOf, type TaggedCommand } from './machine.js';
 import type { StateMachineSubject } from './subject.js';
+
+/** Commands between two restores of the final replay. */
+const restoreEvery = 25;
 
 /** Clients that use a user's state machine on all nodes, and finally compare each node with a fault-free replay. */
 export class SubjectWorkload<C, R, Q, A> implements Workload {
@@ -13,7 +17,8 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
   private nextId = 1;
   private stopped = false;
   private readonly rng: Rng;
-  private readonly log = new Map<number, Applied<C>>();
+  private readonly latest: StateMachine<C, R, Q, A>;
+  private readonly log = new Map<number, Applied<C, R, Q, A>>();
 
   constructor(
     private readonly world: World,
@@ -21,10 +26,11 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
     private readonly encode: (command: C) => string,
   ) {
     this.rng = world.rng.stream('clients');
+    this.latest = subject.create();
   }
 
   /** An entry was applied somewhere. */
-  readonly applied = (entry: Applied<C>): void => {
+  readonly applied = (entry: Applied<C, R, Q, A>): void => {
     if (!this.log.has(entry.index)) this.log.set(entry.index, entry);
   };
 
@@ -42,7 +48,13 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
 
   write(client: number, host: Host, then: () => void, timeoutMs = this.rng.scaled(300, 8_000)): void {
     const { world } = this;
-    const tagged: TaggedCommand = { id: this.nextId++, data: this.encode(this.subject.command(this.rng.next)) };
+    const command = this.subject.command(this.rng.next);
+    // Old code does not send new commands.
+    if ((this.latest.versionOf?.(command) ?? 1) > (host.run!.machine.version ?? 1)) {
+      this.read(client, host, then, timeoutMs);
+      return;
+    }
+    const tagged: TaggedCommand = { id: this.nextId++, data: this.encode(command) };
     world.trace.line('', () => `client ${client} on ${host.id}: #${tagged.id}`);
     this.call(host, then, host.run!.node.apply(tagged, { timeoutMs }), (error) => {
       if (error === null || error.code === 'RAFT_COMMAND_REJECTED') world.coverage.ok++;
@@ -66,8 +78,19 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
   /** Every node must match an instance that applied the same commands without snapshots or crashes. */
   async verdict(): Promise<string | null> {
     const replayed = this.subject.create();
-    for (const entry of [...this.log.values()].sort((a, b) => a.index - b.index)) await applyTo(replayed, entry);
+    const entries = [...this.log.values()].sort((a, b) => a.index - b.index);
+    let copy = this.subject.create();
+    for (const [n, entry] of entries.entries()) {
+      await applyTo(replayed, entry);
+      await applyTo(copy, entry);
+      if (n % restoreEvery === 0 || n === entries.length - 1) copy = await this.restored(copy, entry.version);
+    }
     const expected = await answersOf(replayed, this.subject);
+    const ofCopy = await answersOf(copy, this.subject);
+    if (ofCopy !== expected) {
+      const what = `an instance that was restored from its snapshots differs from one that was not: ${difference(expected, ofCopy)}`;
+      throw new Violation('snapshot and restore', what, this.world.now);
+    }
     for (const host of membersOf(this.world)) {
       const { inner } = host.run!.machine as CheckedMachine<C, R, Q, A>;
       const actual = await answersOf(inner, this.subject);
@@ -75,6 +98,15 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
         return `${host.id} differs from a replay of all commands: ${difference(expected, actual)}`;
     }
     return null;
+  }
+
+  /** So that every run tests snapshots, whatever its faults were. */
+  private async restored(machine: StateMachine<C, R, Q, A>, version: number): Promise<StateMachine<C, R, Q, A>> {
+    const parts: Uint8Array[] = [];
+    for await (const part of await machine.snapshot({ version })) parts.push(Buffer.from(part));
+    const copy = this.subject.create();
+    await copy.restore(piecesOf(Buffer.concat(parts), this.rng.int(1, 200)), { version });
+    return copy;
   }
 
   private next(client: number): void {
@@ -118,9 +150,9 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
   }
 }
 
-async function applyTo<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, entry: Applied<C>): Promise<void> {
+async function applyTo<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, entry: Applied<C, R, Q, A>): Promise<void> {
   try {
-    await machine.apply(entry);
+    await entry.applyTo(machine);
   } catch (error) {
     if (!(error instanceof CommandRejected)) throw error;
   }

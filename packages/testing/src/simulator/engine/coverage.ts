@@ -65,6 +65,10 @@ export const coverageNames = [
   'interruptedRecoveries',
   'formerMembers',
   'joinedAfterRecovery',
+  'deploys',
+  'versionChanges',
+  'gatedCommands',
+  'wakes',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];

@@ -1,4 +1,5 @@
 import type { World } from '../model.js';
+import { deploys, timers } from './application.js';
 import { backups } from './backups.js';
 import { diskErrors, hangs, outOfOrderDisks, slowDisks } from './disk.js';
 import { contextOf, type FaultKind } from './kind.js';
@@ -56,7 +57,11 @@ export const faultKinds: readonly FaultKind[] = [
   backups,
 ];
 
+/** Drawn from a stream of their own. */
+export const applicationKinds: readonly FaultKind[] = [deploys, timers];
+
 /** Starts the kinds that the plan has. */
 export function startFaults(world: World): void {
-  for (const kind of faultKinds) if (world.plan.faults.includes(kind.name)) kind.start(contextOf(world, kind.name));
+  for (const kind of [...faultKinds, ...applicationKinds])
+    if (world.plan.faults.includes(kind.name)) kind.start(contextOf(world, kind.name));
 }

@@ -109,7 +109,9 @@ export class Clients implements Workload {
   /** One write, awaited to its outcome. */
   write(client: number, host: Host, then: () => void, timeoutMs = this.rng.scaled(300, 8_000), plain = false): void {
     const { world } = this;
-    const command = this.command(plain);
+    const since = host.run!.applicationVersion;
+    const isNew = since > 1 && !plain && world.phase === 'safety' && this.rng.chance(0.1);
+    const command = { ...this.command(plain), ...(isNew && { since }) };
     const recorded = this.histories.write(client, command);
     const call = this.begin(host, then, () => {
       world.coverage.indeterminate++;
@@ -151,6 +153,11 @@ export class Clients implements Workload {
   ): void {
     const { world } = this;
     world.trace.line('', () => `client ${client}: #${command.id} ${error.code}${error.indeterminate ? ', maybe' : ''}`);
+    if (error.code === 'RAFT_UNSUPPORTED_VERSION' && command.since !== undefined && !error.indeterminate) {
+      world.coverage.gatedCommands++;
+      world.ledger.failed(command.id);
+      return;
+    }
     if (error.code === 'RAFT_COMMAND_REJECTED') {
       world.coverage.rejectedCommands++;
       if (command.op !== 'refuse') world.violate('results', `command ${command.id} was rejected although it is valid`);

@@ -25,6 +25,7 @@ export class DurableMachine extends Machine {
       this.lastIndex = before.lastIndex;
       this.chain = before.chain;
       this.time = before.time;
+      this.wakeTime = before.wakeTime;
     }
     host.disk.application = this;
   }

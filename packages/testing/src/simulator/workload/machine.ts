@@ -1,4 +1,4 @@
-import type { AppliedEntry } from '@raft/core';
+import type { AppliedEntry, EntryContext } from '@raft/core';
 import type { Host } from '../model.js';
 import type { Run, SimulatedMachine } from '../run.js';
 import { type Command, Objects, type Query, type Value } from './objects.js';
@@ -7,6 +7,7 @@ interface Image {
   readonly index: number;
   readonly chain: number;
   readonly time: number;
+  readonly wakeTime?: number | undefined;
   readonly hash: number;
   readonly objects: string;
 }
@@ -22,13 +23,57 @@ export class Machine implements SimulatedMachine {
   chain = 0;
   /** The cluster time of the last entry. */
   protected time = 0;
+  protected wakeTime: number | undefined;
+  readonly version: number;
+  /** Version 1 knows of no versions. */
+  readonly versionOf?: (command: Command) => number;
   /** A multi-step change is in progress; no reader may observe it. */
   private isChanging = false;
 
   constructor(
     protected readonly host: Host,
     private readonly run: Run,
-  ) {}
+  ) {
+    this.version = run.applicationVersion;
+    if (this.version > 1) this.versionOf = ({ since = 1 }) => since;
+  }
+
+  onVersionChange({ index, version }: EntryContext): void {
+    const { hosts, plan, coverage } = this.host.world;
+    coverage.versionChanges++;
+    // Otherwise the members at the time of the proposal are not known.
+    const isFixed = !plan.faults.includes('membership') && !hosts.some(({ wasHarmed }) => wasHarmed);
+    const behind = isFixed ? hosts.find(({ highestVersion }) => highestVersion < version) : undefined;
+    if (behind !== undefined)
+      this.host.world.violate('lowest version', `the version rose to ${version}, which ${behind.id} never had`);
+    this.controlled(index, version);
+  }
+
+  nextWakeTime(): number | undefined {
+    return this.wakeTime;
+  }
+
+  onWake({ index, clusterTime }: EntryContext): void {
+    const { world, id } = this.host;
+    world.coverage.wakes++;
+    if (!(clusterTime >= this.wakeTime!))
+      world.violate('woken on time', `${id} was woken at ${clusterTime} ms, and had asked for ${this.wakeTime}`);
+    if (!this.run.dead) this.wakeTime = undefined;
+    this.controlled(index, clusterTime);
+  }
+
+  /** A control entry is part of the history, like a command. */
+  private controlled(index: number, value: number): void {
+    if (this.run.dead) return;
+    if (index <= this.lastIndex)
+      this.host.world.violate(
+        'applied in order',
+        `${this.host.id} applied entry ${index} after entry ${this.lastIndex}`,
+      );
+    this.lastIndex = index;
+    this.chain = Math.imul(this.chain ^ index, 0x9e3779b1) ^ Math.imul(value, 0x85ebca6b);
+    this.host.watch.restored(this);
+  }
 
   apply(entry: AppliedEntry<Command>): Value | boolean | Promise<Value | boolean> {
     const { host, run } = this;
@@ -49,7 +94,7 @@ export class Machine implements SimulatedMachine {
     });
   }
 
-  private applyNow({ index, term, clusterTime, command }: AppliedEntry<Command>): Value | boolean {
+  private applyNow({ index, term, clusterTime, command, version = 1 }: AppliedEntry<Command>): Value | boolean {
     const { host, run } = this;
     const { world } = host;
     if (index <= this.lastIndex) {
@@ -61,11 +106,18 @@ export class Machine implements SimulatedMachine {
         `${host.id} applied entry ${index} of ${clusterTime} ms after one of ${this.time} ms`,
       );
     }
+    if ((command.since ?? 1) > version || version > this.version) {
+      const what = `${host.id}, with version ${this.version}, applied a command of version ${command.since ?? 1} at version ${version}`;
+      world.violate('application version', what);
+    }
     this.time = clusterTime;
+    if (command.id % 16 === 0 && world.plan.faults.includes('timers'))
+      this.wakeTime ??= clusterTime + (command.id % 7) * 500;
     const result = this.objects.apply(command);
     this.keep(index, command, result);
     this.lastIndex = index;
-    this.chain = Math.imul(this.chain ^ index, 0x9e3779b1) ^ Math.imul(command.id, 0x85ebca6b) ^ term;
+    this.chain =
+      Math.imul(this.chain ^ index, 0x9e3779b1) ^ Math.imul(command.id, 0x85ebca6b) ^ term ^ ((version - 1) << 20);
     this.chain = (this.chain ^ (this.chain >>> 15) ^ Math.imul(clusterTime, 0x27d4eb2f)) | 0;
     host.watch.applied(run, index, command.id);
     world.coverage.applies++;
@@ -108,8 +160,8 @@ export class Machine implements SimulatedMachine {
 
   snapshot(): AsyncIterable<Uint8Array> {
     this.looked('a snapshot');
-    const { lastIndex: index, chain, time, objects } = this;
-    const image: Image = { index, chain, time, hash: objects.hash, objects: objects.serialize() };
+    const { lastIndex: index, chain, time, wakeTime, objects } = this;
+    const image: Image = { index, chain, time, wakeTime, hash: objects.hash, objects: objects.serialize() };
     return this.stream(Buffer.from(JSON.stringify(image)));
   }
 
@@ -142,6 +194,7 @@ export class Machine implements SimulatedMachine {
     this.isChanging = false;
     this.objects = Objects.parse(image.objects);
     this.time = image.time;
+    this.wakeTime = image.wakeTime;
     this.lastIndex = image.index;
     this.chain = image.chain;
     if (this.objects.hash !== image.hash) {

@@ -1,12 +1,16 @@
 import { crc32 } from 'node:zlib';
 
 /** A command of the simulated state machine: one change of one object. `id` is unique in a run. */
-export type Command =
+export type Command = {
+  /** The application version that it needs. Default 1. */
+  readonly since?: number;
+} & (
   | { readonly id: number; readonly op: 'write'; readonly key: string; readonly value: number; readonly pad?: string }
   | { readonly id: number; readonly op: 'cas'; readonly key: string; readonly expected: number; readonly value: number }
   | { readonly id: number; readonly op: 'append'; readonly key: string; readonly value: number; readonly pad?: string }
   | { readonly id: number; readonly op: 'add'; readonly key: string; readonly by: number }
-  | { readonly id: number; readonly op: 'refuse'; readonly key: string };
+  | { readonly id: number; readonly op: 'refuse'; readonly key: string }
+);
 
 export type Value = number | readonly number[] | undefined;
 
