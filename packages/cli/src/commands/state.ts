@@ -15,6 +15,13 @@ async function commandOf(first: string, payload: string | undefined, isRaw: bool
   throw new RaftError('RAFT_VALIDATION', 'nothing was sent: a whole command is one argument; put it in single quotes');
 }
 
+/** A node of the first release rejects the field that carries a whole command. */
+function explainOlderNode(cause: unknown): never {
+  if (!RaftError.from(cause).message.includes('Unrecognized key: "command"')) throw cause;
+  const message = 'this node accepts only `raft apply TYPE [PAYLOAD]`; upgrade it to send other commands';
+  throw new RaftError('RAFT_VALIDATION', message, { cause });
+}
+
 function example(line: string): string {
   return `\nThe format depends on the state machine. For the replicated map of \`raft start\`:\n  ${line}`;
 }
@@ -37,7 +44,7 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
         const { client, status } = await invocation.anyNode();
         if (invocation.options.dryRun) await checkAcceptsWrites(client, status);
         if (invocation.isDry(`apply ${type} ${payload ?? ''}`)) return ExitCode.healthy;
-        const result = await client.apply(value);
+        const result = await client.apply(value).catch(explainOlderNode);
         invocation.print.one('result', result, JSON.stringify(result.value ?? null));
         return ExitCode.healthy;
       }),
