@@ -6,7 +6,7 @@ import type { Outcomes } from './outcomes.js';
 
 const compareEveryMs = 1_000;
 /** Versions of an application may differ for as long as they run side by side. */
-const logEveryMs = 60_000;
+const logEveryMs = 600_000;
 
 interface Range {
   readonly from: number;
