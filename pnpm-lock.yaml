@@ -77,6 +77,9 @@ importers:
       snappyjs:
         specifier: ^0.7.0
         version: 0.7.0
+      undici:
+        specifier: ^6.29.1
+        version: 6.29.1
       yaml:
         specifier: ^2.9.0
         version: 2.9.1
