@@ -8,8 +8,7 @@ export default defineConfig({
       'tooling/vitest.config.ts',
       'tooling/*/vitest.config.ts',
     ],
-    // One more than CI has cores: tests of real processes and sockets mostly wait.
-    maxWorkers: 3,
+    maxWorkers: 2,
     passWithNoTests: true,
   },
 });

@@ -93,7 +93,7 @@ async function replaceAll({ members }: LocalCluster, folder: string): Promise<vo
 async function takenOver(members: readonly MemberProcess[], changes: number): Promise<void> {
   for (const { id, files } of members) {
     await until(`change ${changes} of the certificates at ${id}`, async () => {
-      const parts = (await readFile(files.log, 'utf8')).split('TLS credentials were replaced');
+      const parts = (await readFile(files.log, 'utf8')).split('TLS credentials were reloaded');
       const isDone = parts.length > changes && /renewed its connection.*"lane":"control"/.test(parts.at(-1)!);
       return isDone ? true : undefined;
     });

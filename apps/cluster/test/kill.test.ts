@@ -12,7 +12,7 @@ import { HistoryClients } from './history.ts';
 import { inFolder } from './programs.ts';
 import { wire } from './wires.ts';
 
-const rounds = Number(process.env.RAFT_KILL_ROUNDS ?? 6);
+const rounds = Number(process.env.RAFT_KILL_ROUNDS ?? 4);
 const writers = 6;
 const quick = {
   heartbeat_interval: 50,

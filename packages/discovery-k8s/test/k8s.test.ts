@@ -88,7 +88,7 @@ it('a service without pods has no nodes', async () => {
 
 it('a wrong namespace gives a clear error', async () => {
   const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig, namespace: 'elsewhere' });
-  await expect(discovery.start()).rejects.toThrow(/should: 403 Forbidden: .* in the namespace "elsewhere"$/);
+  await expect(discovery.start()).rejects.toThrow(/request failed: 403 Forbidden: .* in the namespace "elsewhere"$/);
   await discovery.stop();
 });
 
