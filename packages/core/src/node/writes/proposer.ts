@@ -71,6 +71,8 @@ export class Proposals<R> {
   private holdUntil = 0;
   /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
   private inFlight = 0;
+  /** Calls that the version gate held at the last `add`. */
+  private gated = 0;
   /** When settled calls are next dropped. */
   private sweepAt = 0;
 
@@ -103,6 +105,7 @@ export class Proposals<R> {
 
   /** `gate` may keep the call, and pass it to `enqueue` later. */
   add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number, gate?: VersionGate<R>): void {
+    this.gated = gate?.size ?? 0;
     const rejection = this.rejection(call);
     if (rejection !== null) {
       this.calls.reject(call, overloaded(rejection, this.limits.heartbeatIntervalMs));
@@ -131,7 +134,7 @@ export class Proposals<R> {
 
   /** Whether `maxPendingProposals` is reached. */
   private get isFull(): boolean {
-    const { maxPendingProposals } = this.limits;
+    const maxPendingProposals = this.limits.maxPendingProposals - this.gated;
     if (this.queue.all.length + this.inFlight < maxPendingProposals) return false;
     this.sweep();
     this.inFlight = 0;

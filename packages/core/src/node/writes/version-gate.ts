@@ -29,6 +29,10 @@ export class VersionGate<R> {
 
   constructor(private readonly parts: VersionGateParts<R>) {}
 
+  get size(): number {
+    return this.held.length;
+  }
+
   /** False if the call may be proposed now. Otherwise it is later released or rejected. */
   holds(call: ApplyCall<R>): boolean {
     if (this.held.length === 0 && call.version <= this.parts.runner.version) return false;

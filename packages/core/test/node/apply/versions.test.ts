@@ -125,6 +125,12 @@ it('a new cluster takes the newest commands at once, in the order of the calls',
   expect(results.map(({ value }) => value.value)).toEqual([1_000, 1_010, 2_010]);
 });
 
+it('commands that wait for the version count towards maxPendingProposals', async () => {
+  await using cluster = await clusterOf({ a: 2, b: 2 }, { maxPendingProposals: 2 });
+  const results = await cluster.node('a').applyMany(['bonus', 'add', 'add']);
+  expect(results.map(({ reason }) => reason?.code)).toEqual([undefined, undefined, 'RAFT_OVERLOADED']);
+});
+
 it('a state machine without a version causes no entry or snapshot that the first release cannot read', async () => {
   await using cluster = await clusterOf({ a: 1, b: 1, c: 2 });
   await cluster.node('a').apply('add');
