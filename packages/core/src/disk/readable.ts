@@ -1,7 +1,16 @@
 import { RaftError } from '../contracts/errors.js';
 import { newerFormat } from '../contracts/newer-format.js';
 import type { Storage } from '../contracts/storage.js';
-import { formationKey, hardStateKey, identityKey, logTailKey } from './keys.js';
+import {
+  capabilitiesKey,
+  formationKey,
+  hardStateKey,
+  identityKey,
+  logStartKey,
+  logTailKey,
+  snapshotKey,
+  stickinessKey,
+} from './keys.js';
 import { isCorruption, readRecord, unframe } from './record.js';
 
 /** The version of all JSON records of a node. It is stored in the identity record; without one there it is 1. */
@@ -11,8 +20,10 @@ export const recordFormat = 1;
 const keyListKey = new Uint8Array(1024).fill(0xff);
 const keyListMagic = Buffer.from('RNTE');
 
-/** Written at the first start, and never all corrupt by accident. */
+/** Written at the first start. */
 const firstKeys = [identityKey, hardStateKey, logTailKey];
+/** If one of these is intact, the data are a node's, however corrupt the first records are. */
+const laterKeys = [formationKey, snapshotKey, logStartKey, capabilitiesKey, stickinessKey];
 
 /**
  * Rejects an open storage that holds data which this node cannot read although they may be intact: encrypted data, the
@@ -41,7 +52,8 @@ async function isOpaque(storage: Storage): Promise<boolean> {
     const value = await valueAt(storage, key);
     if (value === undefined || unframe(value) !== null) return false;
   }
-  return (await readRecord(storage, formationKey)) == null;
+  for (const key of laterKeys) if ((await readRecord(storage, key)) != null) return false;
+  return true;
 }
 
 async function valueAt(storage: Storage, key: Uint8Array): Promise<Uint8Array | undefined> {

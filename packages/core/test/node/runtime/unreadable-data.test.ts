@@ -1,6 +1,14 @@
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { identityKey, logEnd, logKey, logStart } from '../../../src/disk/keys.js';
+import {
+  formationKey,
+  hardStateKey,
+  identityKey,
+  logEnd,
+  logKey,
+  logStart,
+  logTailKey,
+} from '../../../src/disk/keys.js';
 import { decodeRecord, encodeRecord, frame } from '../../../src/disk/record.js';
 import { memoryStorage, RaftError, RaftNode } from '../../../src/index.js';
 import { after } from '../support/clock.js';
@@ -90,6 +98,20 @@ describe('data that a node cannot read are rejected before anything is written',
     await expect(RaftNode.recoverCluster({ storage, nodeId: 'a' })).rejects.toMatchObject(expected);
     expect(await edit(storage, everything)).toEqual(before);
   });
+});
+
+it('a node whose first records are all corrupt is not taken for the data of another program', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  await cluster.node('a').apply({ add: 1 });
+  await cluster.node('a').snapshot();
+  await cluster.node('a').stop();
+  const keys = [identityKey, hardStateKey, logTailKey, formationKey];
+  await edit(cluster.storages.get('a'), (storage) =>
+    storage.batch(keys.map((key) => ({ type: 'set', key, value: Buffer.from('corrupt') }))),
+  );
+  await cluster.start('a');
+  await until(() => cluster.machine('a').total === 1);
+  expect(cluster.node('a').state).toBe('running');
 });
 
 describe('a log record that goes missing', () => {
