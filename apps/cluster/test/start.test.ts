@@ -221,7 +221,7 @@ describe('npm start', () => {
     await inFolder(async (folder) => {
       await mkdir(join(folder, 'data'));
       await appendFile(join(folder, 'data', 'cluster.json'), '{"format":"raft-clu');
-      expect(await refused(start(folder), folder)).toMatch(/cluster\.json is damaged or of another version/);
+      expect(await refused(start(folder), folder)).toMatch(/cluster\.json is corrupt or of another version/);
     });
   });
 

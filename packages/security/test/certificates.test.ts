@@ -244,7 +244,7 @@ describe('inspecting', () => {
 
   it.each([
     ['', 'there is none'],
-    ['-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----', 'it is damaged'],
+    ['-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----', 'it is corrupt'],
   ])('rejects %j', (text, message) => {
     expect(() => inspectCertificates(text)).toThrow(message);
   });

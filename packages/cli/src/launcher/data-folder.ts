@@ -141,7 +141,7 @@ async function readMarker(path: string): Promise<Marker | undefined> {
   }
   const marker = parsed(text);
   if (marker !== undefined) return marker;
-  throw new Error(`${file} is damaged or of another version. Repair it, or start over with --fresh`);
+  throw new Error(`${file} is corrupt or of another version. Repair it, or start over with --fresh`);
 }
 
 function parsed(text: string): Marker | undefined {

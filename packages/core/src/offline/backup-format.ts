@@ -52,7 +52,7 @@ export async function withBackup<T>(
   try {
     checkMagic(await reader.take(magic.length));
     const { data } = await nextFrame(reader);
-    if (data.length === 0) throw damaged('it has no header');
+    if (data.length === 0) throw corrupt('it has no header');
     const header = JSON.parse(data.toString('utf8')) as BackupHeader;
     return await use({ header, snapshot: snapshotOf(reader, header) });
   } finally {
@@ -64,7 +64,7 @@ function checkMagic(found: Buffer): void {
   if (found.equals(magic)) return;
   const version = /^RAFTBAK([2-9])$/.exec(found.toString('latin1'))?.[1];
   throw version === undefined
-    ? damaged('it does not start with a backup header')
+    ? corrupt('it does not start with a backup header')
     : newerFormat(`the backup has version ${version}`);
 }
 
@@ -78,9 +78,9 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
       total = crc32(data, total);
       yield data;
     } else if (size === snapshot.size && total === snapshot.checksum && total === checksum) break;
-    else throw damaged('its snapshot does not match its header');
+    else throw corrupt('its snapshot does not match its header');
   }
-  if (!(await reader.isAtEnd())) throw damaged('more bytes follow its end, as when two are appended to one file');
+  if (!(await reader.isAtEnd())) throw corrupt('more bytes follow its end, as when two are appended to one file');
 }
 
 /** An empty frame is the last one, and carries the checksum of all data. */
@@ -88,9 +88,9 @@ async function nextFrame(reader: Reader): Promise<{ readonly data: Buffer; reado
   const header = await reader.take(frameHeaderBytes);
   const length = header.readUInt32LE(0);
   const checksum = header.readUInt32LE(4);
-  if (length > largestFrame) throw damaged(`a frame declares ${length} bytes`);
+  if (length > largestFrame) throw corrupt(`a frame declares ${length} bytes`);
   const data = await reader.take(length);
-  if (length > 0 && crc32(data) !== checksum) throw damaged('a checksum does not match');
+  if (length > 0 && crc32(data) !== checksum) throw corrupt('a checksum does not match');
   return { data, checksum };
 }
 
@@ -106,7 +106,7 @@ function* frameOf(data: Uint8Array): Generator<Uint8Array> {
   yield data;
 }
 
-function damaged(what: string): RaftError {
+function corrupt(what: string): RaftError {
   return new RaftError(
     'RAFT_STORAGE_CORRUPT',
     `the backup is incomplete or corrupt: ${what}. Nothing was restored; use another`,
@@ -127,8 +127,8 @@ class Reader {
     let length = this.buffered.length;
     while (length < bytes) {
       const { done, value } = await this.chunks.next();
-      if (done === true) throw damaged('it is truncated');
-      if (!isUint8Array(value)) throw damaged('it was read as text, not as bytes');
+      if (done === true) throw corrupt('it is truncated');
+      if (!isUint8Array(value)) throw corrupt('it was read as text, not as bytes');
       // A copy: the source may reuse its buffer.
       parts.push(Buffer.from(value));
       length += value.length;

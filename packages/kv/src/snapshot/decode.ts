@@ -35,8 +35,8 @@ class SnapshotDecoder {
   }
 
   finish(): KvContent {
-    if (!this.#isComplete) throw damaged('it is truncated');
-    if (this.#input.length > 0) throw damaged('there are bytes after its end');
+    if (!this.#isComplete) throw corrupt('it is truncated');
+    if (this.#input.length > 0) throw corrupt('there are bytes after its end');
     return { tree: this.#builder.build(), fingerprint: this.#fingerprint };
   }
 
@@ -49,7 +49,7 @@ class SnapshotDecoder {
     const block = this.#input.take(blockHeaderBytes + (length === 0 ? trailerBytes : length));
     if (block === undefined) return false;
     const checksum = checksumOf(block, this.#checksum);
-    if (checksum !== block.readUInt32LE(4)) throw damaged('a checksum does not match');
+    if (checksum !== block.readUInt32LE(4)) throw corrupt('a checksum does not match');
     this.#checksum = checksum;
     if (length === 0) this.#takeEnd(block);
     else this.#takeRecords(block);
@@ -60,8 +60,8 @@ class SnapshotDecoder {
     const start = this.#input.take(magic.length);
     if (start === undefined) return false;
     const version = magic.length - 1;
-    if (magic.compare(start, 0, version, 0, version) !== 0) throw damaged('it is not a snapshot of @raft/kv');
-    if (start[version] !== magic[version]) throw damaged(`its format version ${start[version]} is not supported`);
+    if (magic.compare(start, 0, version, 0, version) !== 0) throw corrupt('it is not a snapshot of @raft/kv');
+    if (start[version] !== magic[version]) throw newerFormat(start[version]);
     this.#checksum = crc32(magic);
     return true;
   }
@@ -70,13 +70,13 @@ class SnapshotDecoder {
     let at = blockHeaderBytes;
     while (at < block.length) {
       const start = at + recordHeaderBytes;
-      if (start > block.length) throw damaged('a record is truncated');
+      if (start > block.length) throw corrupt('a record is truncated');
       const keyEnd = start + block.readUInt32LE(at);
       const end = keyEnd + block.readUInt32LE(at + 4);
-      if (end > block.length) throw damaged('a record is truncated');
+      if (end > block.length) throw corrupt('a record is truncated');
       const record = { json: block.toString('utf8', keyEnd, end), version: readU64(block, at + 8) };
       const key = block.toString('utf8', start, keyEnd);
-      if (!this.#builder.add(key, record)) throw damaged('its keys are not in order');
+      if (!this.#builder.add(key, record)) throw corrupt('its keys are not in order');
       this.#fingerprint.add(key, record);
       this.#records += 1;
       at = end;
@@ -85,12 +85,17 @@ class SnapshotDecoder {
 
   #takeEnd(block: Buffer): void {
     const count = readU64(block, blockHeaderBytes);
-    if (count !== this.#records) throw damaged(`it has ${this.#records} records instead of ${count}`);
+    if (count !== this.#records) throw corrupt(`it has ${this.#records} records instead of ${count}`);
     this.#isComplete = true;
   }
 }
 
-function damaged(how: string): RaftError {
+function newerFormat(version: number | undefined): RaftError {
+  const message = `the snapshot of the key-value map cannot be read: its format version ${version} is not supported. Nothing was changed; upgrade @raft/kv`;
+  return new RaftError('RAFT_SNAPSHOT_FAILED', message, { retryable: false });
+}
+
+function corrupt(how: string): RaftError {
   const message = `the snapshot of the key-value map is corrupt: ${how}. Nothing was changed; restore another snapshot`;
   return new RaftError('RAFT_SNAPSHOT_FAILED', message, { retryable: false });
 }

@@ -83,7 +83,7 @@ export function inspectCertificates(pem: string): CertificateDetails[] {
   try {
     certificates = certificatesIn(pem);
   } catch (error) {
-    throw invalid('certificate', [`it is damaged (${reasonOf(error)})`], error);
+    throw invalid('certificate', [`it is corrupt (${reasonOf(error)})`], error);
   }
   if (certificates.length === 0) throw invalid('certificate', ['there is none in the text; it must be PEM']);
   return certificates.map(detailsOf);

@@ -21,7 +21,7 @@ export function writeKeyList(storage: MetadataStorage, keys: readonly string[]):
 
 async function readKeyList(storage: MetadataStorage, errors: StoreErrors): Promise<readonly string[]> {
   const metadata = await storage.readMetadata();
-  if (metadata === 'damaged') throw errors.corrupt('the list of the keys in use is damaged');
+  if (metadata === 'damaged') throw errors.corrupt('the list of the keys in use is corrupt');
   if (metadata !== undefined) {
     // The checksum has been verified, so the shape can be trusted.
     const list = JSON.parse(metadata.toString()) as KeyList;

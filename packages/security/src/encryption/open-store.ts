@@ -134,7 +134,7 @@ export class OpenEncryptedStore implements StorageSession {
     if (value !== undefined) return value;
     if (mayBeClear) return record;
     const name = Buffer.from(key).toString('hex');
-    const what = `the record with key ${name} cannot be decrypted: it is damaged, or was changed or moved`;
+    const what = `the record with key ${name} cannot be decrypted: it is corrupt, or was changed or moved`;
     throw this.#options.errors.corrupt(what, undefined, name);
   }
 }
