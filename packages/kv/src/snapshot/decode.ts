@@ -91,7 +91,7 @@ class SnapshotDecoder {
 }
 
 function newerFormat(version: number | undefined): RaftError {
-  const message = `the snapshot of the key-value map cannot be read: its format version ${version} is not supported. Nothing was changed; upgrade @raft/kv`;
+  const message = `the snapshot of the key-value map cannot be read: its format version ${version} is not supported. Nothing was changed. Upgrade @raft/kv; if no newer version has written it, that byte is corrupt`;
   return new RaftError('RAFT_SNAPSHOT_FAILED', message, { retryable: false });
 }
 
