@@ -230,6 +230,17 @@ describe('a variable that sets nothing', () => {
   });
 });
 
+it('a line end in a name that is stored is never dropped in silence', async () => {
+  const env = { NAME: 'prod\n' };
+  const id = await load(`${clean}  cluster_id: "\${NAME}"`, { env });
+  expect([id.config.cluster_id, id.warnings]).toEqual(['prod', like('if the cluster was started with')]);
+  const schema = await load(
+    `${clean}  storage: { type: postgres, postgres: { dsn: "postgres://db/a", schema: "\${NAME}" } }`,
+    { env },
+  );
+  expect([schema.config.storage.postgres.schema, schema.warnings]).toEqual(['prod\n', like('white space')]);
+});
+
 it('a cluster secret loses the line end of its variable, with a note, unless the file spells it out', async () => {
   const env = { SECRET: 'known to every node\n' };
   const trimmed = await load(`${clean}  security: { cluster_secret: "\${SECRET}" }`, { env });

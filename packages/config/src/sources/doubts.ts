@@ -52,8 +52,11 @@ export function doubtsAboutText(text: string, { secret }: KeyInfo['type'], isFro
   return undefined;
 }
 
-export const lineEndDoubt: Doubt = {
-  found: 'comes from a variable whose line end is ignored',
-  must: 'be written "${NAME}\\n" on a new node that joins nodes of version 0.1.0, which keep the line end',
-  severity: 'note',
-};
+export function lineEndDoubt(key: string): Doubt {
+  const when = key === 'cluster_id' ? 'if the cluster was started with' : 'on a new node that joins nodes of';
+  return {
+    found: 'comes from a variable whose line end is ignored',
+    must: `be written "\${NAME}\\n" ${when} version 0.1.0, which keeps the line end`,
+    severity: 'note',
+  };
+}

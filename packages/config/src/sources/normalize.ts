@@ -24,6 +24,8 @@ export interface Context {
 
 /** All nodes must agree on these, so a line end that a file spells out is kept. */
 const sharedKeys: ReadonlySet<string> = new Set(['cluster_id', 'security.cluster_secret']);
+/** It names where the data are, so a line end stays part of it: without one, the node would start empty. */
+const schemaKey = 'storage.postgres.schema';
 
 /**
  * Turns the values of one layer from the way people write them into the types of the schema. A value that cannot be
@@ -67,9 +69,9 @@ export class Normalizer {
     if (kind !== 'variable' && !hasVariables(text)) return this.#text(text, type, path, kind);
     const isSpelledOut = kind !== 'variable' && /[\r\n]$/.test(text);
     const fromVariable = (value: string | undefined): string | undefined => {
-      const bare = value === undefined ? undefined : withoutLineEnds(value);
-      if (bare !== value && pathText(path) === 'security.cluster_secret' && !isSpelledOut)
-        this.#doubt(path, lineEndDoubt);
+      const key = pathText(path);
+      const bare = value === undefined || key === schemaKey ? value : withoutLineEnds(value);
+      if (bare !== value && sharedKeys.has(key) && !isSpelledOut) this.#doubt(path, lineEndDoubt(key));
       return bare;
     };
     if (kind === 'variable') return this.#text(fromVariable(text) ?? '', type, path, kind);
@@ -89,7 +91,7 @@ export class Normalizer {
       if (kind !== 'code') this.#doubt(path, unitDoubt(value, catalogKey(pathText(path))));
       return value === text && type.form !== 'text' ? (given ?? value) : value;
     }
-    const value = sharedKeys.has(pathText(path)) ? text : withoutLineEnds(text);
+    const value = sharedKeys.has(pathText(path)) || pathText(path) === schemaKey ? text : withoutLineEnds(text);
     this.#doubt(path, doubtsAboutText(value, type, kind === 'variable'));
     return type.name === 'path'
       ? resolvedPath(value, this.context.environment, (doubt) => this.#doubt(path, doubt))
