@@ -63,7 +63,7 @@ export const application = [
   {
     name: 'a new leader loses the idle time',
     file: 'consensus/rules/roles.ts',
-    find: 'Math.max(log.clusterTime, replica.clusterClock.known)',
+    find: 'Math.max(log.clusterTime, replica.clusterClock.knownSince(log.lastTerm))',
     replace: 'log.clusterTime',
     test: 'node/apply/time.test.ts',
   },

@@ -123,7 +123,15 @@ export type {
   VoteResponse,
 } from './contracts/messages.js';
 export { laneOf } from './contracts/messages.js';
-export type { AppliedEntry, Codec, EntryContext, SnapshotContext, StateMachine } from './contracts/state-machine.js';
+export type {
+  AppliedEntry,
+  Codec,
+  EntryContext,
+  SnapshotContext,
+  StateMachine,
+  WatchContext,
+  Watcher,
+} from './contracts/state-machine.js';
 export type { BatchOp, DiskSpace, KeyValue, RangeOptions, Storage, WriteOptions } from './contracts/storage.js';
 export type { TlsCredentials, TlsOptions, TlsSource } from './contracts/tls.js';
 export type {
@@ -153,6 +161,7 @@ export type { NewMember } from './node/membership/changes.js';
 export type { Change, ChangesOptions } from './node/monitoring/changes.js';
 export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';
+export type { WatchBatch, WatchOptions } from './node/reads/watch.js';
 export { ClientSession, type SessionOptions } from './node/writes/client-session.js';
 export type { BootstrapOptions } from './offline/bootstrap.js';
 export type { ReadStoredLogOptions, StoredEntry, StoredNode } from './offline/inspect.js';

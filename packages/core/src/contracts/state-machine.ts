@@ -25,6 +25,27 @@ export interface AppliedEntry<C>
 export interface SnapshotContext {
   /** The cluster's application version at the snapshot. Every member can read that version's format. */
   readonly version: number;
+  /** The index of the last entry in the snapshot. A node sets it for `restore`. */
+  readonly index?: number;
+}
+
+/** What `StateMachine.watch` is told. */
+export interface WatchContext {
+  /** The log index of the first entry whose events are wanted. It may be in the past or in the future. */
+  readonly from: number;
+  /** Call it while applying an entry or restoring a snapshot, when `take` may have something new. It never blocks. */
+  notify(): void;
+}
+
+/** A state machine's side of one watch. Core calls it between applies, and only while the reader is waiting. */
+export interface Watcher<E = unknown> {
+  /**
+   * Returns the events since the last call, in log order, and never only a part of one entry's. `through` means that the
+   * events end at this index and that more may follow at once; without it they reach the applied index. A throw ends the
+   * watch, not the node.
+   */
+  take(): { readonly events: readonly E[]; readonly through?: number };
+  close(): void;
 }
 
 /**
@@ -109,6 +130,11 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * moves `nextWakeTime`. Deterministic, like `apply`. Any throw stops the node.
    */
   onWake?(entry: EntryContext): void | Promise<void>;
+  /**
+   * Serves `RaftNode.watch`. It must not change the replicated state, and must bound what it holds for a reader that does
+   * not call `take`. A throw ends the watch, not the node.
+   */
+  openWatch?(query: unknown, context: WatchContext): Watcher;
 }
 
 /**

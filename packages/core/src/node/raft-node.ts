@@ -39,6 +39,7 @@ import { makeParts, type NodeParts } from './node-parts.js';
 import { ReportingNode } from './node-status.js';
 import { IndexCall } from './reads/read-index.js';
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
+import { type WatchBatch, type WatchOptions, watchState } from './reads/watch.js';
 import type { Runtime } from './runtime/runtime.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
@@ -165,7 +166,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       const data = sharesMemory(this.options.codec) ? runtime.proposals.staging.copy(encoded) : encoded;
       const { term, forward = true } = options ?? {};
       const call = new ApplyCall<R>(data, traceField(options), term, forward, this.knowsLeader, resolve, reject);
-      call.version = checkCommand(data, this.options);
+      call.version = checkCommand(command, data, this.options);
       runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     });
   }
@@ -253,6 +254,14 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     );
     // Returning `C` itself would stop a node from being assignable to `RaftNode<never>`.
     return changes as AsyncGenerator<Change<T>>;
+  }
+
+  /**
+   * Follows the events that the state machine's `openWatch` gives for `query`, in log order, on any node. The iteration throws
+   * what the state machine throws, and `RAFT_STOPPED` when the node stops. `return()` ends it at once.
+   */
+  watch<E = unknown>(query: unknown, options: WatchOptions = {}): AsyncGenerator<WatchBatch<E>> {
+    return watchState(() => this.lifecycle.running(), query, options);
   }
 
   /** Appends an empty entry. Resolves once it and everything before it are applied here, with the index applied by then. */

@@ -10,7 +10,7 @@ export function becomeLeader(replica: RaftState): void {
   replica.setRole('leader', 'won the election');
   replica.setLeader(replica.id);
   replica.campaign = null;
-  const clusterTime = Math.max(log.clusterTime, replica.clusterClock.known);
+  const clusterTime = Math.max(log.clusterTime, replica.clusterClock.knownSince(log.lastTerm));
   const leadership = new Leadership(log.lastIndex + 1, time.now, clusterTime, options);
   leadership.track(replica.otherMembers(), log.lastIndex + 1, time.now, log.configurationIndex);
   replica.leadership = leadership;

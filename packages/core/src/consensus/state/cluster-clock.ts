@@ -6,10 +6,18 @@
  */
 export class ClusterClock {
   /** The cluster time at the last contact with a leader. */
-  known = 0;
+  private known = 0;
   private term = 0;
   /** The cluster time of the leader of `term`, minus this node's monotonic time. Too low by a message's delay. */
   private offset = Number.NEGATIVE_INFINITY;
+
+  /**
+   * The cluster time at the last contact with a leader of `term` or later; 0 if there was none. An earlier leader's clock may
+   * be ahead of the one that stamped the entries of `term`, and continuing from it would end their deadlines early.
+   */
+  knownSince(term: number): number {
+    return this.term >= term ? this.known : 0;
+  }
 
   /** The leader of `term` had this cluster time a moment ago. */
   observe(term: number, clusterTime: number, now: number): void {

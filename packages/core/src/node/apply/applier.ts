@@ -346,7 +346,7 @@ export class Applier<C, R, Q, A> {
     await applied.holdAfterQueries();
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);
-    await stateMachine.restore(state.machine, { version: runner.version });
+    await stateMachine.restore(state.machine, { version: runner.version, index: snapshot.metadata.index });
     runner.outcomes.startAfter(snapshot.metadata.index);
     runner.readWakeTime();
     sessions.restore(state.sessions);

@@ -55,7 +55,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   if (snapshot !== null) {
     const { sessions: clients, machine, applicationVersion: version } = await splitState(store.stream(snapshot));
     parts.runner.setVersion(version);
-    if (machineApplied < snapshotIndex) await stateMachine.restore(machine, { version });
+    if (machineApplied < snapshotIndex) await stateMachine.restore(machine, { version, index: snapshotIndex });
     sessions.restore(clients);
   }
   const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));

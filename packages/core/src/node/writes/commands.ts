@@ -3,7 +3,7 @@ import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { isBytes } from '../config/codecs.js';
+import { isBytes, sharesMemory } from '../config/codecs.js';
 import { tooLarge } from '../loop/error-factories.js';
 
 export interface CommandOptions<C> {
@@ -23,6 +23,7 @@ export function encodeCommand<C>(command: C, { codec, maxCommandBytes }: Command
 
 /** Runs the state machine's `validate` on a command as `apply` would get it. Returns the application version that it needs. */
 export function checkCommand<C>(
+  original: C,
   data: Uint8Array,
   {
     codec,
@@ -31,6 +32,10 @@ export function checkCommand<C>(
 ): number {
   if (stateMachine.validate === undefined && stateMachine.versionOf === undefined) return 1;
   try {
+    // The usual case is not worth a round trip through the codec. `apply` checks the version again.
+    if (stateMachine.validate === undefined && !sharesMemory(codec) && isPlain(original)) {
+      return stateMachine.versionOf!(original);
+    }
     // A copy, because `decode` may keep or modify its input.
     const command = codec.decode(Buffer.from(data));
     const result = stateMachine.validate?.(command);
@@ -45,6 +50,10 @@ export function checkCommand<C>(
     const details = cause instanceof CommandRejected ? { reason: cause.reason } : {};
     throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${why}`, { cause, details });
   }
+}
+
+function isPlain(command: unknown): boolean {
+  return typeof command === 'object' && command?.constructor === Object && !('toJSON' in command);
 }
 
 /** The size of a proposed command, without its session header. */

@@ -108,7 +108,12 @@ export class SessionCalls<C, R> {
   async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
     const encoded = encodeCommand(command, this.parts.options);
     const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
-    const { decision, uncertain } = await this.propose(numbered, data, options, checkCommand(data, this.parts.options));
+    const { decision, uncertain } = await this.propose(
+      numbered,
+      data,
+      options,
+      checkCommand(command, data, this.parts.options),
+    );
     // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
     const mayBeDone = uncertain || numbered.holder === 0;
     return responseOf(decision, { ...numbered, mayBeDone }, this.parts.options.resultCodec);

@@ -1,0 +1,143 @@
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
+import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
+import { invalidCall } from '../loop/error-factories.js';
+import { Call, type Calls } from '../loop/pending-calls.js';
+
+export interface WatchOptions {
+  /** The log index to start at, inclusive. Default: the next entry that this node applies after the call. */
+  readonly from?: number;
+  /** Aborting it makes the iteration throw its reason. */
+  readonly signal?: AbortSignal;
+  /** After this many milliseconds without events, yields a batch with none, to report the index. Default: never. */
+  readonly progressIntervalMs?: number;
+}
+
+export interface WatchBatch<E> {
+  readonly events: readonly E[];
+  /** Every event up to this log index has been delivered. To resume on any node, pass `from: index + 1`. */
+  readonly index: number;
+}
+
+interface WatchParts {
+  readonly applied: AppliedIndex;
+  readonly calls: Calls;
+  readonly clock: Clock;
+  readonly options: { readonly stateMachine: Pick<StateMachine, 'openWatch'> };
+}
+
+type Taken = ReturnType<Watcher['take']> & { readonly index: number };
+
+/** Every pending call has a deadline; without progress reports it is renewed this often. */
+const renewAfterMs = 3_600_000;
+
+/** Waits until the state machine has events for the reader. Resolves with null at its deadline. */
+class TakeCall extends Call<Taken | null> implements IndexWaiter {
+  private isQueued = false;
+
+  constructor(
+    private readonly parts: WatchParts,
+    private readonly take: () => ReturnType<Watcher['take']>,
+    private readonly acceptsNone: boolean,
+    private readonly idle: () => RaftError,
+    resolve: (taken: Taken | null) => void,
+    reject: (error: unknown) => void,
+  ) {
+    super(resolve, reject);
+  }
+
+  /** Takes the events once `index` is applied, which is a moment when state and index agree. */
+  takeAt(index: number): void {
+    if (this.isQueued || this.settled) return;
+    this.isQueued = true;
+    this.parts.applied.add(index, this);
+  }
+
+  reached(index: number): void {
+    this.isQueued = false;
+    try {
+      const { events, through } = this.take();
+      if (through !== undefined) this.parts.calls.resolve(this, { events, through, index: through });
+      else if (events.length > 0 || this.acceptsNone) this.parts.calls.resolve(this, { events, index });
+    } catch (error) {
+      this.parts.calls.reject(this, error);
+    }
+  }
+
+  override timeoutError(): RaftError {
+    this.resolve(null);
+    return this.idle();
+  }
+}
+
+/** Follows a state machine's events. `running` throws once the node has stopped. */
+export function watchState<E>(
+  running: () => WatchParts,
+  query: unknown,
+  { from: given, signal, progressIntervalMs }: WatchOptions,
+): AsyncGenerator<WatchBatch<E>> {
+  const parts = running();
+  const { applied, calls, clock } = parts;
+  const { stateMachine } = parts.options;
+  const from = given ?? applied.current + 1;
+  let watcher: Watcher | undefined;
+  let call: TakeCall | undefined;
+  let isClosed = false;
+  let idleError: RaftError | undefined;
+  /** No caller sees it, so one instance is enough. */
+  const idle = (): RaftError => (idleError ??= new RaftError('RAFT_TIMEOUT', 'the watch had no events'));
+
+  const take = (): ReturnType<Watcher['take']> => {
+    watcher ??= stateMachine.openWatch!(query, { from, notify: () => call?.takeAt(applied.current + 1) });
+    return watcher.take();
+  };
+
+  const next = (acceptsNone: boolean): Promise<Taken | null> =>
+    new Promise((resolve, reject) => {
+      running();
+      call = new TakeCall(parts, take, acceptsNone, idle, resolve, reject);
+      if (calls.open(call, progressIntervalMs ?? renewAfterMs, signal)) call.takeAt(0);
+    });
+
+  async function* follow(): AsyncGenerator<WatchBatch<E>> {
+    checkWatch(stateMachine, from, progressIntervalMs);
+    try {
+      for (let reportsProgress = false; !isClosed; ) {
+        const taken: Taken | null = await next(reportsProgress);
+        if (taken !== null && (taken.events.length > 0 || reportsProgress)) {
+          // The caller asserts the type of the events.
+          yield { events: taken.events as readonly E[], index: Math.max(from - 1, taken.index) };
+        }
+        reportsProgress = taken === null && progressIntervalMs !== undefined;
+        // A reader that catches up must not starve the event loop.
+        if (taken?.through !== undefined) await new Promise<void>((resolve) => clock.defer(resolve));
+      }
+    } finally {
+      watcher?.close();
+    }
+  }
+
+  const batches = follow();
+  const finish = batches.return.bind(batches);
+  // A generator would queue `return` behind a pending `next`, which may wait forever.
+  batches.return = (value) => {
+    isClosed = true;
+    if (call !== undefined) calls.resolve(call, null);
+    return finish(value);
+  };
+  return batches;
+}
+
+function checkWatch(machine: Pick<StateMachine, 'openWatch'>, from: number, progressIntervalMs = 1): void {
+  if (machine.openWatch === undefined) {
+    const message = 'the state machine cannot be watched: give it an openWatch method, or follow changes() instead';
+    throw new RaftError('RAFT_INVALID_COMMAND', message);
+  }
+  if (!Number.isSafeInteger(from) || from < 0) {
+    throw invalidCall('RAFT_VALIDATION', `from ${from} must be the index of an entry, an integer`);
+  }
+  if (!(Number.isFinite(progressIntervalMs) && progressIntervalMs > 0)) {
+    throw invalidCall('RAFT_VALIDATION', `the progress interval must be a positive number, not ${progressIntervalMs}`);
+  }
+}

@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest';
+import { ClusterClock } from '../../../src/consensus/state/cluster-clock.js';
+
+it('does not continue the clock of a leader that is older than the last entry', () => {
+  const clock = new ClusterClock();
+  clock.observe(3, 60_000, 10);
+  clock.contact(3, 510);
+  expect([clock.knownSince(2), clock.knownSince(3), clock.knownSince(4)]).toEqual([60_500, 60_500, 0]);
+});
