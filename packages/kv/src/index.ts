@@ -1,15 +1,38 @@
-export { maxKeyBytes, maxRangeLimit } from './checks.js';
-export { KvClient, type KvDeleteOptions, type KvDone, type KvNode, type KvWritten } from './client.js';
+export { maxKeyBytes, maxRangeLimit } from './checks/fields.js';
+export {
+  KvClient,
+  type KvDeleteOptions,
+  type KvDone,
+  type KvGrantOptions,
+  type KvHistory,
+  type KvReadOptions,
+  type KvSetOptions,
+  type KvWritten,
+} from './client/client.js';
+export type { KvLease, KvRenewedLease } from './client/lease.js';
+export type { KvNode } from './client/node.js';
+export type { KvWatchOptions } from './client/watch.js';
 export { type JsonValue, jsonEqual, maxJsonDepth } from './json.js';
 export { KvStateMachine } from './state-machine.js';
+export type {
+  KvComparison,
+  KvCondition,
+  KvExpiry,
+  KvLeaseStatus,
+  KvOperation,
+  KvTxn,
+  KvTxnResult,
+} from './txn-types.js';
 export type {
   KvAnswer,
   KvAnswerTo,
   KvCommand,
   KvCount,
   KvEntry,
+  KvEvent,
   KvExpectation,
   KvGet,
+  KvKeys,
   KvPage,
   KvQuery,
   KvRange,

@@ -1,90 +1,135 @@
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type AppliedEntry, CommandRejected, RaftError, type StateMachine } from '@raft/core';
-import { commandProblem, queryProblem } from './checks.js';
-import { Fingerprint } from './fingerprint.js';
-import { type JsonValue, jsonEqual } from './json.js';
-import { answer, entryOf } from './queries.js';
-import { decodeSnapshot, type KvContent } from './snapshot/decode.js';
-import { encodeSnapshot } from './snapshot/encode.js';
-import type { KvRecord } from './snapshot/format.js';
-import { Tree } from './tree/tree.js';
-import type { KvAnswer, KvAnswerTo, KvCommand, KvExpectation, KvQuery, KvResult } from './types.js';
+import {
+  type AppliedEntry,
+  type EntryContext,
+  RaftError,
+  type SnapshotContext,
+  type StateMachine,
+  type WatchContext,
+  type Watcher,
+} from '@raft/core';
+import { commandProblem } from './checks/commands.js';
+import type { Problem } from './checks/fields.js';
+import { queryProblem, watchProblem } from './checks/queries.js';
+import { expireLeases } from './commands/leases.js';
+import { invalid } from './commands/rejections.js';
+import { applySingleKey } from './commands/single-key.js';
+import { applyVersion2 } from './commands/version-2.js';
+import { isVersion2 } from './protocol.js';
+import { answer } from './queries.js';
+import { decodeSnapshot } from './snapshot/decode.js';
+import { encodeVersion1 } from './snapshot/version-1.js';
+import { encodeVersion2 } from './snapshot/version-2.js';
+import type { KeySelector } from './store/key-range.js';
+import { Store } from './store/store.js';
+import type { KvAnswer, KvAnswerTo, KvCommand, KvQuery, KvResult } from './types.js';
+import { watchKeys } from './watch/open.js';
+import { Watches } from './watch/watches.js';
 
 /** Number of 64 KiB blocks to hash before yielding to the event loop: about a millisecond. */
 const blocksPerTurn = 8;
 
+const notUpgraded =
+  'transactions, leases and bytes need application version 2: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake';
+
 /** Flattens the common command shape `{ type, payload: { key, … } }` to `{ type, key, … }`. */
-function withoutPayload(command: KvCommand & { readonly payload?: unknown }): KvCommand {
+function withoutPayload(command: KvCommand & { readonly payload?: unknown }): unknown {
   const { type, payload } = command ?? {};
-  return typeof payload === 'object' && payload !== null ? ({ ...payload, type } as KvCommand) : command;
+  return typeof payload === 'object' && payload !== null ? { ...payload, type } : command;
 }
 
 /**
- * A replicated, ordered map from strings to JSON values. Every key has a version: the index of the command that last
- * wrote it.
+ * A replicated, ordered map from strings to JSON values or bytes, with transactions, leases and watches. Every key has a
+ * version: the index of the command that last wrote it.
  *
- * Values are stored as JSON text and parsed on every read, so callers never hold a reference into the state.
+ * Values are stored as text and parsed on every read, so callers never hold a reference into the state.
  */
 export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
-  #content: KvContent = { tree: new Tree<KvRecord>(), fingerprint: new Fingerprint() };
+  /** Version 2 adds transactions, leases, byte values, and history in snapshots. */
+  readonly version: number = 2;
+  readonly #watches = new Watches(() => this.#store.history);
+  #store = this.#watched(new Store());
+  /** The last entry that this state is known to include; undefined after a restore that did not say. */
+  #index: number | undefined = 0;
 
   /** The number of keys. */
   get size(): number {
-    return this.#content.tree.size;
+    return this.#store.tree.size;
   }
 
   /** Throws `CommandRejected` for an invalid command. */
-  apply({ index, command: given }: AppliedEntry<KvCommand>): KvResult {
-    const command = withoutPayload(given);
+  apply(entry: AppliedEntry<KvCommand>): KvResult {
+    this.#advance(entry.index);
+    const command = withoutPayload(entry.command);
     const problem = commandProblem(command);
-    if (problem !== undefined) throw new CommandRejected(problem, { code: 'INVALID_COMMAND', problem });
-    const { key } = command;
-    const { tree, fingerprint } = this.#content;
-    const record = tree.get(key);
-    if (command.type !== 'set' && !holds(command.expect, record)) return { ok: false, current: entryOf(key, record) };
-    if (record !== undefined) fingerprint.remove(key, record);
-    if (command.type === 'delete') tree.delete(key);
-    else {
-      const written = { json: JSON.stringify(command.value), version: index };
-      tree.set(key, written);
-      fingerprint.add(key, written);
-    }
-    return { ok: true, version: command.type === 'delete' ? 0 : index, existed: record !== undefined };
+    if (problem !== undefined) throw invalid(problem);
+    if (!isVersion2(command)) return applySingleKey(this.#store, command as KvCommand, entry.index);
+    if (!this.#store.isUpgraded) throw invalid(notUpgraded);
+    // Only `KvClient` sends these commands, and it knows their results.
+    return applyVersion2(this.#store, command, entry) as KvResult;
   }
 
-  /** Throws `RAFT_INVALID_COMMAND` for an invalid query. */
+  /** Throws `RAFT_INVALID_COMMAND` for an invalid query, and `RAFT_COMPACTED` for a revision that is too old. */
   query<Q extends KvQuery>(query: Q): KvAnswerTo<Q> {
-    const problem = queryProblem(query);
-    if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the query is not valid: ${problem}`);
-    // The signature of `answer` cannot express that the result type depends on the query type.
-    return answer(this.#content.tree.peek(), query) as KvAnswerTo<Q>;
+    check('query', queryProblem(query));
+    return answer(this.#store, query) as KvAnswerTo<Q>;
   }
 
-  /** Deterministic: equal keys, values and versions give equal bytes, regardless of history. */
+  openWatch(query: unknown, context: WatchContext): Watcher {
+    check('watch', watchProblem(query));
+    return watchKeys(this.#watches, query as KeySelector, context);
+  }
+
+  versionOf(command: KvCommand): number {
+    return isVersion2(command) ? 2 : 1;
+  }
+
+  onVersionChange({ index }: EntryContext): void {
+    this.#advance(index);
+    this.#store.upgrade(index);
+  }
+
+  nextWakeTime(): number | undefined {
+    return this.#store.leases.earliest?.deadline;
+  }
+
+  onWake(entry: EntryContext): void {
+    this.#advance(entry.index);
+    expireLeases(this.#store, entry);
+  }
+
+  /** In format 1 until the cluster has application version 2, so that older members can read it. */
   snapshot(): AsyncIterable<Uint8Array> {
-    return stream(encodeSnapshot(this.#content.tree.view()));
+    const store = this.#store;
+    return stream(store.isUpgraded ? encodeVersion2(store) : encodeVersion1(store.tree.view()));
   }
 
   /**
    * Replaces the state atomically after the last byte is verified. Rejects a corrupt snapshot and keeps the old state.
    */
-  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
-    this.#content = await decodeSnapshot(snapshot);
+  async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
+    const store = await decodeSnapshot(snapshot);
+    const previousIndex = this.#index ?? 0;
+    this.#store = this.#watched(store);
+    this.#index = context?.index;
+    if (!store.isUpgraded && this.#index !== undefined) store.history.raiseStart(this.#index, this.#index + 1, 0);
+    this.#watches.restored(previousIndex);
   }
 
   /** An incremental hash, updated by every write. Members compare it to detect divergence. */
   digest(): string {
-    const { tree, fingerprint } = this.#content;
-    return `${tree.size}/${fingerprint.value}`;
+    const { tree, fingerprint, leases, changeNumber, isUpgraded } = this.#store;
+    const keys = `${tree.size}/${fingerprint >>> 0}`;
+    return isUpgraded ? `${keys}/${leases.size}/${changeNumber}` : keys;
   }
 
   /**
-   * The SHA-256 of a snapshot of the current state, in hexadecimal. Equal hashes mean equal states. The state is
-   * captured at the call and hashed concurrently with later applies.
+   * The SHA-256 of the keys, values and versions, in hexadecimal. The state is captured at the call and hashed concurrently with
+   * later applies.
    */
   async stateHash(): Promise<string> {
-    const blocks = encodeSnapshot(this.#content.tree.view());
+    const blocks = encodeVersion1(this.#store.tree.view());
     const hash = createHash('sha256');
     let count = 0;
     for (const block of blocks) {
@@ -94,12 +139,21 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     }
     return hash.digest('hex');
   }
+
+  #advance(index: number): void {
+    // A snapshot of format 1 has no history, and only this entry shows where it ended.
+    if (this.#index === undefined && !this.#store.isUpgraded) this.#store.history.raiseStart(index - 1, index, 0);
+    this.#index = index;
+  }
+
+  #watched(store: Store): Store {
+    store.onChange = (change) => this.#watches.changed(change);
+    return store;
+  }
 }
 
-function holds(expect: KvExpectation | undefined, record: KvRecord | undefined): boolean {
-  if (expect === undefined) return true;
-  if ('version' in expect) return expect.version === (record?.version ?? 0);
-  return record !== undefined && jsonEqual(JSON.parse(record.json) as JsonValue, expect.value);
+function check(what: string, problem: Problem): void {
+  if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the ${what} is not valid: ${problem}`);
 }
 
 async function* stream(blocks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -5,7 +5,7 @@ import type { JsonValue } from './json.js';
  */
 export type KvExpectation<V = JsonValue> = { readonly version: number } | { readonly value: V };
 
-/** A command that changes the map. */
+/** A command that changes one key. Use `KvClient` for the others. */
 export type KvCommand =
   | { readonly type: 'set'; readonly key: string; readonly value: JsonValue }
   | { readonly type: 'cas'; readonly key: string; readonly expect: KvExpectation; readonly value: JsonValue }
@@ -17,6 +17,23 @@ export interface KvEntry<V = JsonValue> {
   readonly value: V;
   /** The log index of the command that last wrote the key. It only grows, even across a deletion. */
   readonly version: number;
+  /** The id of the lease with which the key ends. */
+  readonly lease?: string;
+}
+
+/** A change of a key. `version` is its revision; all changes of one transaction have the same. */
+export type KvEvent<V = JsonValue> =
+  | { readonly type: 'put'; readonly key: string; readonly value: V; readonly version: number }
+  | { readonly type: 'delete'; readonly key: string; readonly value?: undefined; readonly version: number };
+
+/** The keys that satisfy all the given fields. */
+export interface KvKeys {
+  /** Default: every key. */
+  readonly prefix?: string;
+  /** The first key, inclusive. */
+  readonly start?: string;
+  /** Only keys before this one. */
+  readonly end?: string;
 }
 
 /** The result of a command. */
@@ -32,23 +49,25 @@ export type KvQuery = KvGet | KvRange | KvCount;
 export interface KvGet {
   readonly type: 'get';
   readonly key: string;
+  /** Reads the state after this log index. Default: the current state. */
+  readonly revision?: number;
 }
 
-/** A page of the keys that begin with a prefix, in order. */
-export interface KvRange {
+/** A page of keys, in order. */
+export interface KvRange extends KvKeys {
   readonly type: 'range';
-  /** Default: every key. */
-  readonly prefix?: string;
-  /** Only keys after this one. Pass the previous page's `next`. */
+  /** Only keys that follow this one in the order of the page. Pass the previous page's `next`. */
   readonly after?: string;
   /** Maximum number of entries, 1 to 10 000. Default 100. */
   readonly limit?: number;
+  /** Descending order. */
+  readonly reverse?: boolean;
+  readonly revision?: number;
 }
 
-export interface KvCount {
+export interface KvCount extends KvKeys {
   readonly type: 'count';
-  /** Default: every key. */
-  readonly prefix?: string;
+  readonly revision?: number;
 }
 
 /** One page. It ends early, after at least one entry, where its values exceed 4 MiB. */

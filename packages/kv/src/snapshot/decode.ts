@@ -1,19 +1,14 @@
 import { crc32 } from 'node:zlib';
 import { RaftError } from '@raft/core';
-import { Fingerprint } from '../fingerprint.js';
-import { TreeBuilder } from '../tree/builder.js';
-import type { Tree } from '../tree/tree.js';
+import type { Store } from '../store/store.js';
+import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
-import { checksumOf } from './encode.js';
-import { blockHeaderBytes, type KvRecord, magic, readU64, recordHeaderBytes, trailerBytes } from './format.js';
-
-export interface KvContent {
-  readonly tree: Tree<KvRecord>;
-  readonly fingerprint: Fingerprint;
-}
+import { blockHeaderBytes, checksumOf, corrupt, readU64, signature, trailerBytes } from './format.js';
+import { Version1Decoder } from './version-1.js';
+import { Version2Decoder } from './version-2.js';
 
 /** Decodes a snapshot from chunks of any size. Rejects unless the bytes are exactly one complete snapshot. */
-export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<KvContent> {
+export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<Store> {
   const decoder = new SnapshotDecoder();
   for await (const chunk of chunks) decoder.push(chunk);
   return decoder.finish();
@@ -21,8 +16,7 @@ export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise
 
 class SnapshotDecoder {
   readonly #input = new ByteQueue();
-  readonly #builder = new TreeBuilder<KvRecord>();
-  readonly #fingerprint = new Fingerprint();
+  #decoder: RecordDecoder = new Version1Decoder();
   #checksum: number | undefined;
   #records = 0;
   #isComplete = false;
@@ -34,10 +28,10 @@ class SnapshotDecoder {
     }
   }
 
-  finish(): KvContent {
+  finish(): Store {
     if (!this.#isComplete) throw corrupt('it is truncated');
     if (this.#input.length > 0) throw corrupt('there are bytes after its end');
-    return { tree: this.#builder.build(), fingerprint: this.#fingerprint };
+    return this.#decoder.finish();
   }
 
   /** Consumes the magic, a block or the trailer. Returns `false` if more bytes are needed. */
@@ -57,30 +51,18 @@ class SnapshotDecoder {
   }
 
   #takeMagic(): boolean {
-    const start = this.#input.take(magic.length);
-    if (start === undefined) return false;
-    const version = magic.length - 1;
-    if (magic.compare(start, 0, version, 0, version) !== 0) throw corrupt('it is not a snapshot of @raft/kv');
-    if (start[version] !== magic[version]) throw newerFormat(start[version]);
+    const magic = this.#input.take(signature.length + 1);
+    if (magic === undefined) return false;
+    if (!signature.equals(magic.subarray(0, -1))) throw corrupt('it is not a snapshot of @raft/kv');
+    const format = magic.at(-1);
+    if (format === 2) this.#decoder = new Version2Decoder();
+    else if (format !== 1) throw newerFormat(format);
     this.#checksum = crc32(magic);
     return true;
   }
 
   #takeRecords(block: Buffer): void {
-    let at = blockHeaderBytes;
-    while (at < block.length) {
-      const start = at + recordHeaderBytes;
-      if (start > block.length) throw corrupt('a record is truncated');
-      const keyEnd = start + block.readUInt32LE(at);
-      const end = keyEnd + block.readUInt32LE(at + 4);
-      if (end > block.length) throw corrupt('a record is truncated');
-      const record = { json: block.toString('utf8', keyEnd, end), version: readU64(block, at + 8) };
-      const key = block.toString('utf8', start, keyEnd);
-      if (!this.#builder.add(key, record)) throw corrupt('its keys are not in order');
-      this.#fingerprint.add(key, record);
-      this.#records += 1;
-      at = end;
-    }
+    for (const reader = new BlockReader(block); reader.hasMore; this.#records++) this.#decoder.read(reader);
   }
 
   #takeEnd(block: Buffer): void {
@@ -92,10 +74,5 @@ class SnapshotDecoder {
 
 function newerFormat(version: number | undefined): RaftError {
   const message = `the snapshot of the key-value map cannot be read: its format version ${version} is not supported. Nothing was changed. Upgrade @raft/kv; if no newer version has written it, that byte is corrupt`;
-  return new RaftError('RAFT_SNAPSHOT_FAILED', message, { retryable: false });
-}
-
-function corrupt(how: string): RaftError {
-  const message = `the snapshot of the key-value map is corrupt: ${how}. Nothing was changed; restore another snapshot`;
   return new RaftError('RAFT_SNAPSHOT_FAILED', message, { retryable: false });
 }

@@ -27,6 +27,11 @@ export class TreeView<V> {
     }
   }
 
+  /** The pairs whose key comes before `end`, descending; all pairs for null. */
+  entriesBefore(end: string | null): Generator<readonly [key: string, value: V]> {
+    return entriesBefore(this.#root, end);
+  }
+
   /** All leaves in order. Lets a full scan avoid allocating an object per pair. */
   leaves(): Generator<Leaf<V>> {
     return leavesFrom(this.#root, '');
@@ -51,6 +56,12 @@ function* leavesFrom<V>(node: Node<V>, key: string): Generator<Leaf<V>> {
     return;
   }
   for (let i = childIndex(node.keys, key); i < node.children.length; i++) yield* leavesFrom(node.children[i]!, key);
+}
+
+function* entriesBefore<V>(node: Node<V>, end: string | null): Generator<readonly [string, V]> {
+  const before = end === null ? node.keys.length : lowerBound(node.keys, end);
+  if (node.isLeaf) for (let i = before - 1; i >= 0; i--) yield [node.keys[i]!, node.values[i]!];
+  else for (let i = before; i >= 0; i--) yield* entriesBefore(node.children[i]!, end);
 }
 
 /** The length of the leading run for which the predicate holds, by bisection. */

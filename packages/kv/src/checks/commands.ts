@@ -1,0 +1,146 @@
+import {
+  type Fields,
+  integerProblem,
+  isObject,
+  keyProblem,
+  keysProblem,
+  leaseProblem,
+  optionalIntegerProblem,
+  type Problem,
+  ttlProblem,
+  unknownFieldProblem,
+  valueProblem,
+  wireValueProblem,
+} from './fields.js';
+import { queryProblem } from './queries.js';
+
+/** The most conditions of a transaction, and the most steps of each branch. */
+export const maxOperations = 1_000;
+/** As long as what `append` adds to its prefix. */
+const appendedSuffix = '0'.repeat(20);
+const comparisons: readonly unknown[] = [undefined, '=', '!=', '<', '<=', '>', '>='];
+
+/** Commands are untrusted, so every field is checked. The result depends only on the command, so all nodes agree. */
+export function commandProblem(command: unknown): Problem {
+  if (!isObject(command)) return 'a command must be an object';
+  switch (command.type) {
+    case 'set':
+      if (command.expect !== undefined) return 'a set command takes no expect field: use cas';
+      return keyProblem(command.key) ?? valueProblem(command.value);
+    case 'cas':
+      return keyProblem(command.key) ?? valueProblem(command.value) ?? expectationProblem(command.expect);
+    case 'delete':
+      return keyProblem(command.key) ?? (command.expect === undefined ? undefined : expectationProblem(command.expect));
+    case 'txn':
+      return (
+        only(command, 'if', 'then', 'else') ??
+        listProblem('if', command.if, conditionProblem) ??
+        listProblem('then', command.then, operationProblem) ??
+        listProblem('else', command.else, operationProblem)
+      );
+    case 'grant':
+      return only(command, 'ttlMs') ?? ttlProblem(command.ttlMs);
+    case 'keepAlive':
+    case 'revoke':
+      return only(command, 'lease') ?? leaseProblem(command.lease);
+    case 'compact':
+      return only(command, 'revision') ?? integerProblem('revision', command.revision, 0);
+    case 'limitHistory':
+      return (
+        only(command, 'maxChanges', 'maxBytes') ??
+        optionalIntegerProblem('maxChanges', command.maxChanges, 1, 10_000_000) ??
+        optionalIntegerProblem('maxBytes', command.maxBytes, 1)
+      );
+    default:
+      return "a command's type must be set, cas, delete, txn, grant, keepAlive, revoke, compact or limitHistory";
+  }
+}
+
+function only(fields: Fields, ...known: readonly string[]): Problem {
+  return unknownFieldProblem(String(fields.type), fields, ['type', ...known]);
+}
+
+export function expectationProblem(expect: unknown): Problem {
+  if (!isObject(expect)) return 'an expectation must be an object';
+  if ('version' in expect === 'value' in expect) return 'an expectation must have either a version or a value';
+  if ('value' in expect) return valueProblem(expect.value);
+  const version = expect.version;
+  if (Number.isSafeInteger(version) && (version as number) >= 0) return undefined;
+  return 'an expected version must be a non-negative integer';
+}
+
+function listProblem(name: string, list: unknown, problemOf: (item: Fields) => Problem): Problem {
+  if (list === undefined) return undefined;
+  if (!Array.isArray(list)) return `${name} must be an array`;
+  if (list.length > maxOperations) return `${name} must have at most ${maxOperations} items`;
+  for (const [i, item] of (list as readonly unknown[]).entries()) {
+    const problem = isObject(item) ? problemOf(item) : 'it must be an object';
+    if (problem !== undefined) return `${name}[${i}]: ${problem}`;
+  }
+  return undefined;
+}
+
+function conditionProblem(condition: Fields): Problem {
+  const { key, op } = condition;
+  const having = (...known: readonly string[]): Problem => unknownFieldProblem('this condition', condition, known);
+  if (!comparisons.includes(op)) return `op must be one of ${comparisons.slice(1).join(' ')}`;
+  if (condition.exists !== undefined) {
+    const isFlag = typeof condition.exists === 'boolean';
+    return having('key', 'exists') ?? (isFlag ? keyProblem(key) : 'exists must be true or false');
+  }
+  if (condition.count !== undefined) {
+    const problem = typeof condition.prefix === 'string' ? undefined : 'prefix must be a string';
+    return having('prefix', 'count', 'op') ?? problem ?? integerProblem('count', condition.count, 0);
+  }
+  if (condition.version !== undefined) {
+    return having('key', 'version', 'op') ?? keyProblem(key) ?? integerProblem('version', condition.version, 0);
+  }
+  if (condition.value === undefined) return 'a condition needs one of version, value, exists and count';
+  const isOrdered = condition.encoding === undefined && ['number', 'string'].includes(typeof condition.value);
+  if (op !== undefined && op !== '=' && op !== '!=' && !isOrdered) return `${op} needs a number or a string`;
+  return having('key', 'value', 'op', 'encoding') ?? keyProblem(key) ?? wireValueProblem(condition);
+}
+
+function operationProblem(operation: Fields): Problem {
+  const { key, prefix, start, end } = operation;
+  switch (operation.type) {
+    case 'set':
+      return writeProblem(operation, 'key') ?? keyProblem(key);
+    case 'append':
+      if (typeof prefix !== 'string') return 'prefix must be a string';
+      return writeProblem(operation, 'prefix') ?? keyProblem(prefix + appendedSuffix);
+    case 'increment': {
+      const by = operation.by === undefined || Number.isSafeInteger(operation.by) ? undefined : 'by must be an integer';
+      return only(operation, 'key', 'by', 'lease', 'ttlMs') ?? keyProblem(key) ?? by ?? expiryProblem(operation);
+    }
+    case 'delete':
+    case 'get':
+      return only(operation, 'key') ?? keyProblem(key);
+    case 'deleteRange': {
+      const isOpen = prefix === undefined && start === undefined && end === undefined;
+      const open = isOpen ? "deleteRange needs a prefix, a start or an end; the prefix '' is every key" : undefined;
+      return only(operation, 'prefix', 'start', 'end') ?? open ?? keysProblem(operation);
+    }
+    case 'range':
+      return only(operation, 'prefix', 'start', 'end', 'after', 'limit', 'reverse') ?? queryProblem(operation);
+    case 'count':
+      return only(operation, 'prefix', 'start', 'end') ?? queryProblem(operation);
+    case 'timeToLive':
+      return only(operation, 'lease') ?? leaseProblem(operation.lease);
+    default:
+      return 'type must be set, append, increment, delete, deleteRange, get, range, count or timeToLive';
+  }
+}
+
+function writeProblem(operation: Fields, place: string): Problem {
+  return (
+    only(operation, place, 'value', 'lease', 'ttlMs', 'encoding') ??
+    wireValueProblem(operation) ??
+    expiryProblem(operation)
+  );
+}
+
+function expiryProblem({ lease, ttlMs }: Fields): Problem {
+  if (lease === undefined) return ttlMs === undefined ? undefined : ttlProblem(ttlMs);
+  return ttlMs === undefined ? leaseProblem(lease) : 'give either lease or ttlMs';
+}

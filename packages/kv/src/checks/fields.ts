@@ -1,0 +1,74 @@
+import { jsonProblem } from '../json.js';
+
+/** Says why a value is invalid, or returns `undefined`. */
+export type Problem = string | undefined;
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** The longest key, in bytes of UTF-8. */
+export const maxKeyBytes = 4_096;
+/** The longest page, in entries. */
+export const maxRangeLimit = 10_000;
+/** About 300 years, which keeps deadlines among the safe integers. */
+const maxTtlMs = 1e13;
+
+export function keyProblem(key: unknown): Problem {
+  if (typeof key !== 'string') return 'a key must be a string';
+  if (key === '') return 'a key must not be empty';
+  // A lone surrogate has no UTF-8 encoding: two such keys would collide in a snapshot.
+  if (/\p{Surrogate}/u.test(key)) return 'a key must be well-formed Unicode';
+  if (Buffer.byteLength(key) > maxKeyBytes) return `a key must have at most ${maxKeyBytes} bytes of UTF-8`;
+  return undefined;
+}
+
+export function valueProblem(value: unknown): Problem {
+  if (value === undefined) return 'a value is missing';
+  return jsonProblem(value);
+}
+
+/** Bytes must be in canonical base64, so that equal bytes are equal text. */
+export function wireValueProblem({ value, encoding }: Fields): Problem {
+  if (encoding === undefined) return valueProblem(value);
+  return encoding === 'base64' && isBase64(value) ? undefined : 'an encoded value must be a string in base64';
+}
+
+export function isBase64(value: unknown): value is string {
+  return typeof value === 'string' && Buffer.from(value, 'base64').toString('base64') === value;
+}
+
+export function optionalTextProblem(name: string, text: unknown): Problem {
+  return text === undefined || typeof text === 'string' ? undefined : `${name} must be a string`;
+}
+
+export function integerProblem(name: string, value: unknown, min: number, max = Number.MAX_SAFE_INTEGER): Problem {
+  if (Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max) return undefined;
+  return `${name} must be an integer from ${min}${max === Number.MAX_SAFE_INTEGER ? '' : ` to ${max}`}`;
+}
+
+export function optionalIntegerProblem(name: string, value: unknown, min: number, max?: number): Problem {
+  return value === undefined ? undefined : integerProblem(name, value, min, max);
+}
+
+export function ttlProblem(ttlMs: unknown): Problem {
+  return integerProblem('ttlMs', ttlMs, 1, maxTtlMs);
+}
+
+export function leaseProblem(id: unknown): Problem {
+  if (typeof id === 'string' && /^-?[1-9]\d{0,18}$/.test(id)) return undefined;
+  return "a lease must be given by its id, a string of digits such as '42000'";
+}
+
+export function keysProblem({ prefix, start, end }: Fields): Problem {
+  return (
+    optionalTextProblem('prefix', prefix) ?? optionalTextProblem('start', start) ?? optionalTextProblem('end', end)
+  );
+}
+
+/** A misspelt field must not silently change what a command does. */
+export function unknownFieldProblem(what: string, fields: Fields, known: readonly string[]): Problem {
+  const name = Object.keys(fields).find((one) => fields[one] !== undefined && !known.includes(one));
+  return name === undefined ? undefined : `${what} has no field '${name}': its fields are ${known.join(', ')}`;
+}
+
+export function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

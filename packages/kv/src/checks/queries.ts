@@ -1,0 +1,47 @@
+import {
+  isObject,
+  keyProblem,
+  keysProblem,
+  maxRangeLimit,
+  optionalIntegerProblem,
+  optionalTextProblem,
+  type Problem,
+  unknownFieldProblem,
+} from './fields.js';
+
+export function queryProblem(query: unknown): Problem {
+  if (!isObject(query)) return 'a query must be an object';
+  const revision = optionalIntegerProblem('revision', query.revision, 0);
+  switch (query.type) {
+    case 'get':
+      return keyProblem(query.key) ?? revision;
+    case 'count':
+      return keysProblem(query) ?? revision;
+    case 'range':
+      return (
+        keysProblem(query) ??
+        optionalTextProblem('after', query.after) ??
+        optionalIntegerProblem('limit', query.limit, 1, maxRangeLimit) ??
+        (query.reverse === undefined || typeof query.reverse === 'boolean' ? revision : 'reverse must be true or false')
+      );
+    case 'leases':
+      return optionalTextProblem('after', query.after);
+    case 'history':
+      return undefined;
+    default:
+      return "a query's type must be get, range or count";
+  }
+}
+
+export function watchProblem(query: unknown): Problem {
+  if (!isObject(query)) return 'a watch must be an object with a key or a prefix';
+  const { key, prefix, start, end } = query;
+  const hasRange = prefix !== undefined || start !== undefined || end !== undefined;
+  return (
+    unknownFieldProblem('a watch', query, ['key', 'prefix', 'start', 'end']) ??
+    ((key !== undefined) === hasRange
+      ? "a watch needs either a key or a prefix; the prefix '' is every key"
+      : undefined) ??
+    (hasRange ? keysProblem(query) : keyProblem(key))
+  );
+}

@@ -1,0 +1,37 @@
+import { isUint8Array } from 'node:util/types';
+import type { TxnCommand, WireValue } from '../protocol.js';
+import type { KvOperation, KvTxn } from '../txn-types.js';
+import type { KvPage } from '../types.js';
+
+/** Replaces a `value` of bytes by its base64. Anything else, valid or not, passes as it is. */
+export function toWire<T>(holder: T): T {
+  const value = (holder as { readonly value?: unknown } | null | undefined)?.value;
+  if (!isUint8Array(value)) return holder;
+  const base64 = Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64');
+  return { ...holder, value: base64, encoding: 'base64' };
+}
+
+/** The reverse of `toWire`, for an entry or an event. */
+export function fromWire<T>(holder: T): T {
+  if ((holder as WireValue | null)?.encoding === undefined) return holder;
+  const { encoding, ...rest } = holder as WireValue;
+  return { ...rest, value: Buffer.from(rest.value as string, encoding) } as T;
+}
+
+export function pageFromWire<V>({ entries, next }: KvPage<V>): KvPage<V> {
+  return { entries: entries.map(fromWire), next };
+}
+
+export function txnToWire(txn: KvTxn<unknown>): TxnCommand {
+  const lists = Object.entries(txn ?? {}).map(([name, list]) => [name, Array.isArray(list) ? list.map(toWire) : list]);
+  return { ...Object.fromEntries(lists), type: 'txn' };
+}
+
+export function resultsFromWire(
+  results: readonly unknown[],
+  operations: readonly KvOperation<unknown>[] = [],
+): unknown[] {
+  return results.map((result, i) =>
+    operations[i]?.type === 'range' ? pageFromWire(result as KvPage) : fromWire(result),
+  );
+}

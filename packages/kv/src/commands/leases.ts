@@ -1,0 +1,52 @@
+import { maxOperations } from '../checks/commands.js';
+import { leaseOf } from '../store/leases.js';
+import type { Store } from '../store/store.js';
+import type { KvLeaseStatus } from '../txn-types.js';
+
+/** The entry that is being applied. */
+export interface Moment {
+  readonly index: number;
+  readonly clusterTime: number;
+}
+
+/** A wake-up ends about this many leases, and leaves the rest to the next, so that it does not block the node. */
+const leasesPerWake = 1_000;
+
+/** Made from the log index, so it is never given out twice. */
+export function newLeaseId({ leases }: Store, { index }: Moment, step = 0): string {
+  let id = BigInt(index) * BigInt(maxOperations) + BigInt(step);
+  // A client of etcd's protocol may have chosen it.
+  while (leases.get(String(id)) !== undefined) id += 1n << 53n;
+  return String(id);
+}
+
+export function grant(store: Store, ttlMs: number, moment: Moment, id = newLeaseId(store, moment)): string {
+  store.leases.set(leaseOf(id, ttlMs, moment.clusterTime, false));
+  return id;
+}
+
+/** Restarts the lease's time. Returns its `ttlMs`, or null if it has ended. */
+export function keepAlive({ leases }: Store, id: string, { clusterTime }: Moment): number | null {
+  const lease = leases.live(id, clusterTime);
+  if (lease === undefined) return null;
+  leases.set(leaseOf(id, lease.ttlMs, clusterTime, lease.isImplicit));
+  return lease.ttlMs;
+}
+
+export function statusOf({ leases }: Store, id: string, { clusterTime }: Moment): KvLeaseStatus | null {
+  const lease = leases.live(id, clusterTime);
+  if (lease === undefined) return null;
+  const remainingMs = Math.min(lease.ttlMs, Math.ceil(lease.deadline - clusterTime));
+  return { id, ttlMs: lease.ttlMs, remainingMs, keys: leases.countKeys(id) };
+}
+
+export function expireLeases(store: Store, { index, clusterTime }: Moment): void {
+  for (let ended = 0, last = 0; ; ended++) {
+    const lease = store.leases.earliest;
+    if (lease === undefined || lease.deadline > clusterTime) return;
+    // Core delays a wake-up for an unchanged time, so leases with one deadline end together.
+    if (ended >= leasesPerWake && lease.deadline !== last) return;
+    last = lease.deadline;
+    store.revoke(lease.id, index);
+  }
+}

@@ -1,0 +1,47 @@
+import type { Store } from '../store/store.js';
+import { blockHeaderBytes, corrupt, readU64 } from './format.js';
+
+/** Builds a store from the records of one format. */
+export interface RecordDecoder {
+  read(reader: BlockReader): void;
+  finish(): Store;
+}
+
+/** Reads what `SnapshotWriter` wrote into one block. */
+export class BlockReader {
+  #at = blockHeaderBytes;
+
+  constructor(private readonly block: Buffer) {}
+
+  get hasMore(): boolean {
+    return this.#at < this.block.length;
+  }
+
+  u32(): number {
+    return this.block.readUInt32LE(this.#skip(4));
+  }
+
+  u64(): number {
+    return readU64(this.block, this.#skip(8));
+  }
+
+  number(): number {
+    let value = 0;
+    for (let scale = 1; ; scale *= 0x80) {
+      const byte = this.block[this.#skip(1)]!;
+      value += (byte & 0x7f) * scale;
+      if (byte < 0x80) return value;
+    }
+  }
+
+  text(length = this.u32(), encoding: 'utf8' | 'utf16le' = 'utf8'): string {
+    return this.block.toString(encoding, this.#skip(length), this.#at);
+  }
+
+  /** Returns the position before the skip. */
+  #skip(bytes: number): number {
+    this.#at += bytes;
+    if (this.#at > this.block.length) throw corrupt('a record is truncated');
+    return this.#at - bytes;
+  }
+}

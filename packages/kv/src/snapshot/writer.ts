@@ -1,0 +1,97 @@
+import { crc32 } from 'node:zlib';
+import type { TreeView } from '../tree/view.js';
+import { blockBytes, blockHeaderBytes, checksumOf, signature, trailerBytes, writeU64 } from './format.js';
+
+/** Writes records into blocks. Yield `start()`, then `take()` whenever `endRecord()` returns true, then `finish()`. */
+export class SnapshotWriter {
+  #buffer = newBlock();
+  #end = blockHeaderBytes;
+  #checksum = 0;
+  #records = 0;
+
+  start(format: number): Buffer {
+    const magic = Buffer.concat([signature, Uint8Array.of(format)]);
+    this.#checksum = crc32(magic);
+    return magic;
+  }
+
+  /** Two lengths (u32), a number (u64), and two strings in UTF-8. */
+  pair(key: string, text: string, version: number): void {
+    // UTF-8 takes at most three bytes for each unit of UTF-16.
+    this.#reserve(16 + 3 * (key.length + text.length));
+    const keyStart = this.#end + 16;
+    const keyLength = this.#buffer.write(key, keyStart);
+    const textLength = this.#buffer.write(text, keyStart + keyLength);
+    this.#buffer.writeUInt32LE(keyLength, this.#end);
+    this.#buffer.writeUInt32LE(textLength, this.#end + 4);
+    writeU64(this.#buffer, version, this.#end + 8);
+    this.#end = keyStart + keyLength + textLength;
+  }
+
+  /** A non-negative safe integer: seven bits per byte, lowest first, with the top bit set in all but the last. */
+  number(value: number): void {
+    this.#reserve(8);
+    let rest = value;
+    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) this.#buffer[this.#end++] = 0x80 + (rest % 0x80);
+    this.#buffer[this.#end++] = rest;
+  }
+
+  /** The length in bytes (u32), and the text. */
+  text(text: string, encoding: 'utf8' | 'utf16le' = 'utf8'): void {
+    this.#reserve(4 + 3 * text.length);
+    const length = this.#buffer.write(text, this.#end + 4, encoding);
+    this.#end = this.#buffer.writeUInt32LE(length, this.#end) + length;
+  }
+
+  /** Returns whether the block is full. */
+  endRecord(): boolean {
+    this.#records++;
+    return this.#end - blockHeaderBytes >= blockBytes;
+  }
+
+  take(): Buffer {
+    const block = this.#seal(this.#buffer.subarray(0, this.#end), this.#end - blockHeaderBytes);
+    this.#buffer = newBlock();
+    this.#end = blockHeaderBytes;
+    return block;
+  }
+
+  *finish(): Generator<Buffer> {
+    if (this.#end > blockHeaderBytes) yield this.take();
+    const end = Buffer.alloc(blockHeaderBytes + trailerBytes);
+    writeU64(end, this.#records, blockHeaderBytes);
+    yield this.#seal(end, 0);
+  }
+
+  #seal(block: Buffer, length: number): Buffer {
+    block.writeUInt32LE(length, 0);
+    this.#checksum = checksumOf(block, this.#checksum);
+    block.writeUInt32LE(this.#checksum, 4);
+    return block;
+  }
+
+  #reserve(bytes: number): void {
+    if (this.#end + bytes <= this.#buffer.length) return;
+    const larger = Buffer.allocUnsafe(this.#end + bytes);
+    this.#buffer.copy(larger, 0, 0, this.#end);
+    this.#buffer = larger;
+  }
+}
+
+/** Writes one record per pair of a tree, and yields the blocks that become full. */
+export function* section<V>(
+  writer: SnapshotWriter,
+  view: TreeView<V>,
+  write: (writer: SnapshotWriter, key: string, value: V) => void,
+): Generator<Buffer> {
+  for (const { keys, values } of view.leaves()) {
+    for (let i = 0; i < keys.length; i++) {
+      write(writer, keys[i]!, values[i]!);
+      if (writer.endRecord()) yield writer.take();
+    }
+  }
+}
+
+function newBlock(): Buffer {
+  return Buffer.allocUnsafe(blockHeaderBytes + 2 * blockBytes);
+}

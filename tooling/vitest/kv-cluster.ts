@@ -1,0 +1,69 @@
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { clock, until } from './virtual-clock.ts';
+
+/** Nodes with the map over a memory network, in virtual time. */
+export class KvCluster {
+  readonly network = new MemoryNetwork();
+  readonly nodes = new Map();
+  readonly machines = new Map();
+  readonly storages = new Map();
+
+  constructor(
+    readonly ids: readonly string[],
+    private readonly options = {},
+  ) {}
+
+  static async start(ids: readonly string[] = ['a', 'b', 'c'], options = {}): Promise<KvCluster> {
+    const cluster = new KvCluster(ids, options);
+    await Promise.all(ids.map((id) => cluster.start(id)));
+    await until(() => [...cluster.nodes.values()].every((node) => node.clusterInfo().applicationVersion === 2));
+    return cluster;
+  }
+
+  async start(id: string, stateMachine = new KvStateMachine()): Promise<void> {
+    if (!this.storages.has(id)) this.storages.set(id, memoryStorage());
+    const node = new RaftNode({
+      nodeId: id,
+      peers: this.ids.map((peer) => ({ id: peer, address: 'memory', port: peer.charCodeAt(0) })),
+      stateMachine,
+      storage: this.storages.get(id),
+      transport: memoryTransport({ network: this.network, port: id.charCodeAt(0) }),
+      clock,
+      heartbeatIntervalMs: 50,
+      electionTimeoutMinMs: 200,
+      electionTimeoutMaxMs: 400,
+      ...this.options,
+    });
+    this.nodes.set(id, node);
+    this.machines.set(id, stateMachine);
+    await node.start();
+  }
+
+  kv(id: string = this.ids[0]): KvClient {
+    return new KvClient(this.nodes.get(id), { clock });
+  }
+
+  get leader(): string {
+    return this.ids.find((id) => this.nodes.get(id).isLeader);
+  }
+
+  get followers(): string[] {
+    return this.ids.filter((id) => id !== this.leader);
+  }
+
+  crash(id: string): Promise<void> {
+    return this.nodes.get(id).stop({ graceful: false });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([...this.nodes.keys()].map((id) => this.crash(id)));
+  }
+}
+
+/** The next `count` values of an iterator, which stays open. */
+export async function take(iterator: AsyncIterator<unknown>, count: number): Promise<unknown[]> {
+  const values: unknown[] = [];
+  while (values.length < count) values.push((await iterator.next()).value);
+  return values;
+}
