@@ -80,6 +80,9 @@ importers:
       undici:
         specifier: ^6.29.1
         version: 6.29.1
+      ws:
+        specifier: ^8.23.2
+        version: 8.23.2
       yaml:
         specifier: ^2.9.0
         version: 2.9.1
@@ -208,9 +211,15 @@ importers:
       '@raft/security':
         specifier: workspace:^
         version: link:../security
+      '@raft/wire':
+        specifier: workspace:^
+        version: link:../wire
       hono:
         specifier: ^4.13.27
         version: 4.13.27
+      ws:
+        specifier: ^8.23.2
+        version: 8.23.2
       zod:
         specifier: ^4.6.0
         version: 4.6.7
@@ -221,6 +230,9 @@ importers:
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
+      '@types/ws':
+        specifier: ^8.18.1
+        version: 8.18.2
       ajv:
         specifier: ^8.20.0
         version: 8.20.0
@@ -280,6 +292,31 @@ importers:
         specifier: ^12.11.1
         version: 12.11.1
 
+  packages/client:
+    dependencies:
+      '@raft/wire':
+        specifier: workspace:^
+        version: link:../wire
+      ws:
+        specifier: ^8.23.2
+        version: 8.23.2
+    devDependencies:
+      '@raft/admin-http':
+        specifier: workspace:*
+        version: link:../admin-http
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
+      '@raft/security':
+        specifier: workspace:*
+        version: link:../security
+      '@types/ws':
+        specifier: ^8.18.1
+        version: 8.18.2
+
   packages/config:
     dependencies:
       leven:
@@ -307,6 +344,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../admin-http
+      '@raft/client':
+        specifier: workspace:*
+        version: link:../client
       '@raft/core':
         specifier: workspace:*
         version: link:../core
@@ -772,6 +812,9 @@ importers:
       '@raft/cli':
         specifier: workspace:*
         version: link:../packages/cli
+      '@raft/client':
+        specifier: workspace:*
+        version: link:../packages/client
       '@raft/config':
         specifier: workspace:*
         version: link:../packages/config
@@ -1713,6 +1756,9 @@ packages:
 
   '@types/unist@3.0.3':
     resolution: {integrity: sha512-ko/gIFJRv177XgZsZcBwnqJN5x/Gien8qNOn0D5bQU/zAzVf9Zt3BlcUiLqhV9y4ARk0GbT3tnUiPNgnTXzc/Q==}
+
+  '@types/ws@8.18.2':
+    resolution: {integrity: sha512-67MQl+fpWKVTT1NYdnmo3U4sc/xPo/zQBncVnI74qmQa0z/b+1g6iYqNmGCPbxO+zz2aklb08a0oHfegiVd0/w==}
 
   '@typescript/typescript-aix-ppc64@7.0.2':
     resolution: {integrity: sha512-MTKKkWB7p/0E9xi1d1tHtZ5PiLkGEMIq88pK2CubZjOsLtYTLqhgIgi6zepFa+9GHZ6h05NMCkQxGKiPXMxXtQ==}
@@ -4939,6 +4985,10 @@ snapshots:
       '@types/node': 20.19.43
 
   '@types/unist@3.0.3': {}
+
+  '@types/ws@8.18.2':
+    dependencies:
+      '@types/node': 26.6.6
 
   '@typescript/typescript-aix-ppc64@7.0.2':
     optional: true

@@ -16,8 +16,7 @@ import type { AdminApiOptions } from './options.js';
 import type { Call, Route, Services } from './route.js';
 import { routes } from './routes/index.js';
 
-const defaultPrefix = '/consensus';
-const defaultBodyBytes = 2 * 1024 * 1024;
+export const defaultBodyBytes = 2 * 1024 * 1024;
 /** Streams are served from the history, so it is never shorter than this. */
 const leastHistory = 100;
 
@@ -31,7 +30,7 @@ export interface AdminApi {
 
 /** Creates the admin API of a node, without a server. */
 export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi {
-  const { pathPrefix = defaultPrefix, corsOrigins = [], eventHistory = 1_000, dashboard = true } = options;
+  const { corsOrigins = [], eventHistory = 1_000, dashboard = true } = options;
   const events = new EventStreams(node.events(), {
     history: Math.max(leastHistory, eventHistory),
     streams: options.maxEventStreams ?? 1_024,
@@ -43,9 +42,16 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     await rejectForeignPages(req.raw, corsOrigins);
     await next();
   });
-  const base = pathPrefix === '/' ? '' : pathPrefix.replace(/\/$/, '');
+  const base = basePathOf(options);
   app.get(`${base}/openapi.json`, () => Response.json(openApi(routes, base)));
   if (dashboard) app.get(`${base}/dashboard`, dashboardPage);
+  app.get(`${base}/client`, () => {
+    const causes = 'a proxy must pass the Upgrade header on, and the admin API must have its own port';
+    throw new RaftError(
+      'RAFT_UNSUPPORTED_VERSION',
+      `this route needs a WebSocket connection of @raft/client: ${causes}`,
+    );
+  });
   for (const [path, atPath] of byPath(routes)) {
     const pattern = `${base}${path.replace(/\{(\w+)\}/g, ':$1')}`;
     for (const one of atPath) {
@@ -70,6 +76,10 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     fetch: async (request, caller = { address: 'unknown' }) => app.fetch(request, caller),
     close: () => events.close(),
   };
+}
+
+export function basePathOf({ pathPrefix = '/consensus' }: AdminApiOptions): string {
+  return pathPrefix.replace(/\/$/, '');
 }
 
 function byPath(all: readonly Route[]): Map<string, Route[]> {

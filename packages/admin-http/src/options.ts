@@ -28,7 +28,7 @@ export interface AdminApiOptions {
   readonly reload?: () => unknown;
   /** Reports what `reload` would do, and changes nothing. Default: `POST /config/check` responds with 404. */
   readonly checkReload?: () => unknown;
-  /** The maximum size of a request body. Default 2 MiB. */
+  /** The maximum size of a request body, and of a frame from `@raft/client`. Default 2 MiB. */
   readonly maxBodyBytes?: number;
   /** Origins whose pages may use the API. Default: none. */
   readonly corsOrigins?: readonly string[];
@@ -53,6 +53,10 @@ export interface AdminServerOptions extends AdminApiOptions {
   readonly headersTimeoutMs?: number;
   /** Milliseconds in which a client must send a whole request. Does not limit the response. Default 60,000. */
   readonly requestTimeoutMs?: number;
+  /** The maximum number of connections of `@raft/client`. Default 4,096. */
+  readonly maxClientConnections?: number;
+  /** The maximum number of watches on all those connections together. Default 100,000. */
+  readonly maxClientWatches?: number;
   /** Default: plain HTTP. With `mutual`, a client may present a certificate, which can carry its role. */
   readonly tls?: TlsOptions;
   /**

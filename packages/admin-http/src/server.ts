@@ -1,17 +1,18 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import { type AddressInfo, isIP } from 'node:net';
-import type { TLSSocket } from 'node:tls';
 import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
 import { adminApi, reworded } from './api.js';
+import { ClientGateway } from './clients/gateway.js';
+import { AdminMessage } from './clients/upgrade.js';
 import { rejectForeignNames } from './http/browsers.js';
-import type { Caller } from './http/caller.js';
+import { type Caller, callerOf } from './http/caller.js';
 import { rejectClient } from './http/client-errors.js';
 import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
 
-/** An HTTP server for the admin API of one node. */
+/** An HTTP server for the admin API of one node, and for the connections of `@raft/client`. */
 export interface AdminServer {
   /** `http://host:port` and the prefix; known once it listens. */
   readonly url: string;
@@ -53,6 +54,7 @@ const portProperty = Symbol.for('@raft/admin-http.port');
 
 class Server implements AdminServer {
   private readonly api;
+  private readonly clients: ClientGateway;
   private readonly server;
   private readonly logger: Logger;
   private stopping: Promise<void> | undefined;
@@ -70,14 +72,16 @@ class Server implements AdminServer {
     const timeouts = { headersTimeout, requestTimeout: Math.ceil(requestTimeoutMs), connectionsCheckingInterval };
     this.logger = boundedLogger(toLogger(logger));
     this.api = adminApi(node, options);
+    this.clients = new ClientGateway(node, options, (request) => this.checkName(request));
+    const common = { ...timeouts, IncomingMessage: AdminMessage };
     const onRequest = (request: IncomingMessage, response: ServerResponse): void =>
       void this.respond(request, response);
     if (tls === undefined) {
-      this.server = createServer(timeouts, onRequest);
+      this.server = createServer(common, onRequest);
       this.endTls = () => {};
     } else {
       const server = createSecureServer(
-        { ...secureOptions(tls), ...timeouts, handshakeTimeout: headersTimeout },
+        { ...secureOptions(tls), ...common, handshakeTimeout: headersTimeout },
         onRequest,
       );
       this.server = server;
@@ -85,6 +89,7 @@ class Server implements AdminServer {
       const renew = (): void => server.setSecureContext(secureOptions(tls));
       this.endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
     }
+    this.server.on('upgrade', (message, socket, head) => void this.clients.upgrade(message, socket, head));
     this.server.on('clientError', (error, socket) => {
       const response = this.responses.get(socket);
       rejectClient(error, socket, timeouts, response?.headersSent === true && !response.writableFinished);
@@ -127,6 +132,7 @@ class Server implements AdminServer {
 
   private async close(timeoutMs: number): Promise<void> {
     this.endTls();
+    this.clients.close();
     await this.api.close();
     if (!this.server.listening) return;
     const closed = new Promise<void>((resolve) => this.server.close(() => resolve()));
@@ -136,14 +142,16 @@ class Server implements AdminServer {
     clearTimeout(timer);
   }
 
-  private async responseTo(request: Request, caller: Caller): Promise<Response> {
+  private checkName(request: Request): void {
     const { host = '127.0.0.1', access, allowUnauthenticated = false } = this.options;
-    if (access === undefined && isLoopback(host) && !allowUnauthenticated) {
-      try {
-        rejectForeignNames(request);
-      } catch (error) {
-        return problemResponse(reworded(RaftError.from(error), this.options), { leader: null, leaderUrl: null });
-      }
+    if (access === undefined && isLoopback(host) && !allowUnauthenticated) rejectForeignNames(request);
+  }
+
+  private async responseTo(request: Request, caller: Caller): Promise<Response> {
+    try {
+      this.checkName(request);
+    } catch (error) {
+      return problemResponse(reworded(RaftError.from(error), this.options), { leader: null, leaderUrl: null });
     }
     return this.api.fetch(request, caller);
   }
@@ -160,12 +168,6 @@ class Server implements AdminServer {
       response.end();
     }
   }
-}
-
-function callerOf({ socket }: IncomingMessage): Caller {
-  const address = socket.remoteAddress ?? 'unknown';
-  const secure = socket as TLSSocket;
-  return secure.authorized === true ? { address, certificate: secure.getPeerCertificate() } : { address };
 }
 
 function secureOptions({ credentials, mutual = true, minVersion = 'TLSv1.2', ciphers }: TlsOptions): ServerOptions {

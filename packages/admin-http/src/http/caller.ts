@@ -1,4 +1,5 @@
-import type { PeerCertificate } from 'node:tls';
+import type { IncomingMessage } from 'node:http';
+import type { PeerCertificate, TLSSocket } from 'node:tls';
 import type { AccessRequest } from '@raft/security';
 
 /** The client of a request. */
@@ -7,6 +8,12 @@ export interface Caller {
   readonly address: string;
   /** The client's certificate, once TLS has verified it. */
   readonly certificate?: Pick<PeerCertificate, 'subject'>;
+}
+
+export function callerOf({ socket }: IncomingMessage): Caller {
+  const address = socket.remoteAddress ?? 'unknown';
+  const secure = socket as TLSSocket;
+  return secure.authorized === true ? { address, certificate: secure.getPeerCertificate() } : { address };
 }
 
 /** The token of a request: `Authorization: Bearer …`, or `X-API-Key`. */

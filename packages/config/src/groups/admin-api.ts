@@ -64,6 +64,8 @@ export const adminApi = group('The HTTP interface for operators.', {
   cors_origins: key('The origins allowed to make cross-origin requests (CORS).', list(text()), []),
   max_body_size: key('The largest request body.', size({ min: 1 }), 2 * 1024 * 1024),
   max_event_streams: key('The maximum number of open `/events` streams.', count({ min: 1 }), 1_024),
+  max_client_connections: key('The maximum number of connections of `@raft/client`.', count({ min: 1 }), 4_096),
+  max_client_watches: key('The maximum number of watches on all those connections.', count({ min: 1 }), 100_000),
   headers_timeout: key('The time in which a client must send the headers of a request.', duration({ min: 1 }), 10_000),
   request_timeout: key('The time in which a client must send a whole request.', duration({ min: 1 }), 60_000),
 });

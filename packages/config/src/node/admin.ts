@@ -36,6 +36,8 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         dashboard,
         maxBodyBytes: config.admin_api.max_body_size,
         maxEventStreams: config.admin_api.max_event_streams,
+        maxClientConnections: config.admin_api.max_client_connections,
+        maxClientWatches: config.admin_api.max_client_watches,
         headersTimeoutMs: config.admin_api.headers_timeout,
         requestTimeoutMs: config.admin_api.request_timeout,
         reword: forOperators,

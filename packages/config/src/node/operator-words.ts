@@ -31,6 +31,8 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['skipEntries', 'raft.skip_entries'],
   ['appUrl', 'app_url'],
   ['maxEventStreams', 'admin_api.max_event_streams'],
+  ['maxClientConnections', 'admin_api.max_client_connections'],
+  ['maxClientWatches', 'admin_api.max_client_watches'],
   ['corsOrigins', 'admin_api.cors_origins'],
   ['previousKeys', 'security.previous_encryption_keys'],
 ]);

@@ -1,5 +1,6 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
+import { connect as connectClient } from '@raft/client';
 import type { AdminAPIConfig } from '@raft/config';
 import { expect } from 'vitest';
 import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js';
@@ -113,6 +114,24 @@ export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
       const first = await fetch(`${url}/events`);
       expect(await (await fetch(`${url}/events`)).text()).toContain('raise admin_api.max_event_streams');
       await first.body?.cancel();
+    },
+  ],
+  max_client_connections: [
+    'a further client is rejected',
+    async () => {
+      const { url: endpoints } = await serving({ max_client_connections: 1 });
+      await using _ = await connectClient({ endpoints });
+      await expect(connectClient({ endpoints, connectTimeoutMs: 1_000 })).rejects.toThrow(
+        'admin_api.max_client_connections',
+      );
+    },
+  ],
+  max_client_watches: [
+    'a further watch is rejected',
+    async () => {
+      await using remote = await connectClient({ endpoints: (await serving({ max_client_watches: 1 })).url });
+      const [, second] = await Promise.allSettled([remote.watch(null).next(), remote.watch(null).next()]);
+      expect(second).toMatchObject({ reason: { message: expect.stringContaining('admin_api.max_client_watches') } });
     },
   ],
   headers_timeout: timesOut('headers_timeout'),

@@ -1,0 +1,56 @@
+import { Dispatcher } from './dispatcher.js';
+import { type ConnectOptions, settingsOf } from './options.js';
+import { Client, type RemoteNode } from './remote-node.js';
+
+/** Once a node has responded, the others get this long to turn out to be the leader, or of another cluster. */
+const graceMs = 250;
+
+/**
+ * Connects to a cluster. Resolves once a node has responded, even if there is no leader.
+ *
+ * @throws {RaftError} `RAFT_CONNECTION_FAILED` after `connectTimeoutMs`; at once `RAFT_INVALID_CONFIG`,
+ * `RAFT_UNAUTHENTICATED`, `RAFT_RATE_LIMITED`, `RAFT_CLUSTER_MISMATCH` or `RAFT_UNSUPPORTED_VERSION`
+ */
+export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown>(
+  options: ConnectOptions<C>,
+): Promise<RemoteNode<C, R, Q, A>> {
+  const settings = settingsOf(options);
+  options.signal?.throwIfAborted();
+  const dispatcher = new Dispatcher(settings);
+  try {
+    await firstNode(dispatcher, options.signal);
+  } catch (error) {
+    dispatcher.close();
+    throw error;
+  }
+  return new Client(dispatcher);
+}
+
+function firstNode(dispatcher: Dispatcher, signal: AbortSignal | undefined): Promise<void> {
+  const { router, settings } = dispatcher;
+  let grace: NodeJS.Timeout | undefined;
+  let deadline: NodeJS.Timeout | undefined;
+  let onAbort = (): void => {};
+  return new Promise<void>((resolve, reject) => {
+    const decide = (isLate: boolean): void => {
+      const foreign = settings.endpoints.filter((url) => router.problems.get(url)?.code === 'RAFT_CLUSTER_MISMATCH');
+      const rejection = dispatcher.isConnected ? router.rejection(foreign) : router.rejection();
+      if (rejection !== null) reject(rejection);
+      else if (dispatcher.isConnected) resolve();
+      else if (isLate) reject(router.unreachable());
+    };
+    dispatcher.onProgress = (isComplete) => {
+      if (isComplete) decide(false);
+      else grace ??= setTimeout(() => decide(false), graceMs);
+    };
+    deadline = setTimeout(() => decide(true), settings.connectTimeoutMs);
+    onAbort = () => reject(signal?.reason);
+    signal?.addEventListener('abort', onAbort);
+    router.search();
+  }).finally(() => {
+    dispatcher.onProgress = undefined;
+    clearTimeout(grace);
+    clearTimeout(deadline);
+    signal?.removeEventListener('abort', onAbort);
+  });
+}

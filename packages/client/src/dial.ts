@@ -1,0 +1,69 @@
+import type { IncomingMessage } from 'node:http';
+import { RaftError, type RaftErrorJson } from '@raft/core';
+import { clientProtocol } from '@raft/wire/client';
+import { WebSocket } from 'ws';
+import { authorizationOf, type Settings } from './options.js';
+
+/** Starts the handshake with the admin API at `url`. The socket does not keep the process alive. */
+export function dial(url: string, { tls = {}, token, codec }: Settings): WebSocket {
+  const { ca, cert, key, ...others } = 'current' in tls ? tls.current : tls;
+  const servername = 'servername' in others ? { servername: others.servername } : {};
+  return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
+    ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
+    headers: { ...authorizationOf(typeof token === 'function' ? token() : token) },
+    perMessageDeflate: false,
+    // A result is as large as the state machine makes it.
+    maxPayload: 0,
+    finishRequest: (request) => void request.on('socket', (socket) => socket.unref()).end(),
+  });
+}
+
+/** The error for an HTTP response in place of the upgrade. */
+export async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
+  const problem = await problemIn(response).catch(() => null);
+  const { statusCode = 0 } = response;
+  if (problem === null) {
+    const message = `HTTP ${statusCode}, but not from an admin API; check the URL, and that a proxy passes WebSockets on`;
+    return new RaftError(statusCode >= 500 ? 'RAFT_CONNECTION_FAILED' : 'RAFT_INVALID_CONFIG', message, {
+      fatal: false,
+    });
+  }
+  if (problem.code !== 'RAFT_NODE_NOT_FOUND') return RaftError.fromJSON({ ...problem, message: problem.detail });
+  if (problem.detail.includes('clients connect to')) {
+    return new RaftError('RAFT_INVALID_CONFIG', problem.detail, { fatal: false });
+  }
+  const next = 'upgrade it. If it is up to date, check the path of the URL, and that a proxy passes WebSockets on';
+  return new RaftError('RAFT_UNSUPPORTED_VERSION', `the node's release does not serve remote clients: ${next}`);
+}
+
+type Problem = RaftErrorJson & { readonly detail: string };
+
+async function problemIn(response: IncomingMessage): Promise<Problem | null> {
+  if (response.headers['content-type']?.startsWith('application/problem+json') !== true) return null;
+  let text = '';
+  for await (const chunk of response.setEncoding('utf8')) {
+    text += chunk;
+    if (text.length > 65_536) return null;
+  }
+  const problem = JSON.parse(text) as Problem;
+  return String(problem.code).startsWith('RAFT_') && typeof problem.detail === 'string' ? problem : null;
+}
+
+const tlsHints: readonly (readonly [RegExp, string])[] = [
+  [/self.signed|unable to (verify|get)/i, "set tls.ca to the authority of the node's certificate"],
+  [/altnames|cert's CN/i, "use a name that is in the node's certificate, or set tls.servername"],
+  [/wrong version number|packet length too long/i, 'the node does not use TLS: write the endpoint with http://'],
+  [/PEM|key values mismatch|DECODER/, 'tls.cert and tls.key must be the PEM text of a certificate and its key'],
+];
+
+/** The error for a failed socket. It is `RAFT_INVALID_CONFIG` if trying again cannot help. */
+export function failureOf(cause: unknown, url: string, wasOpen: boolean): RaftError {
+  if (cause instanceof RaftError) return cause;
+  const { code } = cause as NodeJS.ErrnoException;
+  const message = RaftError.from(cause).message.trim() || String(code);
+  const hint = tlsHints.find(([pattern]) => pattern.test(message))?.[1];
+  if (hint !== undefined) return new RaftError('RAFT_INVALID_CONFIG', `${message}; ${hint}`, { cause, fatal: false });
+  const mayNeedTls = !wasOpen && code === 'ECONNRESET' && url.startsWith('http:');
+  const next = mayNeedTls ? '; check that this is the port of the admin API, and whether it needs tls' : '';
+  return new RaftError('RAFT_CONNECTION_FAILED', message + next, { cause });
+}

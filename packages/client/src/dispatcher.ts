@@ -1,0 +1,149 @@
+import { RaftError, TimeoutError } from '@raft/core';
+import { decodeValue, type NodeStatus, type WireValue } from '@raft/wire/client';
+import type { Channel } from './channel.js';
+import { closedError } from './errors.js';
+import { KeepAlive } from './keep-alive.js';
+import type { Response } from './link.js';
+import type { Settings } from './options.js';
+import { type Call, PendingCalls } from './pending.js';
+import { ReadCall, Reads } from './reads.js';
+import { Router, type RouterListener } from './router.js';
+import { Watches } from './watches.js';
+import { WriteCall } from './write-call.js';
+import { Writes } from './writes.js';
+
+/** Joins the calls and watches of a client to its connection. */
+export class Dispatcher implements Channel, RouterListener {
+  readonly keepAlive = new KeepAlive();
+  readonly pending: PendingCalls;
+  readonly router: Router;
+  readonly writes = new Writes(this);
+  readonly reads = new Reads(this);
+  readonly watches = new Watches(this);
+  seen = 0;
+  /** Set while `connect` waits. `isComplete`: every URL has responded or failed. */
+  onProgress: ((isComplete: boolean) => void) | undefined;
+  private lastId = 0;
+  private isAwake = false;
+
+  constructor(readonly settings: Settings) {
+    this.pending = new PendingCalls(settings, this.keepAlive, (call) => this.late(call));
+    this.router = new Router(settings, this);
+  }
+
+  get isConnected(): boolean {
+    return this.router.link !== null;
+  }
+
+  nextId(): number {
+    return ++this.lastId;
+  }
+
+  wake(): void {
+    if (this.isAwake) return;
+    this.isAwake = true;
+    // A lone call leaves at once. Under load, the calls of a whole event-loop iteration share a frame.
+    if (this.writes.isBusy || this.reads.isBusy) setImmediate(this.send);
+    else process.nextTick(this.send);
+  }
+
+  close(): void {
+    this.router.close();
+    this.watches.close();
+    this.pending.rejectAll(closedError());
+    this.keepAlive.close();
+  }
+
+  moved(): void {
+    this.writes.rewind();
+    this.reads.rewind();
+    this.watches.rewind();
+  }
+
+  status(status: NodeStatus): void {
+    this.see(status.index);
+    if (this.router.link !== null) this.writes.status(this.router.link, status);
+    this.wake();
+    this.onProgress?.(false);
+  }
+
+  searched(): void {
+    this.onProgress?.(true);
+  }
+
+  rejected(error: RaftError): void {
+    this.pending.rejectAll(error);
+    this.watches.failAll(error);
+  }
+
+  response(response: Response): void {
+    if (response[0] === 'error') return this.failed(response[1], RaftError.fromJSON(response[2]));
+    if (response[0] === 'result') this.result(response[1], response[2], response[3], response[4]);
+    else if (response[0] === 'batch') this.batch(response[1], response[2], response[3]);
+    else if (response[0] === 'index') this.watches.started(response[1], response[2]);
+  }
+
+  private see(index: unknown): void {
+    if (typeof index === 'number' && index > this.seen) this.seen = index;
+  }
+
+  private readonly send = (): void => {
+    this.isAwake = false;
+    const { link } = this.router;
+    if (link?.status == null) return this.router.resume();
+    this.watches.send(link, link.status);
+    this.writes.send(link, link.status);
+    this.reads.send(link, link.status);
+    link.flush();
+  };
+
+  private result(id: number, index: number, term: number, encoded: WireValue): void {
+    this.see(index);
+    const call = term === 0 ? this.reads.take(id) : this.writes.take(id);
+    if (call === undefined) return;
+    try {
+      const value = decodeValue(encoded, this.settings.codec);
+      if (call instanceof WriteCall) this.pending.resolve(call, { value, index, term });
+      else this.pending.resolve(call, { value, index });
+    } catch (error) {
+      if (call instanceof WriteCall) call.isInDoubt = true;
+      this.pending.reject(call, error);
+    }
+  }
+
+  private batch(id: number, index: number, encoded: WireValue): void {
+    const watch = this.watches.get(id);
+    try {
+      const events = decodeValue(encoded, this.settings.codec) as readonly unknown[];
+      // Without events, the index may be that of a `from` in the future.
+      if (events.length > 0) this.see(index);
+      watch?.receive({ events, index });
+    } catch (error) {
+      watch?.fail(error);
+    }
+  }
+
+  private failed(id: number, error: RaftError): void {
+    // A rejection is an observation of the state too.
+    if (error.code === 'RAFT_COMMAND_REJECTED') this.see(error.details.index);
+    const call = this.writes.take(id) ?? this.reads.take(id);
+    if (call instanceof WriteCall) this.writes.fail(call, error);
+    else if (call !== undefined) this.pending.reject(call, error);
+    else this.watches.get(id)?.fail(error);
+  }
+
+  private late(call: Call): RaftError {
+    const status = this.router.link?.status ?? null;
+    const where = status === null ? this.router.unreachable().message : `node ${status.nodeId} has not responded`;
+    const timeout = (): RaftError => new TimeoutError(`the deadline passed, and ${where}`, { retryable: true });
+    if (call instanceof WriteCall && (call.isInFlight || call.isInDoubt)) return timeout();
+    if (status === null) return new RaftError('RAFT_CONNECTION_FAILED', where);
+    if (call instanceof ReadCall && call.isBounded) {
+      const message = `node ${status.nodeId} could not confirm in time that its state is recent; allow more staleness`;
+      return new RaftError('RAFT_STALE_READ', message);
+    }
+    if (status.leader !== null) return timeout();
+    const message = `node ${status.nodeId} had no leader at the deadline; nothing happened. Is a majority of the nodes up?`;
+    return new RaftError('RAFT_ELECTION_TIMEOUT', message);
+  }
+}

@@ -1,0 +1,22 @@
+import { RaftError } from '@raft/core';
+
+/** A wrong argument. These codes are fatal for a node, but here nothing has to stop. */
+export function invalid(code: 'RAFT_INVALID_CONFIG' | 'RAFT_VALIDATION', message: string): RaftError {
+  return new RaftError(code, message, { fatal: false });
+}
+
+export function closedError(): RaftError {
+  return new RaftError('RAFT_STOPPED', 'the client is closed; call connect() for a new one');
+}
+
+export function checkIndex(name: string, index: number | undefined): void {
+  if (index === undefined || (Number.isSafeInteger(index) && index >= 0)) return;
+  throw invalid('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, an integer`);
+}
+
+/** The size of a message that the node would not accept. */
+export function tooLarge(bytes: number, maxFrameBytes: number): RaftError {
+  const next = 'split it up, or raise the size limit of request bodies of the admin API';
+  const message = `the call takes ${bytes} bytes, and the node accepts ${maxFrameBytes}; ${next}`;
+  return new RaftError('RAFT_COMMAND_TOO_LARGE', message, { details: { bytes, maxCommandBytes: maxFrameBytes } });
+}

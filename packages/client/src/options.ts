@@ -1,0 +1,127 @@
+import { isIPv6 } from 'node:net';
+import { type Codec, jsonCodec } from '@raft/core';
+import { invalid } from './errors.js';
+
+/** PEM text, not paths. */
+export interface ClientTls {
+  /** The authorities that verify the nodes' certificates. Default: the system's. */
+  readonly ca?: string | Buffer;
+  /** A client certificate, which can carry a role. */
+  readonly cert?: string | Buffer;
+  readonly key?: string | Buffer;
+  /** The name that the nodes' certificates must have. Default: the host of each URL. */
+  readonly servername?: string;
+}
+
+export interface ConnectOptions<C = unknown> {
+  /** Admin APIs of any members: URLs, or `host:port`, which is HTTPS if `tls` is set. A string may list several, with commas. */
+  readonly endpoints: string | readonly string[];
+  /** Credentials, or a source of them that is read for each connection, such as `tlsFiles` of `@raft/security`. */
+  readonly tls?: ClientTls | { readonly current: ClientTls } | undefined;
+  /** A token of the admin API. A function is called for each connection, so that the token can be rotated. */
+  readonly token?: string | (() => string) | undefined;
+  /** The codec of the nodes. Default: commands are sent as JSON. */
+  readonly codec?: Codec<C>;
+  /** Nodes with another `clusterId` are not used. Default: that of the first node that responds. */
+  readonly clusterId?: string;
+  /** Aborts `connect`. It has no effect afterwards. */
+  readonly signal?: AbortSignal;
+  /** Milliseconds for which `connect` tries to reach a node. Default 10,000. */
+  readonly connectTimeoutMs?: number;
+  /** The default `timeoutMs` of `apply`, including retries. Default 30,000. */
+  readonly applyTimeoutMs?: number;
+  /** The default `timeoutMs` of `read`, including retries. Default 10,000. */
+  readonly readTimeoutMs?: number;
+  /** Milliseconds after which a connection to a silent node is closed. Other nodes are tried earlier. Default 5,000. */
+  readonly pingTimeoutMs?: number;
+  /** Further calls are rejected with `RAFT_OVERLOADED`. Default 100,000. */
+  readonly maxPendingCalls?: number;
+  /** The same for the size of the pending commands and queries. Default 256 MiB. */
+  readonly maxPendingBytes?: number;
+}
+
+const defaults = {
+  connectTimeoutMs: 10_000,
+  applyTimeoutMs: 30_000,
+  readTimeoutMs: 10_000,
+  pingTimeoutMs: 5_000,
+  maxPendingCalls: 100_000,
+  maxPendingBytes: 256 * 1024 * 1024,
+};
+
+export interface Settings extends Readonly<typeof defaults>, Pick<ConnectOptions, 'tls' | 'token'> {
+  readonly endpoints: readonly string[];
+  /** Undefined for JSON. */
+  readonly codec: Codec<unknown> | undefined;
+  readonly clusterId: string | undefined;
+}
+
+/** @throws {RaftError} `RAFT_INVALID_CONFIG` */
+export function settingsOf(options: ConnectOptions): Settings {
+  const { endpoints: given, tls, token, codec, clusterId } = options ?? {};
+  const list = (typeof given === 'string' ? given.split(',') : given) ?? [];
+  if (!Array.isArray(list) || list.length === 0) {
+    throw invalid(
+      'RAFT_INVALID_CONFIG',
+      "endpoints must list the admin API of at least one node, as in ['10.0.0.1:8080']",
+    );
+  }
+  const endpoints = [...new Set(list.map((one) => endpointUrl(String(one).trim(), tls !== undefined)))];
+  if (tls !== undefined && !endpoints.some((url) => url.startsWith('https:'))) {
+    throw invalid(
+      'RAFT_INVALID_CONFIG',
+      'tls is set, but no endpoint uses it: write them with https://, or as host:port',
+    );
+  }
+  if (typeof token !== 'function') authorizationOf(token);
+  const numbers = { ...defaults };
+  for (const name of Object.keys(defaults) as (keyof typeof defaults)[]) {
+    const value = options[name] ?? defaults[name];
+    const most = name.endsWith('Ms') ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
+    if (typeof value !== 'number' || !(value >= 1 && value <= most)) {
+      throw invalid('RAFT_INVALID_CONFIG', `${name} must be a number from 1 to ${most}, not ${value}`);
+    }
+    numbers[name] = value;
+  }
+  return {
+    ...numbers,
+    endpoints,
+    tls,
+    token,
+    clusterId,
+    codec: codec?.encode === jsonCodec().encode ? undefined : codec,
+  };
+}
+
+/** The header for a token. Node's own error would not say what is wrong. */
+export function authorizationOf(token: string | undefined): { readonly Authorization?: string } {
+  if (token === undefined) return {};
+  if (typeof token === 'string' && /^[\x21-\x7e\xa1-\xff]+$/.test(token.trim())) {
+    return { Authorization: `Bearer ${token.trim()}` };
+  }
+  throw invalid('RAFT_INVALID_CONFIG', 'the token is empty, or has a space or a character that a header cannot carry');
+}
+
+function endpointUrl(text: string, usesTls: boolean): string {
+  const url = normalUrl(text.includes('://') ? text : `${usesTls ? 'https' : 'http'}://${withPort(text)}`);
+  // URL would read a bare port number as an IPv4 address.
+  if (url !== null && !/^\d*$/.test(text)) return url;
+  const what = text.includes('@') ? 'an endpoint cannot contain credentials: set token' : `the endpoint '${text}'`;
+  throw invalid(
+    'RAFT_INVALID_CONFIG',
+    text.includes('@') ? what : `${what} must be host:port, or an http or https URL`,
+  );
+}
+
+function withPort(text: string): string {
+  if (isIPv6(text)) return `[${text}]:8080`;
+  return /^[^/]*:\d+(\/|$)/.test(text) ? text : text.replace(/\/|$/, ':8080$&');
+}
+
+/** An HTTP URL without a trailing slash; null for anything else. */
+export function normalUrl(text: string): string | null {
+  if (!URL.canParse(text)) return null;
+  const { protocol, username, password, search, origin, pathname } = new URL(text);
+  if (!/^https?:$/.test(protocol) || username + password + search !== '') return null;
+  return origin + pathname.replace(/\/+$/, '');
+}

@@ -1,0 +1,142 @@
+import { type CallOptions, RaftError, TimeoutError } from '@raft/core';
+import { invalid } from './errors.js';
+import type { KeepAlive } from './keep-alive.js';
+import type { Settings } from './options.js';
+import { SignalGroups } from './signals.js';
+
+/** A command or query that has not settled. */
+export abstract class Call<T = never> {
+  isSettled = false;
+  deadline = 0;
+  signal: AbortSignal | undefined;
+  /** As sent: a whole number. */
+  timeoutMs = 0;
+  /** An upper bound of the size of its message. */
+  readonly bytes: number;
+
+  constructor(
+    /** The JSON text of the command or query, and of its options. Emptied when the call settles. */
+    public text: string,
+    readonly resolve: (value: T) => void,
+    readonly reject: (error: unknown) => void,
+  ) {
+    this.bytes = Buffer.byteLength(text) + 96;
+  }
+
+  /** The error for the caller when the call ends for `reason`. */
+  errorFor(reason: unknown, _isAbort: boolean): unknown {
+    return reason;
+  }
+
+  /** Called once, when it settles. */
+  release(_isResolved: boolean): void {}
+}
+
+/** Deadlines are checked at most this often, because a check visits every call. */
+const leastCheckMs = 10;
+const longestTimerMs = 2 ** 31 - 1;
+
+/** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
+export class PendingCalls {
+  private readonly calls = new Set<Call>();
+  private readonly signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
+  private bytes = 0;
+  private timer: NodeJS.Timeout | undefined;
+  private checkAt = Number.POSITIVE_INFINITY;
+  /** Called when the last call has settled. */
+  onIdle: (() => void) | undefined;
+
+  constructor(
+    private readonly limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>,
+    private readonly keepAlive: KeepAlive,
+    /** Why a call has missed its deadline. */
+    private readonly late: (call: Call) => RaftError,
+  ) {}
+
+  get size(): number {
+    return this.calls.size;
+  }
+
+  /** Throws if the call cannot start. */
+  open(call: Call, options: CallOptions | undefined, defaultTimeoutMs: number): void {
+    const timeoutMs = options?.timeoutMs ?? defaultTimeoutMs;
+    const signal = options?.signal;
+    checkTimeout(timeoutMs);
+    signal?.throwIfAborted();
+    this.checkRoom(call);
+    if (signal !== undefined) this.signals.add(call, signal);
+    call.signal = signal;
+    call.timeoutMs = Math.min(Math.ceil(timeoutMs), longestTimerMs);
+    call.deadline = performance.now() + timeoutMs;
+    this.calls.add(call);
+    this.bytes += call.bytes;
+    this.keepAlive.hold();
+    if (call.deadline < this.checkAt) this.checkIn(timeoutMs);
+  }
+
+  resolve<T>(call: Call<T>, value: T): void {
+    if (this.settle(call, true)) call.resolve(value);
+  }
+
+  reject(call: Call, reason: unknown, isAbort = false): void {
+    if (call.isSettled) return;
+    const error = call.errorFor(reason, isAbort);
+    this.settle(call, false);
+    call.reject(error);
+  }
+
+  rejectAll(reason: RaftError): void {
+    for (const call of this.calls) this.reject(call, reason);
+    clearTimeout(this.timer);
+    this.checkAt = Number.POSITIVE_INFINITY;
+  }
+
+  private checkRoom(call: Call): void {
+    const { maxPendingCalls, maxPendingBytes } = this.limits;
+    const isFull = this.calls.size >= maxPendingCalls;
+    if (!isFull && (this.bytes + call.bytes <= maxPendingBytes || this.calls.size === 0)) return;
+    const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
+    const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
+    throw new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
+  }
+
+  private settle(call: Call, isResolved: boolean): boolean {
+    if (call.isSettled) return false;
+    call.isSettled = true;
+    call.text = '';
+    call.release(isResolved);
+    this.calls.delete(call);
+    this.bytes -= call.bytes;
+    this.keepAlive.release();
+    if (call.signal !== undefined) this.signals.delete(call, call.signal);
+    if (this.calls.size === 0) this.onIdle?.();
+    return true;
+  }
+
+  private checkIn(delayMs: number): void {
+    clearTimeout(this.timer);
+    this.checkAt = performance.now() + delayMs;
+    this.timer = setTimeout(() => this.expire(), Math.min(delayMs, longestTimerMs)).unref();
+  }
+
+  private expire(): void {
+    const now = performance.now();
+    let next = Number.POSITIVE_INFINITY;
+    for (const call of this.calls) {
+      if (call.deadline <= now) this.reject(call, this.late(call));
+      else next = Math.min(next, call.deadline);
+    }
+    this.checkAt = next;
+    if (this.calls.size > 0) this.checkIn(Math.max(leastCheckMs, next - now));
+  }
+}
+
+function checkTimeout(timeoutMs: number): void {
+  if (!Number.isFinite(timeoutMs)) {
+    throw invalid('RAFT_INVALID_CONFIG', `timeoutMs ${timeoutMs} must be a finite number of milliseconds`);
+  }
+  if (timeoutMs > 0) return;
+  throw new TimeoutError(`timeoutMs is ${timeoutMs}: there is no time for the call. Omit it for the default`, {
+    retryable: true,
+  });
+}

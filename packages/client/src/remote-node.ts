@@ -1,0 +1,167 @@
+import {
+  type ApplyOptions,
+  type ApplyResult,
+  type Codec,
+  RaftError,
+  type ReadOptions,
+  type ReadResult,
+  type WatchBatch,
+  type WatchOptions,
+} from '@raft/core';
+import { encodeBytes, encodeValue } from '@raft/wire/client';
+import type { Dispatcher } from './dispatcher.js';
+import { checkIndex, closedError, invalid } from './errors.js';
+import { ReadCall } from './reads.js';
+import { Watch } from './watch.js';
+import { numberingOf, WriteCall } from './write-call.js';
+
+/**
+ * A cluster, used like one of its nodes. The result types are asserted by the caller and not checked; they can be
+ * narrowed per call, so that a client without type arguments fits wherever a typed node does.
+ */
+export interface RemoteNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends AsyncDisposable {
+  /**
+   * Applies a command exactly once, after all commands of earlier calls, and retries until the deadline. An error with
+   * `indeterminate` means that it may have been applied, or may still be.
+   */
+  apply<T extends R = R>(command: C, options?: ApplyOptions): Promise<ApplyResult<T>>;
+  /** Applies several commands in order, with one outcome each. */
+  applyMany<T extends R = R>(
+    commands: readonly C[],
+    options?: ApplyOptions,
+  ): Promise<PromiseSettledResult<ApplyResult<T>>[]>;
+  /** Queries the state machine. At any consistency, the state includes everything that this client has seen. */
+  read<T extends A = A>(query: Q, options?: ReadOptions): Promise<ReadResult<T>>;
+  /** Like `RaftNode.watch`. It continues on another node, without a gap or a repeat. */
+  watch<E>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>>;
+  /**
+   * Rejects new calls, waits up to `timeoutMs` (default 5,000) for the pending ones, and disconnects. Watches and the
+   * remaining calls end with `RAFT_STOPPED`. Idempotent.
+   */
+  close(options?: { readonly timeoutMs?: number }): Promise<void>;
+}
+
+function commandText(command: unknown, codec: Codec<unknown> | undefined): string {
+  if (codec === undefined) {
+    if (command !== undefined && !(command instanceof Uint8Array)) return encodeValue('command', command, undefined);
+    const options = { details: { path: 'command' } };
+    throw new RaftError(
+      'RAFT_INVALID_COMMAND',
+      'the command is not a JSON value; for bytes, set codec to rawCodec',
+      options,
+    );
+  }
+  const encoded = codec.encode(command);
+  if (encoded instanceof Uint8Array) return encodeBytes(encoded);
+  throw new RaftError('RAFT_INVALID_COMMAND', 'encode() of the codec must return a Uint8Array');
+}
+
+/** The optional last element of an `apply` message. */
+function fieldsText({ term, forward, trace, requestId }: ApplyOptions): string {
+  if ((term ?? forward ?? trace ?? requestId) === undefined) return '';
+  if (term !== undefined && !(Number.isSafeInteger(term) && term >= 0)) {
+    throw invalid('RAFT_VALIDATION', `term ${term} must be an integer from 0`);
+  }
+  if (typeof (trace ?? '') !== 'string' || typeof (requestId ?? '') !== 'string') {
+    throw new RaftError('RAFT_INVALID_COMMAND', 'trace and requestId must be strings');
+  }
+  return `,${JSON.stringify({ term, forward: forward !== false, trace: trace ?? '', requestId: requestId ?? '' })}`;
+}
+
+export class Client implements RemoteNode {
+  readonly #dispatcher: Dispatcher;
+  #closing: Promise<void> | undefined;
+
+  constructor(dispatcher: Dispatcher) {
+    this.#dispatcher = dispatcher;
+  }
+
+  apply<T>(command: unknown, options?: ApplyOptions): Promise<ApplyResult<T>> {
+    return this.#apply(command, options, 0) as Promise<ApplyResult<T>>;
+  }
+
+  applyMany<T>(commands: readonly unknown[], options?: ApplyOptions): Promise<PromiseSettledResult<ApplyResult<T>>[]> {
+    return Promise.allSettled(
+      commands.map((command, i) => this.#apply(command, options, i) as Promise<ApplyResult<T>>),
+    );
+  }
+
+  read<T>(query: unknown, options: ReadOptions = {}): Promise<ReadResult<T>> {
+    return new Promise<ReadResult<unknown>>((resolve, reject) => {
+      const dispatcher = this.#open();
+      const { consistency, maxStalenessMs: staleness, minIndex } = options;
+      checkIndex('minIndex', minIndex);
+      // JSON has no Infinity.
+      const maxStalenessMs = staleness === undefined ? undefined : Math.min(staleness, Number.MAX_SAFE_INTEGER);
+      const fields = JSON.stringify({
+        consistency,
+        maxStalenessMs,
+        minIndex: Math.max(minIndex ?? 0, dispatcher.seen),
+      });
+      const call = new ReadCall(`${encodeValue('query', query, dispatcher.settings.codec)},${fields}`, resolve, reject);
+      call.isBounded = consistency === 'bounded';
+      dispatcher.pending.open(call, options, dispatcher.settings.readTimeoutMs);
+      dispatcher.reads.add(call);
+      dispatcher.wake();
+    }) as Promise<ReadResult<T>>;
+  }
+
+  watch<E>(query: unknown, options: WatchOptions = {}): AsyncGenerator<WatchBatch<E>> {
+    const { watches, settings } = this.#dispatcher;
+    let watch: Watch;
+    try {
+      this.#open();
+      const { from, progressIntervalMs = 1 } = options;
+      checkIndex('from', from);
+      if (!(progressIntervalMs > 0)) {
+        throw invalid('RAFT_VALIDATION', `progressIntervalMs ${progressIntervalMs} must be above 0`);
+      }
+      watch = watches.create(encodeValue('query', query, settings.codec), { ...options });
+    } catch (error) {
+      watch = new Watch(watches, '', {});
+      watch.fail(error);
+    }
+    return watch as AsyncGenerator<WatchBatch<E>>;
+  }
+
+  close({ timeoutMs = 5_000 } = {}): Promise<void> {
+    const dispatcher = this.#dispatcher;
+    this.#closing ??= new Promise<void>((resolve) => {
+      dispatcher.watches.close();
+      if (dispatcher.pending.size === 0) return resolve();
+      const timer = setTimeout(resolve, timeoutMs);
+      dispatcher.pending.onIdle = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    }).then(() => dispatcher.close());
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #open(): Dispatcher {
+    if (this.#closing !== undefined) throw closedError();
+    return this.#dispatcher;
+  }
+
+  #apply(command: unknown, options: ApplyOptions | undefined, offset: number): Promise<ApplyResult<unknown>> {
+    return new Promise((resolve, reject) => {
+      const dispatcher = this.#open();
+      const { codec, applyTimeoutMs } = dispatcher.settings;
+      const text = commandText(command, codec) + (options === undefined ? '' : fieldsText(options));
+      const call = new WriteCall(text, resolve, reject);
+      if (options?.session !== undefined) {
+        const numbering = numberingOf(Object(options.session), offset);
+        call.session = numbering;
+        call.sequence = numbering.sequence;
+      }
+      call.restrictions = options;
+      dispatcher.pending.open(call, options, applyTimeoutMs);
+      dispatcher.writes.add(call);
+      dispatcher.wake();
+    });
+  }
+}

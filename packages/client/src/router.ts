@@ -1,0 +1,210 @@
+import { RaftError, type RaftErrorCode } from '@raft/core';
+import type { NodeStatus } from '@raft/wire/client';
+import { Link, type LinkListener, type Response } from './link.js';
+import { normalUrl, type Settings } from './options.js';
+
+export interface RouterListener {
+  /** `link` has changed: nothing more arrives from the previous one. */
+  moved(): void;
+  status(status: NodeStatus): void;
+  response(response: Response): void;
+  /** No node can be used, and waiting will not change that. */
+  rejected(error: RaftError): void;
+  /** Every URL that was dialled has responded or failed. */
+  searched(): void;
+}
+
+const permanent: readonly RaftErrorCode[] = [
+  'RAFT_UNAUTHENTICATED',
+  'RAFT_FORBIDDEN',
+  'RAFT_RATE_LIMITED',
+  'RAFT_UNSUPPORTED_VERSION',
+  'RAFT_CLUSTER_MISMATCH',
+  'RAFT_INVALID_CONFIG',
+];
+
+/** The pause between searches doubles up to a limit, which is high while calls succeed through a follower. */
+const pauseMs = { first: 25, withoutLeader: 500, throughFollower: 30_000 };
+
+/** A higher rank is a better node to use. A later term comes first, so that a deposed leader loses to any follower. */
+function rankOf({ status, isLeader }: Link): number {
+  return status === null || status.leader === null ? 0 : 2 * status.term + Number(isLeader);
+}
+
+/** Keeps one connection to the best node that it can reach: the leader, else a follower, else any member. */
+export class Router implements LinkListener {
+  link: Link | null = null;
+  /** By URL: connections that are being opened, to compare their node with the current one. */
+  private readonly probes = new Map<string, Link>();
+  /** By URL: why it was last unusable. */
+  readonly problems = new Map<string, RaftError>();
+  /** The URLs that have led to this cluster. */
+  private readonly proven = new Set<string>();
+  private advertised: readonly string[] = [];
+  private clusterId: string | undefined;
+  private clusterUuid = '';
+  /** The rank of `link` at its previous status. */
+  private rank = 0;
+  private timer: NodeJS.Timeout | undefined;
+  /** After a rejection, nothing is dialled until there is a new call: wrong tokens are rate-limited. */
+  private isSuspended = false;
+  private pauseMs = pauseMs.first;
+
+  constructor(
+    private readonly settings: Settings,
+    private readonly listener: RouterListener,
+  ) {
+    this.clusterId = settings.clusterId;
+  }
+
+  /** Dials all known URLs, now and repeatedly until the leader is connected. The current one too: it may be a proxy. */
+  search(): void {
+    clearTimeout(this.timer);
+    for (const url of this.urls) this.probe(url);
+    const limit = this.rank > 0 && this.link?.isSilent === false ? pauseMs.throughFollower : pauseMs.withoutLeader;
+    this.pauseMs = Math.min(limit, 2 * this.pauseMs);
+    this.timer = setTimeout(
+      () => {
+        this.timer = undefined;
+        if (this.link?.isLeader !== true || this.link.isSilent) this.search();
+      },
+      this.pauseMs * (0.5 + Math.random() / 2),
+    ).unref();
+  }
+
+  /** There is something to send. */
+  resume(): void {
+    if (!this.isSuspended) return;
+    this.isSuspended = false;
+    this.searchAgain();
+  }
+
+  close(): void {
+    this.isSuspended = false;
+    clearTimeout(this.timer);
+    for (const link of [this.link, ...this.probes.values()]) link?.close();
+    this.probes.clear();
+    this.link = null;
+  }
+
+  /** Lists the problem of each URL. */
+  unreachable(): RaftError {
+    const reasons = this.urls.map((url) => `${url}: ${this.problems.get(url)?.message ?? 'no response'}`);
+    return new RaftError('RAFT_CONNECTION_FAILED', `no node of the cluster can be reached (${reasons.join('; ')})`);
+  }
+
+  /** The first problem that needs an operator, among those of `urls`. */
+  rejection(urls: readonly string[] = this.urls): RaftError | null {
+    for (const url of urls) {
+      const problem = this.problems.get(url);
+      if (problem === undefined || !permanent.includes(problem.code)) continue;
+      return RaftError.fromJSON({ ...problem.toJSON(), message: `${url}: ${problem.message}`, fatal: false });
+    }
+    return null;
+  }
+
+  status(link: Link, status: NodeStatus): void {
+    const mismatch = this.mismatchOf(status);
+    if (mismatch !== null) {
+      link.close();
+      this.failed(link, mismatch);
+      return;
+    }
+    this.problems.delete(link.url);
+    this.proven.add(link.url);
+    const isProbe = link !== this.link;
+    if (isProbe) {
+      this.probes.delete(link.url);
+      if (this.link === null || rankOf(link) > rankOf(this.link)) this.use(link);
+      else link.close();
+    }
+    if (link === this.link) this.follow(link, status);
+    if (isProbe) this.probeEnded();
+  }
+
+  response(_: Link, response: Response): void {
+    this.listener.response(response);
+  }
+
+  silent(): void {
+    this.searchAgain();
+  }
+
+  failed(link: Link, error: RaftError): void {
+    // The rate limit is a consequence of the rejected token, which is the better explanation.
+    const isEcho = error.code === 'RAFT_RATE_LIMITED' && this.problems.get(link.url)?.code === 'RAFT_UNAUTHENTICATED';
+    if (!isEcho) this.problems.set(link.url, error);
+    if (link === this.link) {
+      this.use(null);
+      // A node that accepts connections and drops them must not be dialled in a tight loop.
+      if (link.isEstablished) this.searchAgain();
+      else this.searchLater();
+    } else {
+      this.probes.delete(link.url);
+      this.probeEnded();
+    }
+  }
+
+  private get urls(): readonly string[] {
+    return [...new Set([...this.settings.endpoints, ...this.advertised])];
+  }
+
+  private probe(url: string): void {
+    if (!this.probes.has(url)) this.probes.set(url, new Link(url, this.settings, this));
+  }
+
+  private searchAgain(): void {
+    this.pauseMs = pauseMs.first;
+    this.search();
+  }
+
+  private searchLater(): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.search(), Math.min(this.pauseMs, pauseMs.withoutLeader)).unref();
+  }
+
+  private use(link: Link | null): void {
+    this.link?.close();
+    this.link = link;
+    this.rank = link === null ? 0 : rankOf(link);
+    this.listener.moved();
+  }
+
+  /** Acts on a status of the current node. */
+  private follow(link: Link, status: NodeStatus): void {
+    const known = this.urls;
+    // A URL from a TLS connection must not lead the token, or the data, to a plain one.
+    const scheme = link.url.startsWith('https:') ? 'https:' : 'http';
+    const urls = status.urls.flatMap((url) => normalUrl(url) ?? []).filter((url) => url.startsWith(scheme));
+    // A node knows the URLs only of members that it has reached, so older ones are kept for a while.
+    this.advertised = [...new Set([...urls, ...this.advertised])].slice(0, Math.max(urls.length, status.members));
+    const hasChanged = rankOf(link) !== this.rank;
+    this.rank = rankOf(link);
+    if (!link.isLeader && (hasChanged || this.timer === undefined)) this.searchAgain();
+    else if (!link.isLeader) for (const url of urls) if (!known.includes(url)) this.probe(url);
+    this.listener.status(status);
+  }
+
+  private probeEnded(): void {
+    if (this.probes.size > 0) return;
+    this.listener.searched();
+    if (this.link !== null) return;
+    // An endpoint that was always wrong is no reason to give up while the others restart.
+    const rejection = this.rejection(this.urls.filter((url) => this.proven.has(url)));
+    if (rejection === null) return;
+    clearTimeout(this.timer);
+    this.isSuspended = true;
+    this.listener.rejected(rejection);
+  }
+
+  private mismatchOf({ nodeId, clusterId, clusterUuid }: NodeStatus): RaftError | null {
+    this.clusterId ??= clusterId;
+    const isNamesake = clusterId === this.clusterId;
+    if (isNamesake && this.clusterUuid === '') this.clusterUuid = clusterUuid;
+    if (isNamesake && (clusterUuid === this.clusterUuid || clusterUuid === '')) return null;
+    const whose = isNamesake
+      ? `another cluster named '${clusterId}'; check the endpoints. If the cluster was restored or recreated, connect again`
+      : `the cluster '${clusterId}', not '${this.clusterId}'; check the endpoints`;
+    return new RaftError('RAFT_CLUSTER_MISMATCH', `node ${nodeId} belongs to ${whose}`, { fatal: false });
+  }
+}

@@ -1,0 +1,147 @@
+import type { WatchBatch, WatchOptions } from '@raft/core';
+import { clientWindows } from '@raft/wire/client';
+import type { KeepAlive } from './keep-alive.js';
+
+type Batch = WatchBatch<unknown>;
+
+export interface WatchOwner {
+  readonly keepAlive: KeepAlive;
+  /** The watch has something to send: its request, or credit. */
+  changed(watch: Watch): void;
+  ended(watch: Watch): void;
+}
+
+/** An idle watch learns the node's index at least this often, so that it can resume after that part is compacted. */
+const longestProgressMs = 5_000;
+const done = Object.freeze({ done: true, value: undefined } as const);
+
+/**
+ * One remote watch, as the iterator that its caller gets. It is written by hand because a generator cannot return while
+ * a `next` is pending. Nothing refers to it before the first `next`, so one that is never iterated is collected.
+ */
+export class Watch implements AsyncGenerator<Batch, undefined> {
+  /** The first index that has not been received; null until the node has said where the watch starts. */
+  from: number | null = null;
+  /** Its id on the current connection; 0 if it is not open there. */
+  id = 0;
+  /** Batches that the node may still send. */
+  credit = 0;
+  state: 'new' | 'active' | 'ended' = 'new';
+  private batches: Batch[] = [];
+  private readonly readers: { resolve(next: IteratorResult<Batch, undefined>): void; reject(error: unknown): void }[] =
+    [];
+  /** Thrown once, after the batches that came before it. */
+  private failure: { readonly error: unknown } | null = null;
+  private yieldedAt = 0;
+
+  constructor(
+    private readonly owner: WatchOwner,
+    /** The JSON text of the query. */
+    readonly query: string,
+    private readonly options: WatchOptions,
+  ) {}
+
+  get progressIntervalMs(): number {
+    return Math.ceil(Math.min(this.options.progressIntervalMs ?? longestProgressMs, longestProgressMs));
+  }
+
+  /** How much credit the node can be given. */
+  get room(): number {
+    return clientWindows.batches - this.batches.length - this.credit;
+  }
+
+  next(): Promise<IteratorResult<Batch, undefined>> {
+    if (this.state === 'new') this.start();
+    const value = this.batches.shift();
+    if (value !== undefined) {
+      this.replenish();
+      return Promise.resolve({ done: false, value });
+    }
+    if (this.state === 'ended') {
+      const { failure } = this;
+      this.failure = null;
+      return failure === null ? Promise.resolve(done) : Promise.reject(failure.error);
+    }
+    this.owner.keepAlive.hold();
+    return new Promise((resolve, reject) => this.readers.push({ resolve, reject }));
+  }
+
+  async return(): Promise<IteratorResult<Batch, undefined>> {
+    this.batches = [];
+    this.end(null);
+    this.failure = null;
+    return done;
+  }
+
+  async throw(error: unknown): Promise<IteratorResult<Batch, undefined>> {
+    await this.return();
+    throw error;
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.return();
+  }
+
+  receive(batch: Batch): void {
+    this.credit--;
+    this.from = Math.max(this.from ?? 0, batch.index + 1);
+    if (batch.events.length > 0 || this.wantsProgress()) {
+      const value = batch.events.length > 0 ? batch : { events: batch.events, index: this.from - 1 };
+      const reader = this.takeReader();
+      if (reader === undefined) this.batches.push(value);
+      else reader.resolve({ done: false, value });
+      if (this.options.progressIntervalMs !== undefined) this.yieldedAt = performance.now();
+    }
+    this.replenish();
+  }
+
+  fail(error: unknown): void {
+    this.end({ error });
+  }
+
+  private start(): void {
+    const { signal } = this.options;
+    if (signal?.aborted === true) return this.abort();
+    this.state = 'active';
+    this.yieldedAt = performance.now();
+    this.owner.changed(this);
+  }
+
+  get signal(): AbortSignal | undefined {
+    return this.options.signal;
+  }
+
+  abort(): void {
+    this.batches = [];
+    this.fail(this.options.signal?.reason);
+  }
+
+  private wantsProgress(): boolean {
+    const { progressIntervalMs: wanted } = this.options;
+    if (wanted === undefined) return false;
+    return wanted <= longestProgressMs || performance.now() - this.yieldedAt >= wanted;
+  }
+
+  /** Credit is returned in halves of the window, which saves messages. */
+  private replenish(): void {
+    if (this.state === 'active' && this.room >= clientWindows.batches / 2) this.owner.changed(this);
+  }
+
+  private takeReader(): (typeof this.readers)[number] | undefined {
+    if (this.readers.length > 0) this.owner.keepAlive.release();
+    return this.readers.shift();
+  }
+
+  private end(failure: { readonly error: unknown } | null): void {
+    if (this.state === 'ended') return;
+    this.state = 'ended';
+    this.owner.ended(this);
+    if (failure !== null && this.readers.length > 0) this.takeReader()?.reject(failure.error);
+    else this.failure = failure;
+    while (this.readers.length > 0) this.takeReader()?.resolve(done);
+  }
+}

@@ -1,0 +1,131 @@
+import type { RaftError, WatchOptions } from '@raft/core';
+import type { NodeStatus } from '@raft/wire/client';
+import type { Channel } from './channel.js';
+import { closedError, tooLarge } from './errors.js';
+import type { KeepAlive } from './keep-alive.js';
+import { frameOverhead, type Link } from './link.js';
+import { SignalGroups } from './signals.js';
+import { Watch, type WatchOwner } from './watch.js';
+
+/** A watch without `from` that waits for the node's applied index. */
+interface Start {
+  readonly watch: Watch;
+  /** The highest index seen when it was created. */
+  readonly seen: number;
+}
+
+/** Keeps the watches of a client open on whichever node it is connected to. */
+export class Watches implements WatchOwner {
+  readonly keepAlive: KeepAlive;
+  private readonly active = new Set<Watch>();
+  private readonly byId = new Map<number, Watch>();
+  private readonly signals = new SignalGroups<Watch>((watch) => watch.abort());
+  /** The watches that have something to send. */
+  private readonly due = new Set<Watch>();
+  private cancelled: number[] = [];
+  private unasked: Start[] = [];
+  /** By the id of their `index` message. */
+  private readonly asked = new Map<number, readonly Start[]>();
+  private isClosed = false;
+
+  constructor(private readonly channel: Channel) {
+    this.keepAlive = channel.keepAlive;
+  }
+
+  create(query: string, options: WatchOptions): Watch {
+    const { seen, isConnected } = this.channel;
+    const watch = new Watch(this, query, options);
+    watch.from = options.from ?? (isConnected ? null : seen + 1);
+    if (watch.from === null) {
+      this.unasked.push({ watch, seen });
+      this.channel.wake();
+    }
+    return watch;
+  }
+
+  changed(watch: Watch): void {
+    if (this.isClosed) return watch.fail(closedError());
+    if (watch.signal !== undefined) this.signals.add(watch, watch.signal);
+    this.active.add(watch);
+    this.due.add(watch);
+    this.channel.wake();
+  }
+
+  ended(watch: Watch): void {
+    if (watch.signal !== undefined) this.signals.delete(watch, watch.signal);
+    this.active.delete(watch);
+    this.due.delete(watch);
+    if (!this.byId.delete(watch.id)) return;
+    this.cancelled.push(watch.id);
+    this.channel.wake();
+  }
+
+  get(id: number): Watch | undefined {
+    return this.byId.get(id);
+  }
+
+  /** Must precede the commands that are sent with it, so that a new watch starts before them. */
+  send(link: Link, { maxFrameBytes }: NodeStatus): void {
+    if (this.unasked.length > 0) {
+      const id = this.channel.nextId();
+      this.asked.set(id, this.unasked);
+      this.unasked = [];
+      link.write(`["index",${id}]`);
+    }
+    if (this.cancelled.length > 0) for (const id of this.cancelled.splice(0)) link.write(`["cancel",${id}]`);
+    if (this.due.size === 0) return;
+    for (const watch of this.due) {
+      if (watch.from === null) continue;
+      const { room: credit, from, progressIntervalMs } = watch;
+      watch.credit += credit;
+      if (watch.id !== 0) link.write(`["credit",${watch.id},${credit}]`);
+      else
+        this.open(watch, `${watch.query},${JSON.stringify({ from, progressIntervalMs, credit })}`, link, maxFrameBytes);
+    }
+    this.due.clear();
+  }
+
+  /** The response to an `index` message. */
+  started(id: number, index: number): void {
+    this.start(this.asked.get(id) ?? [], index);
+    this.asked.delete(id);
+  }
+
+  /** The connection has ended. */
+  rewind(): void {
+    // The next node may already have applied the commands that were sent after these watches were created.
+    this.start([...this.asked.values(), this.unasked].flat(), 0);
+    this.asked.clear();
+    this.unasked = [];
+    this.cancelled = [];
+    this.byId.clear();
+    for (const watch of this.active) {
+      watch.id = watch.credit = 0;
+      this.due.add(watch);
+    }
+  }
+
+  failAll(error: RaftError): void {
+    for (const watch of this.active) watch.fail(error);
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.failAll(closedError());
+  }
+
+  private open(watch: Watch, text: string, link: Link, maxFrameBytes: number): void {
+    const bytes = Buffer.byteLength(text) + 32;
+    if (bytes + frameOverhead > maxFrameBytes) return watch.fail(tooLarge(bytes + frameOverhead, maxFrameBytes));
+    watch.id = this.channel.nextId();
+    this.byId.set(watch.id, watch);
+    link.write(`["watch",${watch.id},${text}]`, bytes);
+  }
+
+  private start(starts: readonly Start[], index: number): void {
+    for (const { watch, seen } of starts) {
+      watch.from = Math.max(index, seen) + 1;
+      if (watch.state === 'active') this.changed(watch);
+    }
+  }
+}

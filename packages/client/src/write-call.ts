@@ -1,0 +1,57 @@
+import { type ApplyOptions, type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
+import { Call } from './pending.js';
+import { Session } from './session.js';
+
+/** One `apply`, through all of its attempts. */
+export class WriteCall extends Call<ApplyResult<unknown>> {
+  /** The client's session or the caller's; null until the command is first sent. */
+  session: Session | Required<SessionCommand> | null = null;
+  sequence = 0;
+  /** Its place in the order of the client's commands. */
+  position = 0;
+  /** An attempt awaits its response. */
+  isInFlight = false;
+  /** An earlier attempt may have been applied, or may still be. */
+  isInDoubt = false;
+  /** The caller's own restrictions, whose errors are not retried. */
+  restrictions: Pick<ApplyOptions, 'term' | 'forward'> | undefined;
+
+  override errorFor(reason: unknown, isAbort: boolean): unknown {
+    if (!this.isInFlight && !this.isInDoubt) return reason;
+    const known = isAbort
+      ? new TimeoutError('the call was aborted after its command was sent')
+      : RaftError.from(reason);
+    // The state machine has rejected the command, in whichever attempt.
+    if (known.code === 'RAFT_COMMAND_REJECTED') return known;
+    const details = { ...known.details, session: this.session?.id, sequence: this.sequence };
+    const what = known.message.replace(/[;:] nothing happened.*/, '');
+    const message = known.indeterminate ? known.message : `${what}; the command may have been applied, or may still be`;
+    const options = { cause: reason, details, indeterminate: true, fatal: known.fatal };
+    return known.code === 'RAFT_TIMEOUT'
+      ? new TimeoutError(message, options)
+      : new RaftError(known.code, message, options);
+  }
+
+  override release(isResolved: boolean): void {
+    if (this.session instanceof Session) {
+      this.session.settle(this.sequence, isResolved || !(this.isInFlight || this.isInDoubt));
+    }
+  }
+}
+
+/** Validates a caller's own numbering, as a node does. `offset` is the position of the command in `applyMany`. */
+export function numberingOf(session: SessionCommand, offset: number): Required<SessionCommand> {
+  const { id, sequence, acknowledged = Math.max(0, sequence - 128) } = session;
+  const areNumbers = Number.isSafeInteger(sequence) && Number.isSafeInteger(acknowledged);
+  if (
+    typeof id === 'string' &&
+    /^[!-~]{1,128}$/.test(id) &&
+    areNumbers &&
+    acknowledged >= 0 &&
+    acknowledged < sequence
+  ) {
+    return { id, sequence: sequence + offset, acknowledged };
+  }
+  const message = 'session needs an id of 1 to 128 printable ASCII characters, and a sequence above `acknowledged`';
+  throw new RaftError('RAFT_INVALID_COMMAND', message);
+}

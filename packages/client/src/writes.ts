@@ -1,0 +1,149 @@
+import type { RaftError } from '@raft/core';
+import { clientWindows, type NodeStatus } from '@raft/wire/client';
+import type { Channel } from './channel.js';
+import { tooLarge } from './errors.js';
+import { frameOverhead, type Link } from './link.js';
+import { CallQueue } from './queue.js';
+import { Session } from './session.js';
+import type { WriteCall } from './write-call.js';
+
+const maxBytesInFlight = 8 * 1024 * 1024;
+/** The pause after an error that a change of leader explains, unless a new status comes first. */
+const retryPauseMs = 50;
+/** A follower does not notice that a forwarded command was lost, so it is sent again after this time. */
+const forwardTimeoutMs = 2_000;
+
+/**
+ * Sends commands, and retries them so that each is applied once and all in order.
+ *
+ * Every attempt is fenced to one term, so nodes never retry it themselves, and what commits of a stream of attempts is
+ * a prefix. When one fails, all unanswered commands are sent again in order, and the session drops the duplicates.
+ */
+export class Writes {
+  private readonly queue = new CallQueue<WriteCall>();
+  /** By the id of the attempt, in order. Includes calls that have timed out, which the node still works on. */
+  private readonly inFlight = new Map<number, WriteCall>();
+  private bytesInFlight = 0;
+  private added = 0;
+  private sentAt = 0;
+  private term = 0;
+  private session = new Session();
+  /** Commands that found their session expired. They are sent again first, once nothing is in flight. */
+  private expired: WriteCall[] = [];
+  private pause: NodeJS.Timeout | undefined;
+
+  constructor(private readonly channel: Channel) {}
+
+  get isBusy(): boolean {
+    return this.inFlight.size > 0;
+  }
+
+  add(call: WriteCall): void {
+    call.position = this.added++;
+    this.queue.push(call);
+  }
+
+  send(link: Link, { leader, term, maxFrameBytes }: NodeStatus): void {
+    if (leader === null || this.pause !== undefined) return;
+    // A follower could lose one batch and forward the next, so it gets one at a time.
+    if (this.isBusy && (!link.isLeader || this.expired.length > 0)) return;
+    if (this.expired.length > 0) this.rewind();
+    let announced: WriteCall['session'] = null;
+    for (let call = this.queue.first; call !== undefined; call = this.queue.first) {
+      if (this.inFlight.size >= clientWindows.applies || this.bytesInFlight >= maxBytesInFlight) return;
+      if (call.bytes + frameOverhead > maxFrameBytes) {
+        this.channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
+        continue;
+      }
+      const session = this.sessionOf(call);
+      if (session !== announced || !link.fits(call.bytes)) {
+        if (announced !== null && !link.isLeader && !link.fits(call.bytes)) return;
+        if (!link.fits(call.bytes)) link.flush();
+        link.append(`["session",${JSON.stringify(session.id)},${session.acknowledged},${term}]`);
+        announced = session;
+        this.sentAt = performance.now();
+      }
+      const id = this.channel.nextId();
+      link.append(`["apply",${id},${call.sequence},${call.timeoutMs},${call.text}]`, call.bytes);
+      call.isInFlight = true;
+      this.queue.dropFirst();
+      this.inFlight.set(id, call);
+      this.bytesInFlight += call.bytes;
+    }
+  }
+
+  status(link: Link, { term }: NodeStatus): void {
+    const isLost = !link.isLeader && this.isBusy && performance.now() - this.sentAt > forwardTimeoutMs;
+    if (term !== this.term || isLost) this.rewind();
+    this.term = term;
+  }
+
+  /** Gives up the attempts in flight, and queues their commands again. */
+  rewind(failed: readonly WriteCall[] = []): void {
+    for (const call of this.inFlight.values()) {
+      call.isInFlight = false;
+      call.isInDoubt = true;
+    }
+    const calls = [...this.expired, ...failed, ...this.inFlight.values()];
+    this.queue.putBack(calls.sort((a, b) => a.position - b.position));
+    this.expired = [];
+    this.inFlight.clear();
+    this.bytesInFlight = 0;
+    clearTimeout(this.pause);
+    this.pause = undefined;
+  }
+
+  /** Ends an attempt; undefined if `id` is not one that is awaited. */
+  take(id: number): WriteCall | undefined {
+    const call = this.inFlight.get(id);
+    if (call === undefined) return undefined;
+    this.inFlight.delete(id);
+    this.bytesInFlight -= call.bytes;
+    call.isInFlight = false;
+    if (this.queue.first !== undefined || this.expired.length > 0) this.channel.wake();
+    return call;
+  }
+
+  fail(call: WriteCall, error: RaftError): void {
+    if (call.isSettled) return;
+    if (error.code === 'RAFT_SESSION_EXPIRED' && call.session instanceof Session && !call.isInDoubt) {
+      // No attempt of this command was applied, so it can start over.
+      call.session.isExpired = true;
+      call.session = null;
+      this.expired.push(call);
+      this.channel.wake();
+      return;
+    }
+    call.isInDoubt ||= error.indeterminate;
+    if (!isTransient(error, call)) {
+      this.channel.pending.reject(call, error);
+      return;
+    }
+    this.rewind([call]);
+    this.pause = setTimeout(() => {
+      this.pause = undefined;
+      this.channel.wake();
+    }, retryPauseMs).unref();
+  }
+
+  private sessionOf(call: WriteCall): NonNullable<WriteCall['session']> {
+    if (call.session !== null) return call.session;
+    if (this.session.isExpired) this.session = new Session();
+    call.sequence = this.session.take();
+    call.session = this.session;
+    return this.session;
+  }
+}
+
+/** Whether another attempt, at this leader or the next, can succeed. */
+function isTransient({ code }: RaftError, { restrictions }: WriteCall): boolean {
+  switch (code) {
+    case 'RAFT_TERM_MISMATCH':
+      return restrictions?.term === undefined;
+    case 'RAFT_NOT_LEADER':
+    case 'RAFT_NO_LEADER':
+      return restrictions?.forward !== false;
+    default:
+      return code === 'RAFT_LEADERSHIP_LOST' || code === 'RAFT_TIMEOUT' || code === 'RAFT_ELECTION_TIMEOUT';
+  }
+}

@@ -1,0 +1,131 @@
+import { deserialize, serialize } from 'node:v8';
+import { type Codec, rawCodec, TimeoutError } from '@raft/core';
+import { expect, it } from 'vitest';
+import { Cluster, range, until } from './support/cluster.js';
+
+it('applies concurrent commands in call order, beyond its window', async () => {
+  await using cluster = await Cluster.start(1);
+  const remote = await cluster.connect();
+  const results = await Promise.all(range(4_500).map((n) => remote.apply(n)));
+  expect(results.map(({ value }) => value)).toEqual(range(4_500, 1));
+  expect(cluster.leader.journal.commands).toEqual(range(4_500));
+  const reads = await Promise.all(range(1_100).map(() => remote.read('count')));
+  expect(reads.at(-1)).toEqual({ value: 4_500, index: results.at(-1)!.index });
+});
+
+it('gives the errors that a node gives, and goes on', async () => {
+  await using cluster = await Cluster.start(1, { maxBodyBytes: 4_000 }, { maxCommandBytes: 1_000 });
+  const [remote, { node }] = [await cluster.connect(), cluster.leader];
+  type Target = Pick<typeof node, 'apply' | 'read'>;
+  const calls: ((target: Target) => Promise<unknown>)[] = [
+    (target) => target.apply('x'.repeat(2_000)),
+    (target) => target.apply({ tags: new Set() }),
+    (target) => target.apply(undefined),
+    (target) => target.apply(1, { term: 99 }),
+    (target) => target.apply(1, { timeoutMs: 0 }),
+    (target) => target.apply(1, { timeoutMs: Number.NaN }),
+    (target) => target.apply(1, { requestId: 'with space' }),
+    (target) => target.apply(1, { session: { id: 'a', sequence: 0 } }),
+    (target) => target.read('count', { consistency: 'lease' }),
+    (target) => target.read('count', { minIndex: -1 }),
+    (target) => target.read('count', { minIndex: 999, timeoutMs: 20 }),
+  ];
+  const failure = (call: Promise<unknown>) =>
+    call.then(
+      () => expect.unreachable(),
+      (error) => ({ ...error.toJSON(), message: '', name: error.name }),
+    );
+  for (const call of calls) expect(await failure(call(remote))).toEqual(await failure(call(node)));
+  const outcomes = await remote.applyMany([...range(300), 'reject', 'é'.repeat(2_000), 300]);
+  expect(outcomes.slice(300)).toMatchObject([
+    { reason: { code: 'RAFT_COMMAND_REJECTED', indeterminate: false, details: { reason: { why: 'asked to' } } } },
+    { reason: { code: 'RAFT_COMMAND_TOO_LARGE', indeterminate: false } },
+    { value: { value: 301 } },
+  ]);
+  await expect(remote.read('map')).rejects.toThrow('result.nested is a Map');
+});
+
+it('works after more invalid commands than can open a session', async () => {
+  await using cluster = await Cluster.start(1, {}, { maxCommandBytes: 100 });
+  const remote = await cluster.connect();
+  await remote.applyMany([...range(200).map(() => 'x'.repeat(200)), 1, 2]);
+  expect(cluster.leader.journal.commands).toEqual([1, 2]);
+});
+
+it('reports a command without a response as indeterminate, with the numbers to retry it', async () => {
+  await using cluster = await Cluster.start(1);
+  const [remote, { proxy, journal }] = [await cluster.connect(), cluster.leader];
+  proxy.drops = 'responses';
+  const stop = new AbortController();
+  const aborted = remote.apply('a', { signal: stop.signal }).catch((error) => error);
+  await until(() => expect(journal.commands).toEqual(['a']));
+  const unsent = remote.apply('b', { signal: stop.signal }).catch((error) => error);
+  stop.abort('enough');
+  expect(await unsent).toBe('enough');
+  expect(await aborted).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true, cause: 'enough' });
+  const late = await remote.apply('c', { timeoutMs: 200 }).catch((error) => error);
+  expect(late).toBeInstanceOf(TimeoutError);
+  expect(late).toMatchObject({ indeterminate: true, retryable: false });
+  proxy.cut();
+  await remote.apply('d');
+  const { session: id, sequence } = (await aborted).details;
+  expect(await remote.apply('a', { session: { id, sequence } })).toMatchObject({ value: 1 });
+  expect(journal.commands.filter((command) => command !== 'c')).toEqual(['a', 'd']);
+});
+
+it('renews an expired session, unless the command may have been applied in it', async () => {
+  await using cluster = await Cluster.start(1, {}, { sessionTtlMs: 1_000 });
+  const [remote, { node, proxy, journal }] = [await cluster.connect({ pingTimeoutMs: 60_000 }), cluster.leader];
+  const expiry = () =>
+    until(async () => {
+      await node.barrier();
+      expect(node.stats().sessions).toBe(0);
+    });
+  proxy.drops = 'responses';
+  const doubtful = remote.apply('once').catch((error) => error);
+  await until(() => expect(journal.commands).toEqual(['once']));
+  await expiry();
+  proxy.cut();
+  expect(await doubtful).toMatchObject({ code: 'RAFT_SESSION_EXPIRED', indeterminate: true });
+  await Promise.all(range(300).map((n) => remote.apply(n)));
+  expect(journal.commands).toEqual(['once', ...range(300)]);
+});
+
+it('bounds its queue by calls and by bytes', async () => {
+  await using cluster = await Cluster.start(1);
+  const remote = await cluster.connect({ maxPendingCalls: 3, maxPendingBytes: 1_000 });
+  const overloaded = { reason: { code: 'RAFT_OVERLOADED', retryable: true } };
+  expect((await remote.applyMany(range(4)))[3]).toMatchObject(overloaded);
+  expect((await remote.applyMany(['x'.repeat(600), 'y'.repeat(600)]))[1]).toMatchObject(overloaded);
+  expect((await remote.read('count')).value).toBe(4);
+});
+
+it('finishes pending calls when it closes, and rejects later ones', async () => {
+  await using cluster = await Cluster.start(1);
+  const remote = await cluster.connect();
+  const pending = remote.apply('last');
+  await Promise.all([remote[Symbol.asyncDispose](), remote.close()]);
+  expect((await pending).value).toBe(1);
+  await expect(remote.read('count')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
+  await expect(remote.watch('all').next()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
+  await until(() => expect(cluster.leader.proxy.clients.size).toBe(0));
+});
+
+it('carries raw bytes', async () => {
+  const codec = rawCodec as Codec<unknown>;
+  await using cluster = await Cluster.start(1, {}, { codec });
+  const remote = await cluster.connect({ codec });
+  await remote.apply(Uint8Array.of(0, 255));
+  expect((await remote.read('last')).value).toEqual(Buffer.of(0, 255));
+  await expect((await cluster.connect()).apply(Buffer.of(1))).rejects.toThrow('set codec to rawCodec');
+});
+
+it('uses a general-purpose codec for commands, results and events', async () => {
+  const codec = { encode: serialize, decode: deserialize, encodesAnyValue: true };
+  await using cluster = await Cluster.start(1, {}, { codec });
+  const remote = await cluster.connect({ codec });
+  const [watch, command] = [remote.watch('all'), new Map([[1n, new Date(0)]])];
+  await remote.apply(command);
+  expect((await remote.read('last')).value).toEqual(command);
+  expect((await watch.next()).value.events).toEqual([command]);
+});

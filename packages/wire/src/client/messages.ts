@@ -1,0 +1,61 @@
+/** The messages between `@raft/client` and the admin API. See docs/internals/client-protocol.md. */
+import type { ApplyOptions, RaftErrorJson, ReadOptions } from '@raft/core';
+import type { WireValue } from './values.js';
+
+/** The WebSocket subprotocol. An incompatible change gets a new name. */
+export const clientProtocol = 'raft-client.v1';
+
+/** The most that a client has outstanding on a connection: commands, queries, and unread batches of each watch. */
+export const clientWindows = Object.freeze({ applies: 4_096, reads: 1_024, batches: 16 });
+
+export type ApplyFields = Pick<ApplyOptions, 'forward' | 'term' | 'trace' | 'requestId'>;
+export type ReadFields = Pick<ReadOptions, 'consistency' | 'maxStalenessMs' | 'minIndex'>;
+
+export interface WatchFields {
+  readonly from: number;
+  readonly progressIntervalMs: number;
+  /** How many batches the node may send before it gets more credit. */
+  readonly credit: number;
+}
+
+/** A frame is a JSON array of messages. */
+export type ClientMessage =
+  /** The session of the commands that follow in this frame, and the only term in which they may be appended. */
+  | readonly [type: 'session', session: string, acknowledged: number, term: number]
+  | readonly [type: 'apply', id: number, sequence: number, timeoutMs: number, command: WireValue, fields?: ApplyFields]
+  | readonly [type: 'read', id: number, timeoutMs: number, query: WireValue, fields: ReadFields]
+  | readonly [type: 'watch', id: number, query: WireValue, fields: WatchFields]
+  | readonly [type: 'credit', id: number, batches: number]
+  | readonly [type: 'cancel', id: number]
+  /** Requests the applied index. The response precedes those to all later messages. */
+  | readonly [type: 'index', id: number]
+  | readonly [type: 'ping'];
+
+export type NodeMessage =
+  /** `term` is 0 for a read. */
+  | readonly [type: 'result', id: number, index: number, term: number, value: WireValue]
+  | readonly [type: 'batch', id: number, index: number, events: WireValue]
+  | readonly [type: 'index', id: number, index: number]
+  | readonly [type: 'error', id: number, error: RaftErrorJson]
+  /** The first message, the response to a ping, and sent when the leader changes. */
+  | readonly [type: 'status', status: NodeStatus]
+  /** Why the node closes the connection. */
+  | readonly [type: 'closing', error: RaftErrorJson];
+
+export interface NodeStatus {
+  readonly nodeId: string;
+  readonly clusterId: string;
+  /** The cluster UUID; empty until the node belongs to a cluster. */
+  readonly clusterUuid: string;
+  readonly term: number;
+  /** Null unless the node is in contact with a leader that has a quorum. */
+  readonly leader: string | null;
+  /** The applied index. */
+  readonly index: number;
+  /** The number of members. */
+  readonly members: number;
+  /** The `adminUrl` of each member that has one. */
+  readonly urls: readonly string[];
+  /** The largest frame that the node accepts. */
+  readonly maxFrameBytes: number;
+}

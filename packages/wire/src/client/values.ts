@@ -1,0 +1,49 @@
+import { type Codec, jsonCodec, RaftError } from '@raft/core';
+
+/** A command, query, result or list of events. The strings are base64, and `[]` is `undefined`. */
+export type WireValue = readonly [json?: unknown] | { readonly bytes: string } | { readonly encoded: string };
+
+function view({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, byteLength);
+}
+
+/** The JSON text of a `WireValue` for the output of a codec. */
+export function encodeBytes(encoded: Uint8Array): string {
+  return `{"encoded":"${view(encoded).toString('base64')}"}`;
+}
+
+/**
+ * The JSON text of a `WireValue`. `codec` is used if it encodes any value; otherwise `value` must be bytes or JSON.
+ *
+ * @throws {RaftError} `RAFT_INVALID_COMMAND`, which calls the value `name`, if a part of it would be lost
+ */
+export function encodeValue(name: string, value: unknown, codec: Codec<unknown> | undefined): string {
+  if (value === undefined) return '[]';
+  if (codec?.encodesAnyValue === true) return encodeBytes(codec.encode(value));
+  if (value instanceof Uint8Array) return `{"bytes":"${view(value).toString('base64')}"}`;
+  try {
+    return `[${view(jsonCodec().encode(value)).toString()}]`;
+  } catch (cause) {
+    const { message, details } = RaftError.from(cause);
+    const renamed = (text: unknown): string => String(text).replace('command', name);
+    const advice = renamed(message).replace('the node another codec', 'the node and the client another codec');
+    throw new RaftError('RAFT_INVALID_COMMAND', advice, {
+      cause,
+      details: details.path === undefined ? {} : { path: renamed(details.path) },
+    });
+  }
+}
+
+/** @throws {RaftError} `RAFT_INVALID_COMMAND` if the value is malformed, or `codec` cannot decode it */
+export function decodeValue(value: WireValue, codec: Codec<unknown> | undefined): unknown {
+  if (Array.isArray(value)) return value[0];
+  try {
+    if ('bytes' in value && typeof value.bytes === 'string') return Buffer.from(value.bytes, 'base64');
+    if (!('encoded' in value) || typeof value.encoded !== 'string') throw new Error('its format is unknown');
+    if (codec === undefined) throw new Error('there is no codec');
+    return codec.decode(Buffer.from(value.encoded, 'base64'));
+  } catch (cause) {
+    const message = `a value cannot be decoded (${RaftError.from(cause).message}); give the client the codec of the nodes`;
+    throw new RaftError('RAFT_INVALID_COMMAND', message, { cause });
+  }
+}
