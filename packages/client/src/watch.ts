@@ -41,8 +41,9 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
     private readonly options: WatchOptions,
   ) {}
 
+  /** 0 leaves it to the node. */
   get progressIntervalMs(): number {
-    return Math.ceil(Math.min(this.options.progressIntervalMs ?? longestProgressMs, longestProgressMs));
+    return Math.ceil(Math.min(this.options.progressIntervalMs ?? 0, longestProgressMs));
   }
 
   /** How much credit the node can be given. */

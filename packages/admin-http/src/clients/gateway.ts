@@ -10,6 +10,7 @@ import { callerOf, credentialsOf } from '../http/caller.js';
 import type { AnyNode } from '../node.js';
 import type { AdminServerOptions } from '../options.js';
 import { ClientConnection, type Host, notRunning } from './connection.js';
+import { Pacer } from './pacer.js';
 import { Permit } from './permit.js';
 import { codecOf, statusOf } from './status.js';
 import { handshakeOf, rejectHandshake } from './upgrade.js';
@@ -39,7 +40,7 @@ export class ClientGateway {
     this.host = {
       node,
       codec: codecOf(node),
-      watches: { limit: maxClientWatches, open: 0 },
+      watches: { limit: maxClientWatches, open: 0, starts: new Pacer() },
       status: () => statusOf(node, maxPayload),
       describe: (error) => this.describe(error),
     };

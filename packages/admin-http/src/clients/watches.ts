@@ -2,11 +2,14 @@ import { RaftError, type WatchBatch } from '@raft/core';
 import { clientWindows, type WatchFields } from '@raft/wire/client';
 import type { AnyNode } from '../node.js';
 import { malformed } from './frames.js';
+import type { Pacer } from './pacer.js';
 
 /** The watches of all connections of a server. */
 export interface WatchBudget {
   readonly limit: number;
   open: number;
+  /** After a failover thousands of watches may catch up on the history at once, which must not delay heartbeats. */
+  readonly starts: Pacer;
 }
 
 export interface WatchOutput {
@@ -20,6 +23,11 @@ interface Watch {
   credit: number;
   /** A batch is awaited from the node, or is in the outbox. */
   isBusy: boolean;
+}
+
+/** An idle watch resumes from its last progress report, so reports are as frequent as the number of watches allows. */
+function progressIntervalOf(openWatches: number): number {
+  return 250 * Math.min(20, 1 + Math.floor(openWatches / 100));
 }
 
 /** The watches of one connection. Each holds at most one batch, and asks the node for it only while it has credit. */
@@ -39,9 +47,13 @@ export class Watches {
       const message = `the limit of ${limit} watches of remote clients is reached; close some, or raise maxClientWatches`;
       throw new RaftError('RAFT_OVERLOADED', message, { details: { limit, retryAfterMs: 5_000 } });
     }
-    this.byId.set(id, { batches: this.node.watch(query, { from, progressIntervalMs }), credit: 0, isBusy: false });
+    const batches = this.node.watch(query, {
+      from,
+      progressIntervalMs: progressIntervalMs || progressIntervalOf(open),
+    });
+    this.byId.set(id, { batches, credit: 0, isBusy: false });
     this.budget.open++;
-    this.credit(id, credit);
+    this.budget.starts.run(() => this.credit(id, credit));
   }
 
   credit(id: number, batches: number): void {

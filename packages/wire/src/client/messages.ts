@@ -13,6 +13,7 @@ export type ReadFields = Pick<ReadOptions, 'consistency' | 'maxStalenessMs' | 'm
 
 export interface WatchFields {
   readonly from: number;
+  /** 0 leaves it to the node. */
   readonly progressIntervalMs: number;
   /** How many batches the node may send before it gets more credit. */
   readonly credit: number;
