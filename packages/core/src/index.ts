@@ -67,7 +67,13 @@ export type {
 export type { Clock, Random, Timer } from './contracts/clock.js';
 export type { Command } from './contracts/command.js';
 export type { Configuration, Member, Role } from './contracts/configuration.js';
-export type { DiscoveredNode, Discovery, DiscoveryChange } from './contracts/discovery.js';
+export type {
+  BootstrapRecord,
+  DiscoveredNode,
+  Discovery,
+  DiscoveryChange,
+  DiscoveryDescription,
+} from './contracts/discovery.js';
 export {
   EntryBlock,
   EntryType,

@@ -4,6 +4,28 @@ export interface DiscoveredNode {
   readonly address: string;
   readonly port: number;
   readonly metadata?: Readonly<Record<string, string>>;
+  /** The registry does not know the id, so `id` is a guess. The id that the node at this address states replaces it. */
+  readonly isIdGuessed?: boolean;
+}
+
+/** Where a discovery looks, for the message of a node that finds too few others. */
+export interface DiscoveryDescription {
+  /** Completes "found 1 of 3 nodes in …". */
+  readonly where: string;
+  /** What to check: `check the service name`. */
+  readonly advice: string;
+}
+
+/**
+ * A durable note in the registry that the cluster exists. While it is set, no node bootstraps a cluster, even if all
+ * that it finds are empty.
+ */
+export interface BootstrapRecord {
+  /** Where it is kept, for messages. */
+  readonly name: string;
+  /** The cluster's UUID; null if none is recorded. Rejects if that is unknown. */
+  read(): Promise<string | null>;
+  write(clusterUuid: string): Promise<void>;
 }
 
 export type DiscoveryChange =
@@ -31,4 +53,7 @@ export interface Discovery {
    * aborts.
    */
   watch(options?: { readonly signal?: AbortSignal }): AsyncIterable<DiscoveryChange>;
+  /** As of the latest response of the registry. */
+  describe?(): DiscoveryDescription;
+  readonly bootstrapRecord?: BootstrapRecord;
 }

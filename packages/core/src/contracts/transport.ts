@@ -38,7 +38,10 @@ export interface TransportContext {
   onMessage(from: Sender, message: Message): void;
   /** A connection to the peer was established after there was none. */
   onReachable(peerId: string): void;
-  /** Messages to the peer were or may have been dropped; called at least once for every loss that is noticed. */
+  /**
+   * Messages to the peer were or may have been dropped; called at least once for every loss that is noticed. If another
+   * node answers at the peer's address, `reason` contains `: ID is at this address`, from which discovery learns ids.
+   */
   onUnreachable(peerId: string, reason: string): void;
 }
 

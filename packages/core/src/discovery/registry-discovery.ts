@@ -1,5 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { DiscoveredNode, Discovery, DiscoveryChange } from '../contracts/discovery.js';
+import type {
+  BootstrapRecord,
+  DiscoveredNode,
+  Discovery,
+  DiscoveryChange,
+  DiscoveryDescription,
+} from '../contracts/discovery.js';
 import { RaftError } from '../contracts/errors.js';
 import type { LoggerLike } from '../contracts/logger.js';
 import { isOwn } from './own-registration.js';
@@ -9,6 +15,8 @@ import { unlessAborted } from './unless-aborted.js';
 export interface RegistryView {
   readonly nodes: readonly DiscoveredNode[];
   readonly position: string;
+  /** What to check if nodes are missing from this view: `the name does not exist: check its spelling`. */
+  readonly advice?: string;
 }
 
 /**
@@ -24,11 +32,19 @@ export interface RegistryBackend {
   view(signal: AbortSignal, after?: string): Promise<RegistryView>;
   /** Releases connections and timers. */
   close(): Promise<void>;
+  /** See `BootstrapRecord`. */
+  readonly bootstrapRecord?: {
+    readonly name: string;
+    read(signal: AbortSignal): Promise<string | null>;
+    write(clusterUuid: string, signal: AbortSignal): Promise<void>;
+  };
 }
 
 export interface RegistryOptions {
   /** For messages: `Consul at 127.0.0.1:8500`. */
   readonly name: string;
+  /** Completes "found 1 of 3 nodes in …". Default: `name`. */
+  readonly where?: string;
   /** How long a call may take. Default 10,000. */
   readonly timeoutMs?: number;
   /** Extra time allowed for a long poll. Default 30,000. */
@@ -49,15 +65,29 @@ export function registryDiscovery(backend: RegistryBackend, options: RegistryOpt
 }
 
 class RegistryDiscovery implements Discovery {
+  readonly bootstrapRecord?: BootstrapRecord;
   readonly #backend: RegistryBackend;
   readonly #options: RegistryOptions & Required<Pick<RegistryOptions, 'timeoutMs' | 'refreshIntervalMs'>>;
   readonly #ending = new AbortController();
   #isStarted = false;
   #self: DiscoveredNode | undefined;
+  #advice: string | undefined;
 
   constructor(backend: RegistryBackend, options: RegistryOptions) {
     this.#backend = backend;
     this.#options = { timeoutMs: 10_000, refreshIntervalMs: 30_000, ...options };
+    const { bootstrapRecord: record } = backend;
+    if (record === undefined) return;
+    this.bootstrapRecord = {
+      name: record.name,
+      read: () => this.#call((signal) => record.read(signal)),
+      write: (clusterUuid) => this.#call((signal) => record.write(clusterUuid, signal)),
+    };
+  }
+
+  describe(): DiscoveryDescription {
+    const { name, where = name } = this.#options;
+    return { where, advice: this.#advice ?? 'check that the other nodes are running and use the same registry' };
   }
 
   /** Checks that the registry responds. */
@@ -86,7 +116,7 @@ class RegistryDiscovery implements Discovery {
 
   async getNodes(): Promise<DiscoveredNode[]> {
     this.#checkStarted();
-    return this.#others(await this.#call((signal) => this.#backend.view(signal)));
+    return this.#others(await this.#call((signal) => this.#view(signal)));
   }
 
   async *watch({ signal }: { readonly signal?: AbortSignal } = {}): AsyncGenerator<DiscoveryChange> {
@@ -112,7 +142,7 @@ class RegistryDiscovery implements Discovery {
         const began = performance.now();
         const hasWaited = position !== undefined;
         const limitMs = timeoutMs + (hasWaited ? refreshIntervalMs : 0);
-        const view = await within(limitMs, ended, (own) => this.#backend.view(own, position));
+        const view = await within(limitMs, ended, (own) => this.#view(own, position));
         if (wasAway) doubtsUntil = performance.now() + graceMs;
         wasAway = false;
         for (const { id } of view.nodes) missingSince.delete(id);
@@ -134,6 +164,12 @@ class RegistryDiscovery implements Discovery {
         pauseMs = Math.min(2 * pauseMs, lastPauseMs);
       }
     }
+  }
+
+  async #view(signal: AbortSignal, after?: string): Promise<RegistryView> {
+    const view = await this.#backend.view(signal, after);
+    this.#advice = view.advice;
+    return view;
   }
 
   /** Includes another process registered under this node's id. */

@@ -41,6 +41,17 @@ export function isNamed(certificate: X509Certificate, id: string, rules = defaul
   });
 }
 
+/** The first id that the certificate is valid for, starting with its common name. */
+export function idIn(certificate: X509Certificate, rules = defaultPeerNames): string | undefined {
+  const { dns, uris } = namesIn(certificate);
+  const names = [certificate.toLegacyObject().subject?.CN ?? [], dns, uris].flat();
+  const candidates = rules.flatMap((rule) => {
+    const [before = '', after] = rule.split('{id}');
+    return after === undefined ? [] : names.map((name) => name.slice(before.length, name.length - after.length));
+  });
+  return candidates.find((id) => isNamed(certificate, id, rules));
+}
+
 const eitherCase = (letter: string): string => `[${letter.toLowerCase()}${letter.toUpperCase()}]`;
 
 /** A rule under which the certificate is valid for `id`, preferably for no other; undefined if it has no usable name. */

@@ -8,7 +8,7 @@ import {
   TLSSocket,
 } from 'node:tls';
 import { RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
-import { isNamed } from './peer-names.js';
+import { idIn, isNamed } from './peer-names.js';
 
 /** The current credentials. */
 export function currentCredentials({ credentials }: TlsOptions): TlsCredentials {
@@ -75,8 +75,11 @@ export function wrongName(
   peerId: string,
   peerNames?: readonly string[],
 ): Error | undefined {
-  if (isNamed(new X509Certificate(certificate.raw), peerId, peerNames)) return undefined;
-  return new Error(`the peer's certificate is not valid for node ${peerId}`);
+  const parsed = new X509Certificate(certificate.raw);
+  if (isNamed(parsed, peerId, peerNames)) return undefined;
+  const id = idIn(parsed, peerNames);
+  const found = id === undefined ? '' : `: ${id} is at this address`;
+  return new Error(`the peer's certificate is not valid for node ${peerId}${found}`);
 }
 
 /** The OIDs of the extended key usages (RFC 5280). */

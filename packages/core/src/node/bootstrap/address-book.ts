@@ -6,10 +6,11 @@ import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isAddress, isDialable } from '../../log/member-checks.js';
+import { isLoopback } from '../../util/loopback.js';
 import type { Place } from '../identity/probes.js';
 import type { Emitter } from '../loop/emitter.js';
 import { membershipChanges } from '../membership/diff.js';
-import { type DiscoveredPeers, isLoopback, isSamePlace } from './discovered-peers.js';
+import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 
 export interface AddressBookParts {
   readonly replica: Replica;

@@ -1,10 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '../../contracts/discovery.js';
+import { RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
+import { isLoopback } from '../../util/loopback.js';
 import type { Place } from '../identity/probes.js';
+import { GuessedIds } from './guessed-ids.js';
 
 /** Bounds of the exponential backoff after a registry failure. */
 const firstRetryMs = 250;
@@ -12,11 +15,6 @@ const longestRetryMs = 15_000;
 
 /** The key of a registration's metadata that names its cluster. */
 const clusterKey = 'cluster';
-
-/** A transport on a wildcard address advertises loopback unless it was given an address to advertise. */
-export function isLoopback({ address }: Place): boolean {
-  return /^(127\.|::1$)/.test(address);
-}
 
 export function isSamePlace(a: Place, b: Place): boolean {
   return a.address === b.address && a.port === b.port;
@@ -34,6 +32,8 @@ export interface DiscoveredPeersParts {
   isNonMember(id: string): boolean;
   /** A node was added, removed or updated. */
   onChange(): void;
+  /** `place` has changed. */
+  onMoved(): void;
 }
 
 type DiscoveredPeersOptions = Pick<DiscoveredPeersParts, 'nodeId' | 'clusterId' | 'logger'> & {
@@ -45,7 +45,7 @@ type DiscoveredPeersOptions = Pick<DiscoveredPeersParts, 'nodeId' | 'clusterId' 
 export function discoveredPeersOf(
   options: DiscoveredPeersOptions,
   clock: Clock,
-  members: Pick<DiscoveredPeersParts, 'isNonMember' | 'onChange'>,
+  members: Pick<DiscoveredPeersParts, 'isNonMember' | 'onChange' | 'onMoved'>,
 ): DiscoveredPeers | null {
   const { discovery, transport, nodeId, clusterId, logger } = options;
   if (discovery === undefined) return null;
@@ -69,7 +69,13 @@ export class DiscoveredPeers {
   place: Place | null = null;
   /** The registry was listed after this node registered, so any node missing from the list will see this one. */
   hasResponded = false;
-  private readonly known = new Map<string, PeerAddress>();
+  /** Why the registry was last unavailable. */
+  failure: string | null = null;
+  /** The registrations, by the id in the registry. */
+  private readonly listed = new Map<string, DiscoveredNode>();
+  private readonly guessedIds = new GuessedIds();
+  /** The other nodes, by their real id. */
+  private known = new Map<string, PeerAddress>();
   private readonly ending = new AbortController();
   private timer: Timer | null = null;
   private retryMs = firstRetryMs;
@@ -88,6 +94,12 @@ export class DiscoveredPeers {
 
   find(id: string): PeerAddress | undefined {
     return this.known.get(id);
+  }
+
+  /** A dial of `place` has failed, perhaps because the id was a wrong guess. */
+  unreachable(place: Place, reason: string): void {
+    const isGuess = [...this.listed.values()].some((node) => node.isIdGuessed === true && isSamePlace(node, place));
+    if (isGuess && this.guessedIds.learn(place, reason)) this.update();
   }
 
   start(): void {
@@ -128,24 +140,43 @@ export class DiscoveredPeers {
   private tryAgain(error: unknown): void {
     if (this.ending.signal.aborted) return;
     const { logger, clock } = this.parts;
+    this.failure = RaftError.from(error).message;
     logger.warn({ err: error, retryMs: this.retryMs }, 'the registry is unavailable; members are not affected');
     this.timer = clock.setTimer(() => this.start(), this.retryMs);
     this.retryMs = Math.min(2 * this.retryMs, longestRetryMs);
   }
 
   private apply({ type, node }: DiscoveryChange): void {
-    const { nodeId, address, logger, isNonMember, onChange } = this.parts;
+    const { nodeId, address, logger, isNonMember } = this.parts;
     if (node.id === nodeId && type !== 'removed' && isLoopback(address())) {
-      this.place = { address: node.address, port: node.port };
+      this.moveTo(node);
       return;
     }
-    if (this.isForeign(node)) return;
-    if (type === 'added' && !this.known.has(node.id) && isNonMember(node.id)) {
+    const isGuess = node.isIdGuessed === true;
+    const isOwnGuess = isGuess && isSamePlace(node, address());
+    if (!isOwnGuess && this.isForeign(node)) return;
+    if (type === 'added' && !isGuess && !this.known.has(node.id) && isNonMember(node.id)) {
       logger.warn({ node: node.id }, 'a non-member is registered; ignored until it requests to join');
     }
-    if (type === 'removed') this.known.delete(node.id);
-    else this.known.set(node.id, { id: node.id, address: node.address, port: node.port });
+    if (type === 'removed' || isOwnGuess) this.listed.delete(node.id);
+    else this.listed.set(node.id, node);
+    this.update();
+  }
+
+  private update(): void {
+    const { nodeId, address, onChange } = this.parts;
+    const nodes = this.guessedIds.correct([...this.listed.values()]);
+    this.known = new Map(nodes.map(({ id, address, port }) => [id, { id, address, port }]));
+    const own = this.known.get(nodeId);
+    this.known.delete(nodeId);
+    if (own !== undefined && isLoopback(address())) this.moveTo(own);
     onChange();
+  }
+
+  private moveTo({ address, port }: Place): void {
+    if (this.place !== null && isSamePlace(this.place, { address, port })) return;
+    this.place = { address, port };
+    this.parts.onMoved();
   }
 
   /** Registrations under this node's id, or for another cluster, are ignored. */

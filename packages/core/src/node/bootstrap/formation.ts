@@ -49,6 +49,8 @@ export interface FormationParts {
   membersNow(): readonly string[];
   /** A majority of the voters that this node knows has committed a configuration without it. */
   onRemoved(): void;
+  /** A member of a cluster does not list this node, which believes that it is a member. */
+  onDenied?(peer: string): void;
   /** The accepted initial members may have changed. */
   onPromised(): void;
   /** Whether this node has a log, which means that its cluster exists. */
@@ -236,7 +238,9 @@ export class Formation {
 
   private countDenial(from: PeerIdentity, members: readonly string[]): void {
     if (this.asked === null || members.length === 0) return;
-    if (members.includes(this.parts.nodeId)) this.deniers.delete(from.id);
+    const isListed = members.includes(this.parts.nodeId);
+    if (!isListed) this.parts.onDenied?.(from.id);
+    if (isListed) this.deniers.delete(from.id);
     else if (isVoter(this.asked, from.id)) this.deniers.add(from.id);
     if (this.deniers.size >= majority(this.asked.voters.length)) this.parts.onRemoved();
   }

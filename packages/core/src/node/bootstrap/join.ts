@@ -6,10 +6,11 @@ import { RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
+import { isLoopback } from '../../util/loopback.js';
 import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../loop/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
-import { isLoopback } from './discovered-peers.js';
+import { isSamePlace } from './discovered-peers.js';
 
 /** The requester's address. Its connection identifies it. */
 interface JoinRequest extends Place {
@@ -40,7 +41,8 @@ export interface JoiningParts {
  */
 export class Joining {
   private askedAt = Number.NEGATIVE_INFINITY;
-  private hasMoved = false;
+  /** The address that the leader was last asked to store. */
+  private announced: Place | null = null;
 
   constructor(private readonly parts: JoiningParts) {
     parts.peerRpc.on('join', (from, request: JoinRequest) => this.add(from, request));
@@ -75,11 +77,11 @@ export class Joining {
     const { replica, leaderRpc, clock, logger, options, address } = this.parts;
     const member = replica.configuration.members.find(({ id }) => id === replica.id);
     const now = address();
-    if (this.hasMoved || member === undefined) return;
+    if (member === undefined || (this.announced !== null && isSamePlace(this.announced, now))) return;
     if (member.address === now.address && member.port === now.port) return;
     // A node on a wildcard address does not know its address better than the stored one.
     if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
-    this.hasMoved = true;
+    this.announced = now;
     logger.info(
       { before: `${member.address}:${member.port}`, now: `${now.address}:${now.port}` },
       'the address of this node has changed',
@@ -87,7 +89,7 @@ export class Joining {
     leaderRpc
       .call('updateNode', { id: replica.id, ...now }, options.membershipTimeoutMs, true)
       .catch((error: unknown) => {
-        this.hasMoved = false;
+        this.announced = null;
         logger.warn({ err: error }, 'could not update the address of this node in the cluster; retrying');
         clock.setTimer(() => this.announceAddress(), options.electionTimeoutMaxMs);
       });

@@ -11,14 +11,18 @@ import type { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { LeaderRpc } from '../loop/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
+import { UnlistedMembers } from '../membership/unlisted-members.js';
 import { AddressBook } from './address-book.js';
+import { BootstrapGuard } from './bootstrap-guard.js';
 import { type DiscoveredPeers, discoveredPeersOf, isSamePlace } from './discovered-peers.js';
 import { Formation } from './formation.js';
 import { initialMembersOf } from './initial-members.js';
 import { Joining } from './join.js';
 import { OwnAddress } from './own-address.js';
 import { PeerAgreement } from './peer-agreement.js';
+import { Rejoining } from './rejoin.js';
 import { RestoredStart } from './restored-start.js';
+import { Search } from './search.js';
 
 export interface BootstrapperParts {
   readonly options: Omit<ResolvedOptions<never, never, never, never>, 'codec' | 'resultCodec' | 'stateMachine'>;
@@ -48,6 +52,11 @@ export class Bootstrapper {
   readonly probes: Probes;
   readonly restoredStart: RestoredStart;
   readonly agreement: PeerAgreement;
+  readonly search: Search;
+  /** Null without `autoRejoin`. */
+  readonly rejoining: Rejoining | null;
+  private readonly guard: BootstrapGuard;
+  private readonly unlisted: UnlistedMembers;
   private readonly joining: Joining;
   private readonly ownAddress: OwnAddress;
   private readonly discoveredPeers: DiscoveredPeers | null;
@@ -60,12 +69,23 @@ export class Bootstrapper {
     this.discoveredPeers = discoveredPeersOf(options, clock, {
       isNonMember: (id) => this.members.isNonMember(id),
       onChange: () => this.members.syncPeers(),
+      onMoved: () => {
+        if (replica.leader !== null) this.joining.announceAddress();
+      },
     });
     const accepted = (): readonly PeerAddress[] => this.formation.accepted;
     this.members = new AddressBook({ ...parts, transport, logger, accepted, discoveredPeers: this.discoveredPeers });
     // Any member forwards join requests, with or without a registry.
     const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
     this.joining = new Joining({ ...parts, logger, address: advertised });
+    const listed = (): string[] => this.registered.map(({ id }) => id);
+    const onUnsupported = (peer: string): void => this.joining.ask(peer);
+    const rejoining = new Rejoining({ ...parts, address: advertised, listed, onUnsupported });
+    this.rejoining = options.autoRejoin === true ? rejoining : null;
+    this.unlisted = new UnlistedMembers({ ...parts, isListed: (id) => this.discoveredPeers?.find(id) !== undefined });
+    this.guard = new BootstrapGuard(options.discovery?.bootstrapRecord, parts);
+    const { guard, discoveredPeers } = this;
+    this.search = new Search({ ...parts, discoveredPeers, guard, advertised, existing: () => this.formation.existing });
     this.ownAddress = new OwnAddress({ ...parts, advertised });
     const probes = new Probes({
       ...parts,
@@ -114,14 +134,20 @@ export class Bootstrapper {
     this.probes.poll(now);
     this.restoredStart.poll(now);
     this.agreement.poll(now);
+    this.guard.poll(now);
+    this.search.poll(now);
+    this.unlisted.poll(now);
   }
 
   unreachable(id: string, reason: string): void {
     this.probes.unreachable(id, reason);
+    const dialled = this.members.dialled(id);
+    if (dialled !== null) this.discoveredPeers?.unreachable(dialled, reason);
     this.members.unreachable(id);
   }
 
   leaderKnown(): void {
+    if (this.rejoining !== null) this.rejoining.refusal = '';
     if (this.discoveredPeers !== null) this.joining.announceAddress();
     else this.ownAddress.leaderKnown();
   }
@@ -171,13 +197,21 @@ export class Bootstrapper {
     });
   }
 
+  /** `peer` belongs to a cluster that this node is not part of. */
+  private join(peer: string): void {
+    if (this.search.lacksAddressFor(peer)) return;
+    if (this.rejoining === null) this.joining.ask(peer);
+    else this.rejoining.ask();
+  }
+
   private makeFormation(advertised: () => Place): Formation {
     const { options, identity, replica, driver, clock, emitter, admission, onRemoved, onFailure } = this.parts;
     const { transport, storage, logger, discovery, peers, autoJoin } = options;
     const { nodeId, incarnation } = identity;
     const allNodes = (): readonly PeerAddress[] => [{ id: nodeId, ...advertised() }, ...this.registered];
+    const isBarred = (): boolean => this.waitsForRegistry || (peers.length === 0 && this.guard.obstacle !== null);
     const initialMembers = (): readonly PeerAddress[] =>
-      this.waitsForRegistry ? [] : this.withReachedAddress(initialMembersOf(options, allNodes));
+      isBarred() ? [] : this.withReachedAddress(initialMembersOf(options, allNodes));
     return new Formation({
       nodeId,
       incarnation,
@@ -193,7 +227,7 @@ export class Bootstrapper {
       isFormed: () => replica.log.lastIndex > 0 || !replica.log.isWhole || identity.formerly.length > 0,
       onFormedWithout: (peer) => {
         admission.onMessageFrom(peer);
-        if (autoJoin && this.discoveredPeers !== null) this.joining.ask(peer);
+        if (autoJoin && this.discoveredPeers !== null) this.join(peer);
       },
       onFormed: (configuration, proposedHere) => {
         emitter.emit('cluster.formed', { members: configuration.voters });
@@ -201,7 +235,12 @@ export class Bootstrapper {
       },
       onPromised: () => this.members.syncPeers(),
       membersNow: () => this.members.ids,
-      onRemoved,
+      onDenied: (peer) => {
+        if (this.rejoining !== null) this.join(peer);
+      },
+      onRemoved: () => {
+        if (this.rejoining === null) onRemoved();
+      },
       onFailure,
     });
   }

@@ -3,9 +3,10 @@ import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable } from '../../log/member-checks.js';
+import { isLoopback } from '../../util/loopback.js';
 import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../loop/leader-rpc.js';
-import { isLoopback, isSamePlace } from './discovered-peers.js';
+import { isSamePlace } from './discovered-peers.js';
 
 export interface OwnAddressParts {
   readonly replica: Replica;

@@ -37,6 +37,16 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly bootstrapExpect?: number;
   /** With `discovery`: a node without data requests to join the cluster that it finds. Default true. */
   readonly autoJoin?: boolean;
+  /**
+   * With `discovery`: a listed node that was removed, or has lost its storage, becomes a learner again under its id
+   * instead of stopping. Both that node and the leader need this option. Default false.
+   */
+  readonly autoRejoin?: boolean;
+  /**
+   * With `discovery`: the leader removes a member that has been both absent from the registry and silent for this long,
+   * and whose status is `failed`. It keeps `minQuorum` voters. Default: never.
+   */
+  readonly removeUnlistedAfterMs?: number;
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly storage: Storage;
   readonly transport: Transport;
@@ -73,6 +83,8 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly discovery?: Discovery;
   readonly bootstrapExpect?: number;
   readonly autoJoin: boolean;
+  readonly autoRejoin?: boolean;
+  readonly removeUnlistedAfterMs?: number;
   readonly silentEvents: readonly RaftEventType[];
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly storage: Storage;
@@ -256,7 +268,7 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
     ...tuningProblems(options),
     ...messageProblems(options),
     ...(Array.isArray(options.peers)
-      ? [...discoveryProblems(options), ...peerProblems(options)]
+      ? [...discoveryProblems(options), ...scalingProblems(options), ...peerProblems(options)]
       : ['peers must be a list of { id, address, port }']),
   ];
 }
@@ -287,6 +299,17 @@ function discoveryProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): st
     problems.push('bootstrapExpect needs the discovery option, so that the nodes can find each other');
   if (peers.length > 0)
     problems.push('the initial members are either listed in peers or found by bootstrapExpect, not both');
+  return problems;
+}
+
+function scalingProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
+  const { discovery, autoJoin, autoRejoin = false, removeUnlistedAfterMs: afterMs } = options;
+  const problems: string[] = [];
+  if (typeof autoRejoin !== 'boolean') problems.push('autoRejoin must be a boolean');
+  if (autoRejoin && (discovery === undefined || !autoJoin)) problems.push('autoRejoin needs discovery and autoJoin');
+  if (afterMs === undefined) return problems;
+  if (!Number.isFinite(afterMs) || afterMs < 0) problems.push(`removeUnlistedAfterMs cannot be ${afterMs}`);
+  if (discovery === undefined) problems.push('removeUnlistedAfterMs needs discovery');
   return problems;
 }
 

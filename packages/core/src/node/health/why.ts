@@ -21,7 +21,14 @@ interface RunningParts {
   readonly nodeMonitor: Pick<NodeMonitor, 'peers' | 'commitTimes'>;
   readonly bootstrapper: Pick<
     Bootstrapper,
-    'formation' | 'members' | 'probes' | 'agreement' | 'restoredStart' | 'waitsForRegistry' | 'hasIncarnationMismatch'
+    | 'formation'
+    | 'members'
+    | 'probes'
+    | 'agreement'
+    | 'restoredStart'
+    | 'search'
+    | 'rejoining'
+    | 'hasIncarnationMismatch'
   >;
   readonly disk: Pick<DiskReserve, 'why'>;
   readonly applied: { readonly current: number };
@@ -84,8 +91,12 @@ const notFormed: Explanation = (running) => {
   const { replica, bootstrapper } = running;
   const { formation } = bootstrapper;
   if (replica.hasCluster || !replica.log.isWhole) return null;
-  if (bootstrapper.waitsForRegistry)
-    return 'is waiting for the registry to respond before it forms or joins a cluster: check the discovery settings';
+  const searching = bootstrapper.search.why;
+  if (searching !== null) return searching;
+  if (bootstrapper.rejoining !== null && formation.existing !== null) {
+    const next = bootstrapper.rejoining.refusal || `if this persists, see why() on ${formation.existing}`;
+    return `has no data, and has asked the leader of the cluster on ${formation.existing} to add it: ${next}`;
+  }
   const missing = formation.waitsFor;
   const add = `run addNode('${replica.id}')`;
   if (missing === null)
@@ -124,7 +135,8 @@ const installing: Explanation = ({ replica }) => {
   return `was far behind and is installing a snapshot up to entry ${replica.installing.index}: wait until it is restored`;
 };
 
-const outside: Explanation = ({ replica }) => {
+const outside: Explanation = ({ replica, bootstrapper: { rejoining } }) => {
+  if (rejoining?.refusal && replica.leader === null) return `has asked to join its cluster again: ${rejoining.refusal}`;
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
   if (replica.wasRemoved(replica.id))
     return `is no longer a member of the cluster: run addNode('${replica.id}') on a member, or stop it`;

@@ -36,6 +36,8 @@ export interface AdmissionParts {
   readonly retryAfterMs: number;
   /** Writes were synced before they were acknowledged, so no acknowledged entry can be missing. */
   readonly syncWrites: boolean;
+  /** With empty storage, this node waits to replace the member that has its id, instead of stopping. */
+  readonly awaitsReplacement?: boolean;
   onRejected(error: RaftError): void;
 }
 
@@ -244,7 +246,8 @@ export class Admission {
    * majority to stop an admitted node.
    */
   private rejection(): RaftError | null {
-    const { id: self, configuration } = this.parts.replica;
+    const { replica, awaitsReplacement } = this.parts;
+    const { id: self, configuration } = replica;
     const says = (id: string, ruling: AdmissionResult): boolean => this.responses.get(id) === ruling;
     const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
@@ -257,7 +260,8 @@ export class Admission {
       if (!this.granted && (isEarly || others.some((id) => says(id, 'accepted')))) continue;
       for (const ruling of ['otherData', 'otherCluster'] as const) {
         const against = others.filter((id) => says(id, ruling));
-        if (against.length >= enough) return rejections[ruling](self, against);
+        const waits = ruling === 'otherData' && awaitsReplacement === true && !replica.hasCluster;
+        if (against.length >= enough && !waits) return rejections[ruling](self, against);
       }
     }
     return null;

@@ -18,7 +18,7 @@ import { KnownBoots } from './known-boots.js';
 import { OwnBoot } from './own-boot.js';
 
 export interface PeerGateParts {
-  readonly options: RaftTuning & { readonly storage: Storage; readonly logger: Logger };
+  readonly options: RaftTuning & { readonly storage: Storage; readonly logger: Logger; readonly autoRejoin?: boolean };
   readonly identity: Identity & { readonly life: Boot };
   readonly replica: Replica;
   readonly peerRpc: PeerRpc;
@@ -75,6 +75,7 @@ export class PeerGate {
       formerly: identity.formerly,
       retryAfterMs: heartbeatIntervalMs,
       syncWrites,
+      awaitsReplacement: options.autoRejoin === true,
       onRejected: onFailure,
     });
   }

@@ -6,6 +6,7 @@ import type { Driver } from '../loop/driver.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import { type Plan, planPromote, planRemove } from './changes.js';
+import { tryChange } from './try-change.js';
 
 type Options = Pick<
   RaftTuning,
@@ -100,11 +101,6 @@ export class Autopilot {
 
   /** If consensus rejects the change, for example during another one, the next poll retries it. */
   private change(plan: Plan, peer: string, what: string): void {
-    const { replica, driver, options } = this.parts;
-    const target = plan(replica.configuration);
-    if (target === null) return;
-    driver.input(() => {
-      if (replica.changeMembership(target, driver.time()).accepted) options.logger.info({ peer }, `a member ${what}`);
-    });
+    tryChange(this.parts, plan, () => this.parts.options.logger.info({ peer }, `a member ${what}`));
   }
 }

@@ -1,0 +1,67 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { BootstrapRecord } from '../../contracts/discovery.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import { originOf } from '../identity/admission-server.js';
+
+export interface BootstrapGuardParts {
+  readonly replica: Replica;
+  readonly options: { readonly electionTimeoutMinMs: number; readonly logger: Logger };
+}
+
+/** A failed write is retried after this many minimum election timeouts. */
+const writeEvery = 10;
+
+/**
+ * Keeps empty nodes from bootstrapping a second cluster while the members of the first are away or have lost their data.
+ * Members write the registry's bootstrap record, and a node without a cluster polls it.
+ */
+export class BootstrapGuard {
+  /** Why this node must not bootstrap a cluster, with the next step; null if it may. */
+  obstacle: string | null;
+  private isWritten = false;
+  private isPending = false;
+  private nextAt = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly record: BootstrapRecord | undefined,
+    private readonly parts: BootstrapGuardParts,
+  ) {
+    this.obstacle = record === undefined ? null : `is reading ${record.name} before it bootstraps a cluster: wait`;
+  }
+
+  poll(now: number): void {
+    const { record } = this;
+    const { replica, options } = this.parts;
+    if (record === undefined || this.isWritten || this.isPending || now < this.nextAt) return;
+    if (replica.hasCluster && replica.leader === null) return;
+    this.isPending = true;
+    this.nextAt = now + options.electionTimeoutMinMs;
+    void (replica.hasCluster ? this.write(record, now) : this.read(record)).finally(() => {
+      this.isPending = false;
+    });
+  }
+
+  private async read(record: BootstrapRecord): Promise<void> {
+    try {
+      const uuid = await record.read();
+      const next = 'start its members; if their data are lost for good, restore a backup, or clear that record';
+      this.obstacle =
+        uuid === null ? null : `does not bootstrap a cluster, because ${record.name} records one (${uuid}): ${next}`;
+    } catch (error) {
+      this.obstacle = `does not bootstrap a cluster until it can read ${record.name}: ${RaftError.from(error).message}`;
+    }
+  }
+
+  private async write(record: BootstrapRecord, now: number): Promise<void> {
+    const { replica, options } = this.parts;
+    try {
+      // A cluster of the first release has no UUID.
+      await record.write(originOf(replica) || 'unknown');
+      this.isWritten = true;
+    } catch (error) {
+      this.nextAt = now + writeEvery * options.electionTimeoutMinMs;
+      options.logger.warn({ err: error }, `could not record the cluster in ${record.name}; retrying`);
+    }
+  }
+}

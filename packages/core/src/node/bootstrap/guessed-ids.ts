@@ -1,0 +1,35 @@
+import type { DiscoveredNode } from '../../contracts/discovery.js';
+import type { Place } from '../identity/probes.js';
+
+/** How the built-in transports name the node that answered instead of the one that was dialled. */
+const otherNode = /: ([\w.-]+) is at this address|(?:two nodes claim to be|listens at that address:) ([\w.-]+)/;
+
+const keyOf = ({ address, port }: Place): string => `${address} ${port}`;
+
+/**
+ * Corrects the ids that a registry can only guess, such as DNS. A corrected id is no more trusted than a listed one: it
+ * only says whom to dial, and the handshake checks it.
+ */
+export class GuessedIds {
+  /** The id that was stated at each address, oldest first. */
+  private readonly stated = new Map<string, string>();
+
+  /** Takes the id from the reason for a failed dial of `place`. Returns whether it is new. */
+  learn(place: Place, reason: string): boolean {
+    const [, first, id = first] = otherNode.exec(reason) ?? [];
+    if (id === undefined || this.stated.get(keyOf(place)) === id) return false;
+    this.stated.delete(keyOf(place));
+    this.stated.set(keyOf(place), id);
+    return true;
+  }
+
+  /** The nodes under their real ids, as far as these are known. Of two with one id, the later is more recent. */
+  correct(nodes: readonly DiscoveredNode[]): DiscoveredNode[] {
+    const guessed = new Map(nodes.filter(({ isIdGuessed }) => isIdGuessed).map((node) => [keyOf(node), node]));
+    for (const key of this.stated.keys()) if (!guessed.has(key)) this.stated.delete(key);
+    return [
+      ...nodes.filter((node) => node.isIdGuessed !== true || !this.stated.has(keyOf(node))),
+      ...[...this.stated].map(([key, id]) => ({ ...guessed.get(key)!, id })),
+    ];
+  }
+}

@@ -1,0 +1,73 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Discovery } from '../../contracts/discovery.js';
+import type { Logger } from '../../contracts/logger.js';
+import type { PeerAddress } from '../../contracts/transport.js';
+import { isLoopback, isRemote } from '../../util/loopback.js';
+import type { Place } from '../identity/probes.js';
+import type { BootstrapGuard } from './bootstrap-guard.js';
+import type { DiscoveredPeers } from './discovered-peers.js';
+
+export interface SearchParts {
+  readonly replica: Replica;
+  readonly options: {
+    readonly discovery?: Discovery;
+    readonly peers: readonly PeerAddress[];
+    readonly bootstrapExpect?: number;
+    readonly autoJoin: boolean;
+    readonly electionTimeoutMaxMs: number;
+    readonly logger: Logger;
+  };
+  readonly discoveredPeers: DiscoveredPeers | null;
+  readonly guard: Pick<BootstrapGuard, 'obstacle'>;
+  /** A member of a cluster that this node has found. */
+  existing(): string | null;
+  advertised(): Place;
+}
+
+const undescribed = { where: 'the registry', advice: 'check that the other nodes are running and registered' };
+
+/** Explains and logs why a node with a registry has no cluster yet. */
+export class Search {
+  private last: { readonly why: string | null; readonly logAt: number } = { why: null, logAt: 0 };
+
+  constructor(private readonly parts: SearchParts) {}
+
+  /** Whether this node knows only a loopback address for itself, which `peer` could not dial. */
+  lacksAddressFor(peer: string): boolean {
+    const place = this.parts.discoveredPeers?.find(peer);
+    return place !== undefined && isRemote(place) && isLoopback(this.parts.advertised());
+  }
+
+  /** Null if the registry is not the reason. */
+  get why(): string | null {
+    const { replica, options, discoveredPeers, guard } = this.parts;
+    const { bootstrapExpect, peers, autoJoin, discovery } = options;
+    if (discoveredPeers === null || replica.hasCluster || peers.length > 0) return null;
+    if (!discoveredPeers.hasResponded) {
+      const next = discoveredPeers.failure ?? 'check the discovery settings';
+      return `is waiting for the registry to respond before it forms or joins a cluster: ${next}`;
+    }
+    const { where, advice } = discovery?.describe?.() ?? undescribed;
+    const existing = this.parts.existing();
+    if (existing !== null) {
+      if (!autoJoin || !this.lacksAddressFor(existing)) return null;
+      return `found a cluster on ${existing}, but knows only a loopback address for itself: wait until it is listed in ${where}, or set advertiseAddress`;
+    }
+    if (bootstrapExpect !== undefined && guard.obstacle !== null) return guard.obstacle;
+    const found = discoveredPeers.nodes.length + 1;
+    if (found < (bootstrapExpect ?? 0)) return `found ${found} of ${bootstrapExpect} nodes in ${where}: ${advice}`;
+    return found === 1 && bootstrapExpect === undefined && autoJoin
+      ? `found no other node in ${where}: ${advice}`
+      : null;
+  }
+
+  /** Logs each reason once, if it lasts longer than the nodes usually need to start. */
+  poll(now: number): void {
+    const { replica, options } = this.parts;
+    const { why } = this;
+    if (why !== this.last.why) this.last = { why, logAt: now + 2 * options.electionTimeoutMaxMs };
+    if (why === null || now < this.last.logAt) return;
+    this.last = { why, logAt: Number.POSITIVE_INFINITY };
+    options.logger.warn({}, `${replica.id} ${why}`);
+  }
+}

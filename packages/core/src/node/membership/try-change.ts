@@ -1,0 +1,20 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Driver } from '../loop/driver.js';
+import type { Plan } from './changes.js';
+
+export interface ChangingParts {
+  readonly replica: Replica;
+  readonly driver: Pick<Driver, 'time' | 'input'>;
+}
+
+/**
+ * Starts a change on the leader at once, so that the caller's checks still hold. `onAccepted` is not called if consensus
+ * rejects it, for example during another change.
+ */
+export function tryChange({ replica, driver }: ChangingParts, plan: Plan, onAccepted: () => void): void {
+  const target = plan(replica.configuration);
+  if (target === null) return;
+  driver.input(() => {
+    if (replica.changeMembership(target, driver.time()).accepted) onAccepted();
+  });
+}

@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest';
+import { type Line, recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
+import { isOwn } from '../../../src/discovery/own-registration.js';
+import { type Discovery, MemoryRegistry, memoryDiscovery, memoryTransport } from '../../../src/index.js';
+import { after } from '../support/clock.js';
+import { addressOf, TestCluster, until } from '../support/cluster.js';
+
+/** A registry that the nodes only read, like DNS and Kubernetes. */
+const readOnly = (registry: MemoryRegistry): Discovery => ({
+  ...memoryDiscovery({ registry }),
+  register: async () => {},
+});
+
+const membersOn = (cluster: TestCluster, id: string) => cluster.node(id).configuration().configuration.members;
+
+it('a node that finds too few others says where it looks, in why() and once in its log', async () => {
+  await using cluster = new TestCluster([]);
+  const lines: Line[] = [];
+  const describe = () => ({ where: 'the zone', advice: 'check the name' });
+  const discovery = { ...readOnly(new MemoryRegistry()), describe };
+  const node = await cluster.start('a', { discovery, bootstrapExpect: 3, logger: recordingLogger(lines) });
+  const joining = await cluster.start('b', { discovery: readOnly(new MemoryRegistry()) });
+  await after(5_000);
+  expect(node.why()).toBe('a found 1 of 3 nodes in the zone: check the name.');
+  expect(lines.filter(({ message }) => message.includes('found 1 of 3'))).toMatchObject([{ level: 'warn' }]);
+  expect(joining.why()).toContain('b found no other node in the registry');
+});
+
+it("why() has the registry's error", async () => {
+  await using cluster = new TestCluster([]);
+  const discovery = { ...readOnly(new MemoryRegistry()), start: () => Promise.reject(new Error('403 Forbidden')) };
+  const node = await cluster.start('a', { discovery, bootstrapExpect: 3 });
+  await after(100);
+  expect(node.why()).toMatch(/waiting for the registry .*403 Forbidden/);
+});
+
+it('a node on a wildcard address joins only once the registry has its address, and follows changes of it', async () => {
+  await using cluster = new TestCluster([], { stabilizationTimeMs: 100 });
+  const registry = new MemoryRegistry();
+  const at = (host: string) => memoryTransport({ network: cluster.network, host, port: 7 });
+  registry.put({ id: 'a', address: '10.0.0.1', port: 7 });
+  await cluster.start('a', { discovery: readOnly(registry), transport: at('10.0.0.1'), bootstrapExpect: 1 });
+  await cluster.leader();
+  const transport = { ...at('10.0.0.2'), address: () => ({ address: '127.0.0.1', port: 7 }) };
+  const node = await cluster.start('b', { discovery: readOnly(registry), transport });
+  await after(5_000);
+  expect(membersOn(cluster, 'a')).toHaveLength(1);
+  expect(node.why()).toContain('knows only a loopback address');
+  for (const address of ['10.0.0.2', '10.0.0.3', '10.0.0.2']) {
+    registry.put({ id: 'b', address, port: 7 });
+    await until(() => membersOn(cluster, 'a')[1]?.address === address);
+    if (address === '10.0.0.2') await until(() => cluster.node('a').configuration().configuration.voters.length === 2);
+    await after(50);
+  }
+});
+
+it('a node on the IPv6 wildcard address learns its IPv4 address from the registry', () => {
+  expect(isOwn({ id: 'a', address: '::1', port: 7 }, { id: 'a', address: '10.0.0.1', port: 7 })).toBe(false);
+});
+
+it('guessed ids are replaced by those that the nodes state', async () => {
+  await using cluster = new TestCluster([], { bootstrapExpect: 3 });
+  const registry = new MemoryRegistry();
+  const ids = ['a', 'b', 'c'];
+  for (const id of ids) registry.put({ ...addressOf(id), id: `0-guess-${id}`, isIdGuessed: true });
+  for (const id of ids) await cluster.start(id, { discovery: readOnly(registry) });
+  await cluster.leader();
+  await after(2_000);
+  expect(membersOn(cluster, 'a')).toMatchObject(ids.map(addressOf));
+  for (const id of ids) expect(cluster.node(id).why()).not.toContain('guess');
+});
