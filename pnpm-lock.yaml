@@ -480,9 +480,6 @@ importers:
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
-      '@raft/security':
-        specifier: workspace:*
-        version: link:../security
       '@raft/transport-tcp':
         specifier: workspace:*
         version: link:../transport-tcp

@@ -1,6 +1,7 @@
 import { consul } from './servers/consul.mjs';
 import { dns } from './servers/dns.mjs';
 import { etcd } from './servers/etcd.mjs';
+import { kubeApiserver } from './servers/kube-apiserver.mjs';
 import { pgbouncer } from './servers/pgbouncer.mjs';
 import { postgres } from './servers/postgres.mjs';
 import { prometheus } from './servers/prometheus.mjs';
@@ -33,11 +34,14 @@ import { prometheus } from './servers/prometheus.mjs';
  * @typedef {object} Program
  * @property {string[]} packages  Of Debian; the libraries that they need come along. A server that needs a newer C library
  *   than the machine may have lists `libc6` too, and runs under that library's loader.
- * @property {string} suite  The release of Debian that they are taken from: the same versions on every machine.
+ * @property {string} suite  The release of Debian that they are taken from: the same versions on every machine. Or
+ *   `conda-forge`, for packages of that channel.
  * @property {string} executable  Its path in the packages, which is also where a machine that has them installed has it.
  * @property {boolean} [anyVersion]  Whichever the machine has already will do.
  * @property {Server} [server]  Absent for a mere command.
  */
+
+const kubernetes = { packages: ['kubernetes-server=1.34', 'kubernetes-client=1.34'], suite: 'conda-forge' };
 
 /** Everything that can be installed. */
 export const catalog = Object.freeze({
@@ -55,8 +59,10 @@ export const catalog = Object.freeze({
   dns: { packages: ['bind9'], suite: 'bookworm', executable: 'usr/sbin/named', server: dns },
   prometheus: { packages: ['prometheus'], suite: 'bookworm', executable: 'usr/bin/prometheus', server: prometheus },
   promtool: { packages: ['prometheus'], suite: 'bookworm', executable: 'usr/bin/promtool' },
-  // The first suite whose kubectl knows today's resources.
-  kubectl: { packages: ['kubectl'], suite: 'trixie', executable: 'usr/bin/kubectl' },
+  'kube-apiserver': { ...kubernetes, executable: 'bin/kube-apiserver', server: kubeApiserver },
+  'kube-controller-manager': { ...kubernetes, executable: 'bin/kube-controller-manager' },
+  kubectl: { ...kubernetes, executable: 'bin/kubectl' },
+  helm: { packages: ['kubernetes-helm=4'], suite: 'conda-forge', executable: 'bin/helm' },
   chromium: {
     packages: ['chromium', 'chromium-common'],
     suite: 'bookworm',
@@ -66,7 +72,7 @@ export const catalog = Object.freeze({
 });
 
 /** @typedef {keyof typeof catalog} ProgramName */
-/** @typedef {Exclude<ProgramName, 'chromium' | 'kubectl' | 'promtool'>} ServiceName */
+/** @typedef {Exclude<ProgramName, 'chromium' | 'helm' | 'kube-controller-manager' | 'kubectl' | 'promtool'>} ServiceName */
 
 export const programNames = /** @type {ProgramName[]} */ (Object.keys(catalog));
 export const serviceNames = /** @type {ServiceName[]} */ (programNames.filter((name) => 'server' in catalog[name]));

@@ -5,6 +5,7 @@ import { withLock } from '../scripts/lib/lock.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { unpack } from './apt.mjs';
 import { catalog } from './catalog.mjs';
+import { createEnvironment } from './conda.mjs';
 
 /** @typedef {import('./catalog.mjs').ProgramName} ProgramName */
 
@@ -16,7 +17,7 @@ const retryAfterMs = 10 * 60_000;
 /** @param {ProgramName} name */
 function folderOf(name) {
   const { packages, suite } = catalog[name];
-  return join(cache, `${packages[0]}-${suite}`);
+  return join(cache, `${packages[0]}-${suite}`.replace('=', '-'));
 }
 
 /** @param {ProgramName} name */
@@ -71,6 +72,7 @@ async function installAlone(name) {
   const attempt = () => {
     // A leftover draft is stale, since its owner would hold the lock.
     rmSync(draft, { recursive: true, force: true });
+    if (catalog[name].suite === 'conda-forge') return createEnvironment(catalog[name].packages, draft);
     mkdirSync(draft, { recursive: true });
     return unpack(catalog[name], { target: draft, scratch: join(cache, 'apt') });
   };
@@ -78,7 +80,7 @@ async function installAlone(name) {
     // Retry once, in case of a transient network error.
     await attempt().catch(attempt);
     renameSync(draft, folder);
-    assertComplete(name);
+    if (catalog[name].suite !== 'conda-forge') assertComplete(name);
     rmSync(failure, { force: true });
   } catch (error) {
     rmSync(draft, { recursive: true, force: true });

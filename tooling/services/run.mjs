@@ -76,7 +76,8 @@ function showOne(name) {
 /** @type {Record<string, { names: readonly string[], run: (name: any) => void | Promise<void> }>} */
 const commands = {
   install: { names: programNames, run: installOne },
-  start: { names: serviceNames, run: startOne },
+  // The API server needs an etcd: see `startKubernetes`.
+  start: { names: serviceNames.filter((name) => name !== 'kube-apiserver'), run: startOne },
   stop: { names: serviceNames, run: stopOne },
   status: { names: programNames, run: showOne },
 };

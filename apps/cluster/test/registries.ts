@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { MemberConfig } from '@raft/cli/launcher';
 import type { Config, DiscoveryConfig } from '@raft/config';
-import { ApiServer } from '../../../packages/discovery-k8s/test/support/api-server.ts';
 import { serveRecords, startService } from '../../../tooling/services/index.mjs';
+import { startKubernetes } from '../../../tooling/services/kubernetes.mjs';
 
 /** How the members of a test find each other. */
 export interface Registry {
@@ -46,13 +46,13 @@ export const registries: Readonly<Record<string, (members: readonly MemberConfig
   consul: () => selfRegistering('consul'),
   etcd: () => selfRegistering('etcd'),
   kubernetes: async () => {
-    const server = await ApiServer.start();
+    const server = await startKubernetes();
     const discovery: DiscoveryConfig = { type: 'kubernetes', kubeconfig: server.kubeconfig, service_name: 'raft' };
     return {
       of: () => ({ ...expected, discovery }),
       show: async (members) => {
         const pods = members.map(({ id, host }) => ({ name: id, ip: host }));
-        server.serve('raft', pods, members[0]?.raftPort);
+        await server.serve('raft', pods, { port: members[0]!.raftPort, addressType: 'FQDN' });
       },
       stop: () => server.stop(),
     };

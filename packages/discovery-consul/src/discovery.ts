@@ -1,15 +1,19 @@
-import { EventEmitter } from 'node:events';
 import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
-import Consul from 'consul';
+import { Agents } from './agents.js';
 
 export interface ConsulDiscoveryOptions {
-  /** URL of the local agent. Default `http://127.0.0.1:8500`. */
-  readonly url?: string;
+  /** URL of the local agent, or of several agents that are tried in turn. Default `http://127.0.0.1:8500`. */
+  readonly url?: string | readonly string[];
   /** The service under which the nodes are registered; one for each cluster. Default `raft`. */
   readonly serviceName?: string;
   /** An ACL token that may write the service and read the nodes. Default: none. */
   readonly token?: string;
+  /** The trusted CA certificates, as PEM text. Default: the system's. */
+  readonly ca?: string;
+  /** This client's certificate and key, as PEM text. Default: none. */
+  readonly cert?: string;
+  readonly key?: string;
   /** Default: the agent's own. */
   readonly datacenter?: string;
   /** Tags of the registration. Default: none. */
@@ -31,9 +35,18 @@ export interface ConsulDiscoveryOptions {
 
 /** Discovers nodes through Consul's catalogue. Each node registers a service with a TTL check and keeps it passing. */
 export function consulDiscovery(options: ConsulDiscoveryOptions = {}): Discovery {
-  const { url = 'http://127.0.0.1:8500' } = options;
-  return registryDiscovery(new ConsulBackend(url, options), { ...options, name: `Consul at ${new URL(url).host}` });
+  const { url = 'http://127.0.0.1:8500', serviceName = 'raft', refreshIntervalMs = 30_000 } = options;
+  const urls = [url].flat();
+  const name = `Consul at ${urls.map((one) => new URL(one).host).join(', ')}`;
+  const where = `the service '${serviceName}' of ${name}`;
+  const backend = new ConsulBackend(urls, options);
+  return registryDiscovery(backend, { ...options, name, where, refreshIntervalMs: withJitter(refreshIntervalMs) });
 }
+
+/** Consul adds up to a sixteenth to the wait of a blocking query. */
+const withJitter = (waitMs: number): number => Math.ceil((waitMs * 17) / 16);
+
+const readRights = 'check that the token has service:read for the service, and node:read';
 
 /** The address and port are fields of the service; everything else is in its metadata. */
 const idKey = 'node-id';
@@ -53,28 +66,17 @@ interface HealthResponse {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** The client library cancels a request when its context emits `cancel`. */
-function cancelledBy(signal: AbortSignal): { readonly ctx: EventEmitter } {
-  const ctx = new EventEmitter();
-  const cancel = (): void => void ctx.emit('cancel');
-  signal.addEventListener('abort', cancel, { once: true });
-  return { ctx };
-}
-
 class ConsulBackend implements RegistryBackend {
-  readonly #consul: Consul;
+  readonly #agents: Agents;
   readonly #service: string;
   readonly #options: ConsulDiscoveryOptions;
-  #registered: { readonly id: string; readonly renewal: NodeJS.Timeout } | undefined;
+  #registered: { readonly id: string; readonly nodeId: string; readonly renewal: NodeJS.Timeout } | undefined;
+  #wasFiltered = false;
 
-  constructor(url: string, options: ConsulDiscoveryOptions) {
-    const { hostname, port, protocol } = new URL(url);
-    const { token, datacenter, serviceName = 'raft' } = options;
-    const secure = protocol === 'https:';
+  constructor(urls: readonly string[], options: ConsulDiscoveryOptions) {
     this.#options = options;
-    this.#service = serviceName;
-    const defaults = { ...(token !== undefined && { token }), ...(datacenter !== undefined && { dc: datacenter }) };
-    this.#consul = new Consul({ host: hostname, port: Number(port || (secure ? 443 : 80)), secure, defaults });
+    this.#service = options.serviceName ?? 'raft';
+    this.#agents = new Agents(urls, options);
   }
 
   async put(self: DiscoveredNode, signal: AbortSignal): Promise<void> {
@@ -84,7 +86,7 @@ class ConsulBackend implements RegistryBackend {
     clearInterval(this.#registered?.renewal);
     const renewal = setInterval(() => void this.#renew(self, id), ttlMs / 3);
     renewal.unref();
-    this.#registered = { id, renewal };
+    this.#registered = { id, nodeId: self.id, renewal };
   }
 
   async remove(signal: AbortSignal): Promise<void> {
@@ -92,16 +94,18 @@ class ConsulBackend implements RegistryBackend {
     if (registered === undefined) return;
     clearInterval(registered.renewal);
     this.#registered = undefined;
-    await this.#consul.agent.service.deregister({ id: registered.id, ...cancelledBy(signal) });
+    // After a failover, several agents have the registration.
+    await this.#agents.callAll(
+      (consul, ctx) => consul.agent.service.deregister({ id: registered.id, ctx } as never),
+      signal,
+    );
   }
 
   /** A blocking query: waits until the index changes. */
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     const { refreshIntervalMs = 30_000, watch = true } = this.#options;
     if (after !== undefined && !watch) await pause(refreshIntervalMs, signal);
-    const wait = after === undefined || !watch ? {} : { index: after, wait: `${refreshIntervalMs}ms` };
-    const query = { service: this.#service, passing: true, ...wait };
-    const [response, entries] = await this.#answer(query, signal);
+    const [response, entries] = await this.#health(watch ? after : undefined, refreshIntervalMs, signal);
     if (!Array.isArray(entries)) throw new Error('its response is not a list of services');
     // A node restarted under another agent is listed twice for a while. The newest entry wins.
     const age = (entry: HealthEntry): number => entry?.Service?.ModifyIndex ?? 0;
@@ -112,39 +116,60 @@ class ConsulBackend implements RegistryBackend {
         return registration(id, entry?.Service?.Address || entry?.Node?.Address, entry?.Service?.Port, metadata);
       });
     const position = response.headers['x-consul-index'] ?? '0';
-    return { nodes: nodes.filter((node) => node !== null), position };
+    const valid = nodes.filter((node) => node !== null);
+    return { nodes: valid, position, advice: this.#advice(response, valid) };
+  }
+
+  /** Consul omits what a token may not read. Since 1.11 it says so in a header, unless there is no token. */
+  #advice({ headers }: HealthResponse, nodes: readonly DiscoveredNode[]): string {
+    const filtered = `Consul has filtered the results by ACLs; ${readRights}`;
+    const isFiltered = headers['x-consul-results-filtered-by-acls'] === 'true';
+    if (isFiltered && !this.#wasFiltered) this.#options.logger?.warn({ service: this.#service }, filtered);
+    this.#wasFiltered = isFiltered;
+    if (isFiltered) return filtered;
+    const self = this.#registered?.nodeId;
+    if (self !== undefined && !nodes.some(({ id }) => id === self)) {
+      return `this node's own registration is not listed either, so ACLs may filter the results; ${readRights}`;
+    }
+    return 'check that the other nodes are running, and use the same service name and datacenter';
   }
 
   async close(): Promise<void> {
     clearInterval(this.#registered?.renewal);
   }
 
-  async #answer(query: object, signal: AbortSignal): Promise<[HealthResponse, HealthEntry[] | undefined]> {
-    const { ctx } = cancelledBy(signal);
-    // Also return the response, whose headers carry the index.
-    const whole = Object.assign(ctx, { includeResponse: true });
-    return (await this.#consul.health.service({ ...query, ctx: whole } as never)) as [HealthResponse, HealthEntry[]];
+  #health(index: string | undefined, waitMs: number, signal: AbortSignal): Promise<[HealthResponse, HealthEntry[]]> {
+    return this.#agents.call(
+      async (consul, ctx, isFirstAttempt) => {
+        const wait = index !== undefined && isFirstAttempt ? { index, wait: `${waitMs}ms` } : {};
+        // Also return the response, whose headers carry the index.
+        const whole = Object.assign(ctx, { includeResponse: true });
+        const query = { service: this.#service, passing: true, ...wait, ctx: whole };
+        return (await consul.health.service(query as never)) as [HealthResponse, HealthEntry[]];
+      },
+      signal,
+      index === undefined ? 0 : withJitter(waitMs),
+    );
   }
 
-  async #register(self: DiscoveredNode, id: string, signal: AbortSignal): Promise<void> {
+  async #register(self: DiscoveredNode, id: string, signal?: AbortSignal): Promise<void> {
     const { ttlMs = 60_000, tags = [] } = this.#options;
     const { address, port, metadata } = self;
     const forgetAfterMs = Math.max(60_000, 10 * ttlMs);
     const check = { ttl: `${ttlMs}ms`, status: 'passing', deregistercriticalserviceafter: `${forgetAfterMs}ms` };
     const meta = { ...metadata, [idKey]: self.id };
     const service = { id, name: this.#service, address, port, tags: [...tags], meta, check };
-    await this.#consul.agent.service.register({ ...service, ...cancelledBy(signal) } as never);
+    await this.#agents.call((consul, ctx) => consul.agent.service.register({ ...service, ctx } as never), signal);
   }
 
   /** Renews the TTL check, and registers again if the agent has lost the registration. */
   async #renew(self: DiscoveredNode, id: string): Promise<void> {
-    const timeout = (): AbortSignal => AbortSignal.timeout(this.#options.timeoutMs ?? 10_000);
     try {
-      await this.#consul.agent.check.pass({ id: `service:${id}`, ...cancelledBy(timeout()) } as never);
+      await this.#agents.call((consul, ctx) => consul.agent.check.pass({ id: `service:${id}`, ctx } as never));
     } catch {
       // Deregistered while the request was pending.
       if (this.#registered?.id !== id) return;
-      await this.#register(self, id, timeout()).catch((error: unknown) => {
+      await this.#register(self, id).catch((error: unknown) => {
         this.#options.logger?.warn({ err: error }, 'the registration in Consul could not be renewed; trying again');
       });
     }

@@ -3,9 +3,10 @@ import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import type { Answer, SrvAnswer, StringAnswer, TxtAnswer } from 'dns-packet';
 import { parseServer, Resolver } from './resolver.js';
+import { candidatesFor, systemSearchList } from './search-list.js';
 
 export interface DnsDiscoveryOptions {
-  /** The name to look up: `_raft._tcp.example.com` for SRV records, or a host name for addresses. */
+  /** The name to look up: `_raft._tcp.example.com` for SRV records, or a host name for addresses. With a final dot, `search` is not used. */
   readonly name: string;
   /**
    * - `SRV`: each record names a node and its port. Default.
@@ -16,6 +17,10 @@ export interface DnsDiscoveryOptions {
   readonly port?: number;
   /** `host` or `host:port`. Default: the system's. */
   readonly servers?: readonly string[];
+  /** Domains that complete `name`. Default: those of `/etc/resolv.conf`, or none if `servers` is given. */
+  readonly search?: readonly string[];
+  /** A name with fewer dots is tried with `search` first. Default: as in `/etc/resolv.conf`, or 1 if `servers` is given. */
+  readonly ndots?: number;
   /** Look-up timeout. Default 10,000. */
   readonly timeoutMs?: number;
   /** The longest time between two look-ups; a shorter TTL shortens it. Default 30,000. */
@@ -28,11 +33,13 @@ export interface DnsDiscoveryOptions {
 const shortestRefreshMs = 500;
 
 /**
- * Discovers nodes through DNS. The zone defines the nodes, so `register` does nothing. A node's id is the first label
- * of the SRV target, or the `id=…` value of that name's TXT record. For `A` and `AAAA` records, the id is the address.
+ * Discovers nodes through DNS. The zone defines the nodes, so `register` does nothing. A node's id is the `id=…` value of
+ * a TXT record on its SRV target. Without one, the id is a guess, and the node at that address is asked for the real one.
  */
 export function dnsDiscovery(options: DnsDiscoveryOptions): Discovery {
-  return registryDiscovery(new DnsBackend(options), { ...options, name: `DNS for ${options.name}` });
+  const { name, recordType = 'SRV' } = options;
+  const where = `the ${recordType} records of ${name}`;
+  return registryDiscovery(new DnsBackend(options), { ...options, name: `DNS for ${name}`, where });
 }
 
 const isSrv = (answer: Answer): answer is SrvAnswer => answer.type === 'SRV';
@@ -41,15 +48,32 @@ const isAddress = (answer: Answer): answer is StringAnswer & { type: 'A' | 'AAAA
   return answer.type === 'A' || answer.type === 'AAAA';
 };
 
+const firstLabel = (name: string): string => name.split('.')[0]!;
+
+function guessed(id: string, address: string | undefined, port: number): DiscoveredNode | null {
+  const node = registration(id, address, port);
+  return node === null ? null : { ...node, isIdGuessed: true };
+}
+
+/** What DNS has on an SRV target. */
+interface Target {
+  readonly address: string | undefined;
+  readonly id: string | undefined;
+}
+
 class DnsBackend implements RegistryBackend {
   readonly #resolver: Resolver;
   readonly #options: DnsDiscoveryOptions;
-  /** The last result per target. Used when a query fails, which does not mean that the node is gone. */
-  #known = new Map<string, DiscoveredNode | null>();
+  readonly #names: readonly string[];
+  /** The last result per target name. Used when a query fails, which does not mean that the node is gone. */
+  #known = new Map<string, Target>();
 
   constructor(options: DnsDiscoveryOptions) {
     this.#options = options;
     this.#resolver = new Resolver((options.servers ?? getServers()).map(parseServer));
+    const defaults = options.servers === undefined ? systemSearchList() : { search: [], ndots: 1 };
+    const { search = defaults.search, ndots = defaults.ndots } = options;
+    this.#names = candidatesFor(options.name, { search, ndots });
   }
 
   async put(): Promise<void> {}
@@ -59,42 +83,65 @@ class DnsBackend implements RegistryBackend {
   /** The returned position is the records' TTL. */
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     if (after !== undefined) await pause(Number(after), signal);
-    const { name, recordType = 'SRV', timeoutMs = 10_000, refreshIntervalMs = 30_000 } = this.#options;
-    const { found, others } = await this.#resolver.resolve(name, recordType, signal, timeoutMs / 2);
+    const { recordType = 'SRV', timeoutMs = 10_000, refreshIntervalMs = 30_000 } = this.#options;
+    const { found, others, exists } = await this.#resolver.search(this.#names, recordType, signal, timeoutMs / 2);
     const all = [...found, ...others];
     const nodes = recordType === 'SRV' ? await this.#services(all, signal) : this.#addresses(found);
     const ttlMs = Math.min(...all.map((answer) => ('ttl' in answer ? (answer.ttl ?? 0) * 1_000 : refreshIntervalMs)));
     const position = Math.max(shortestRefreshMs, Math.min(ttlMs, refreshIntervalMs));
-    return { nodes: nodes.filter((node) => node !== null), position: String(position) };
+    const advice = this.#advice(found.length > 0, exists);
+    return { nodes: nodes.filter((node) => node !== null), position: String(position), advice };
+  }
+
+  #advice(hasRecords: boolean, exists: boolean): string {
+    if (hasRecords) return 'check that every node has a record, and that its address can be resolved';
+    if (exists) return 'the name has no records of this type; check the record type';
+    return `the name does not exist (NXDOMAIN for ${this.#names.join(', ')}); check its spelling and the DNS servers`;
   }
 
   #addresses(answers: readonly Answer[]): (DiscoveredNode | null)[] {
     const { port = 7_000 } = this.#options;
-    return answers.filter(isAddress).map(({ data }) => registration(data.replaceAll(':', '-'), data, port));
+    return answers.filter(isAddress).map(({ data }) => guessed(data.replaceAll(':', '-'), data, port));
+  }
+
+  async #services(answers: Answer[], signal: AbortSignal): Promise<(DiscoveredNode | null)[]> {
+    const byPlace = new Map(
+      answers.filter(isSrv).map(({ data }) => [`${data.target.toLowerCase()} ${data.port}`, data]),
+    );
+    const records = [...byPlace.values()];
+    await this.#lookUp([...new Set(records.map(({ target }) => target.toLowerCase()))], answers, signal);
+    return records.map(({ target, port }) => {
+      const { address, id } = this.#known.get(target.toLowerCase()) ?? {};
+      const count = (nameOf: (name: string) => string): number =>
+        records.filter((other) => nameOf(other.target).toLowerCase() === nameOf(target).toLowerCase()).length;
+      // A TXT record cannot name several nodes on one host.
+      if (id !== undefined && count((name) => name) === 1) return registration(id, address, port);
+      const isUnique = count(firstLabel) === 1;
+      return guessed(isUnique ? firstLabel(target) : `${address?.replaceAll(':', '-')}-${port}`, address, port);
+    });
   }
 
   /** A target whose look-up fails keeps its last result and does not affect the others. */
-  async #services(answers: Answer[], signal: AbortSignal): Promise<(DiscoveredNode | null)[]> {
-    const byTarget = new Map(answers.filter(isSrv).map((answer) => [answer.data.target.toLowerCase(), answer.data]));
-    const lookups = [...byTarget.values()].map(async ({ target, port }) => {
+  async #lookUp(targets: readonly string[], answers: Answer[], signal: AbortSignal): Promise<void> {
+    const failures: unknown[] = [];
+    const lookups = targets.map(async (target): Promise<[string, Target]> => {
+      const before = this.#known.get(target);
       const [address, id] = await Promise.all([
-        this.#addressOf(target, answers, signal),
-        this.#idOf(target, answers, signal),
+        this.#addressOf(target, answers, signal).catch((error: unknown) => {
+          failures.push(error);
+          return before?.address;
+        }),
+        // The record is optional, and some servers reject the query.
+        this.#idOf(target, answers, signal).catch(() => before?.id),
       ]);
-      return registration(id, address, port);
+      return [target, { address, id }];
     });
-    const results = await Promise.allSettled(lookups);
-    const failures = results.filter((result) => result.status === 'rejected');
-    if (failures.length > 0 && failures.length === results.length) throw failures[0]!.reason;
-    for (const { reason } of failures) {
-      this.#options.logger?.warn({ err: reason }, 'could not look up an SRV target; keeping its last known address');
+    const found = await Promise.all(lookups);
+    if (failures.length > 0 && failures.length === targets.length) throw failures[0];
+    for (const err of failures) {
+      this.#options.logger?.warn({ err }, 'could not look up an SRV target; keeping its last known address');
     }
-    const found = [...byTarget.keys()].map((target, i): [string, DiscoveredNode | null] => {
-      const result = results[i]!;
-      return [target, result.status === 'fulfilled' ? result.value : (this.#known.get(target) ?? null)];
-    });
     this.#known = new Map(found);
-    return [...this.#known.values()];
   }
 
   /** Uses the additional records of the response, if any, to save a query. */
@@ -119,10 +166,10 @@ class DnsBackend implements RegistryBackend {
     return found;
   }
 
-  async #idOf(target: string, answers: Answer[], signal: AbortSignal): Promise<string> {
+  async #idOf(target: string, answers: Answer[], signal: AbortSignal): Promise<string | undefined> {
     const found = await this.#ask(target, 'TXT', answers, signal);
     const texts = found.filter(isTxt).flatMap(({ data }) => data);
     const stated = texts.map(String).find((text) => text.startsWith('id='));
-    return stated?.slice('id='.length) ?? target.split('.')[0]!;
+    return stated?.slice('id='.length);
   }
 }

@@ -6,6 +6,7 @@ import {
   decode,
   encode,
   type Packet,
+  type Question,
   RECURSION_DESIRED,
   type RecordType,
   streamDecode,
@@ -27,12 +28,32 @@ export function parseServer(text: string): DnsServer {
   return { address, port: Number(given) };
 }
 
-interface Records {
+export interface Records {
   /** The records of the requested type. */
   readonly found: readonly Answer[];
   /** Additional records: the addresses of `found`, or, if nothing was found, the SOA record with the negative TTL. */
   readonly others: readonly Answer[];
+  /** False for NXDOMAIN. */
+  readonly exists: boolean;
 }
+
+/** The library sets `rcode`, but its types omit it. */
+const rcodeOf = (packet: DecodedPacket): string => (packet as DecodedPacket & { readonly rcode: string }).rcode;
+
+/** A server has responded with an error. */
+class ResponseError extends Error {}
+
+/** Without EDNS (RFC 6891), Consul returns three records and does not mark the response as truncated. */
+const edns: Answer = {
+  type: 'OPT',
+  name: '.',
+  udpPayloadSize: 4_096,
+  extendedRcode: 0,
+  ednsVersion: 0,
+  flags: 0,
+  flag_do: false,
+  options: [],
+};
 
 /** Timeout per server, before the next one is tried. */
 const attemptMs = 2_000;
@@ -46,37 +67,75 @@ const repeatMs = 500;
 export class Resolver {
   constructor(private readonly servers: readonly DnsServer[]) {}
 
+  /** The records of the first name that has any. If none has, rejects if a server failed for one of them. */
+  async search(names: readonly string[], type: RecordType, signal: AbortSignal, lastMs: number): Promise<Records> {
+    let empty: Records = { found: [], others: [], exists: false };
+    let failure: ResponseError | undefined;
+    for (const name of names) {
+      try {
+        const records = await this.resolve(name, type, signal, lastMs);
+        if (records.found.some((answer) => answer.type === type)) return records;
+        empty = { found: [], others: [...empty.others, ...records.others], exists: empty.exists || records.exists };
+      } catch (error) {
+        if (!(error instanceof ResponseError)) throw error;
+        failure ??= error;
+      }
+    }
+    if (failure !== undefined) throw failure;
+    return empty;
+  }
+
   /** Finds nothing if the name does not exist. `lastMs` is the timeout of the last server. */
   async resolve(name: string, type: RecordType, signal: AbortSignal, lastMs = attemptMs): Promise<Records> {
     let failure: unknown = new Error('no DNS server is configured: set the servers option');
     for (const server of this.servers) {
       signal.throwIfAborted();
       const limitMs = server === this.servers.at(-1) ? Math.max(lastMs, attemptMs) : attemptMs;
-      const deadline = AbortSignal.any([signal, AbortSignal.timeout(limitMs)]);
+      // Not `AbortSignal.timeout`: inside `AbortSignal.any`, Node 20 may collect it before it fires.
+      const late = new AbortController();
+      const silence = `the DNS server ${server.address}:${server.port} did not respond within ${limitMs} ms`;
+      const timer = setTimeout(() => late.abort(new Error(silence)), limitMs);
       try {
-        const { answers = [], additionals = [], authorities = [] } = await this.ask(server, name, type, deadline);
-        return { found: answers, others: answers.length > 0 ? additionals : authorities };
+        return await this.ask(server, name, type, AbortSignal.any([signal, late.signal]));
       } catch (error) {
         failure = error;
+      } finally {
+        clearTimeout(timer);
       }
     }
     throw failure;
   }
 
-  private async ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<DecodedPacket> {
-    const id = Math.floor(Math.random() * 65_536);
-    const question: Packet = { type: 'query', id, flags: RECURSION_DESIRED, questions: [{ type, name }] };
-    const isAnswer = (packet: DecodedPacket): boolean => {
-      const [asked] = packet.questions ?? [];
-      return packet.id === id && packet.type === 'response' && asked?.name.toLowerCase() === name.toLowerCase();
-    };
-    const overUdp = await askUdp(server, encode(question), isAnswer, signal);
-    const answer = overUdp.flag_tc ? await askTcp(server, streamEncode(question), isAnswer, signal) : overUdp;
-    // The library sets `rcode`, but its types omit it.
-    const { rcode } = answer as DecodedPacket & { readonly rcode: string };
-    if (rcode === 'NOERROR' || rcode === 'NXDOMAIN') return answer;
-    throw new Error(`the DNS server ${server.address}:${server.port} returned ${rcode} for ${type} ${name}`);
+  private async ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<Records> {
+    let response = await query(server, { type, name }, [edns], signal);
+    if (['FORMERR', 'NOTIMP'].includes(rcodeOf(response))) response = await query(server, { type, name }, [], signal);
+    const rcode = rcodeOf(response);
+    if (rcode !== 'NOERROR' && rcode !== 'NXDOMAIN') {
+      throw new ResponseError(`the DNS server ${server.address}:${server.port} returned ${rcode} for ${type} ${name}`);
+    }
+    const { answers = [], additionals = [], authorities = [] } = response;
+    return { found: answers, others: answers.length > 0 ? additionals : authorities, exists: rcode === 'NOERROR' };
   }
+}
+
+async function query(
+  server: DnsServer,
+  question: Question,
+  additionals: Answer[],
+  signal: AbortSignal,
+): Promise<DecodedPacket> {
+  const id = Math.floor(Math.random() * 65_536);
+  const packet: Packet = { type: 'query', id, flags: RECURSION_DESIRED, questions: [question], additionals };
+  const isAnswer = (response: DecodedPacket): boolean => {
+    if (response.id !== id || response.type !== 'response') return false;
+    const [asked] = response.questions ?? [];
+    // A server that cannot parse a query does not repeat it.
+    return asked === undefined
+      ? rcodeOf(response) === 'FORMERR'
+      : asked.name.toLowerCase() === question.name.toLowerCase();
+  };
+  const overUdp = await askUdp(server, encode(packet), isAnswer, signal);
+  return overUdp.flag_tc ? askTcp(server, streamEncode(packet), isAnswer, signal) : overUdp;
 }
 
 type Check = (packet: DecodedPacket) => boolean;

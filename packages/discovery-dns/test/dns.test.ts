@@ -1,12 +1,16 @@
 import { createSocket, type Socket } from 'node:dgram';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import type { DiscoveredNode, DiscoveryChange } from '@raft/core';
 import { decode, encode } from 'dns-packet';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Service, serveRecords, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { freePorts } from '../../../tooling/services/ports.mjs';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { clusterPorts, outageGoesUnnoticed } from '../../../tooling/vitest/registry-outage.ts';
 import { watchLatency } from '../../../tooling/vitest/watch-latency.ts';
-import { dnsDiscovery } from '../src/index.js';
+import { type DnsDiscoveryOptions, dnsDiscovery } from '../src/index.js';
+import { candidatesFor, parseResolvConf } from '../src/search-list.js';
 
 const missing = await whyNoService('dns');
 const name = '_raft._tcp.raft.test';
@@ -18,10 +22,8 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
   }, 120_000);
   afterAll(() => dns.stop());
 
-  const find = async (
-    options: { name?: string; recordType?: 'A' | 'AAAA'; port?: number } = {},
-  ): Promise<DiscoveredNode[]> => {
-    const discovery = dnsDiscovery({ name, ...options, servers: [dns.url] });
+  const find = async (options: Partial<DnsDiscoveryOptions> = {}): Promise<DiscoveredNode[]> => {
+    const discovery = dnsDiscovery({ name, servers: [dns.url], ...options });
     await discovery.start();
     const nodes = await discovery.getNodes();
     await discovery.stop();
@@ -38,7 +40,7 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     ];
     await serveRecords(dns, records);
     expect(await find()).toEqual([
-      { id: 'node-1', address: '127.0.0.1', port: 7001 },
+      { id: 'node-1', address: '127.0.0.1', port: 7001, isIdGuessed: true },
       { id: 'node-6', address: '::1', port: 7002 },
     ]);
   });
@@ -53,10 +55,60 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     expect((await find({ ...host, recordType: 'AAAA' })).map(({ id }) => id)).toEqual(['fd00--1']);
   });
 
+  const one = ['_raft._tcp SRV 0 0 7001 node-1', 'node-1 A 127.0.0.1'];
+
+  it('a name may end with a dot, or be completed by the search list', async () => {
+    await serveRecords(dns, [...one, '_raft._tcp.raft.test.sub SRV 0 0 7002 node-1']);
+    const portFor = async (options: Partial<DnsDiscoveryOptions>) => (await find(options))[0]?.port;
+    const search = ['none.raft.test', 'refused.test', 'sub.raft.test', 'raft.test.'];
+    expect(await portFor({ name: `${name}.`, search, ndots: 5 })).toBe(7_001);
+    expect(await portFor({ name: '_raft._tcp', search })).toBe(7_001);
+    expect(await portFor({ search })).toBe(7_001);
+    expect(await portFor({ search, ndots: 5 })).toBe(7_002);
+  });
+
+  it('targets that share a first label or a host are different nodes', async () => {
+    const hosts = ['raft.east A 127.0.0.1', 'raft.west A 127.0.0.2', 'raft.west TXT "id=west"'];
+    const targets = ['7001 raft.east', '7001 raft.west', '7002 raft.west'];
+    await serveRecords(dns, [...hosts, ...targets.map((target) => `_raft._tcp SRV 0 0 ${target}`)]);
+    expect((await find()).map(({ id, isIdGuessed }) => [id, isIdGuessed])).toEqual([
+      ['127.0.0.1-7001', true],
+      ['127.0.0.2-7001', true],
+      ['127.0.0.2-7002', true],
+    ]);
+  });
+
+  it.each([
+    ['_typo._tcp.raft.test', 'the name does not exist (NXDOMAIN for _typo._tcp.raft.test)'],
+    ['ns.raft.test', 'the name has no records of this type'],
+  ])('%s has no nodes, and the description says why', async (asked, advice) => {
+    const discovery = dnsDiscovery({ name: asked, servers: [dns.url] });
+    await discovery.start();
+    const where = `the SRV records of ${asked}`;
+    expect(discovery.describe?.()).toEqual({ where, advice: expect.stringContaining(advice) });
+    await discovery.stop();
+  });
+
+  it('the second server is asked when the first is silent, also after a garbage collection', async () => {
+    await serveRecords(dns, ['all A 10.0.0.1']);
+    setFlagsFromString('--expose-gc');
+    const collect = runInNewContext('gc') as () => void;
+    const silent = await answering(() => {
+      collect();
+      return [];
+    });
+    onTestFinished(() => void silent.close());
+    const servers = [`127.0.0.1:${silent.address().port}`, dns.url];
+    const discovery = dnsDiscovery({ name: 'all.raft.test', recordType: 'A', servers });
+    await expect(discovery.start()).resolves.toBe(undefined);
+    await discovery.stop();
+  });
+
   it('a truncated response is fetched over TCP, and an unknown name gives no nodes', async () => {
+    const host = 'a-member-with-a-name-so-long-that-sixty-exceed-a-datagram';
     const many = Array.from({ length: 60 }, (_, i) => [
-      `_raft._tcp SRV 0 0 ${7_000 + i} member-number-${i}`,
-      `member-number-${i} A 127.0.0.1`,
+      `_raft._tcp SRV 0 0 ${7_000 + i} ${host}-${i}`,
+      `${host}-${i} A 127.0.0.1`,
     ]);
     await serveRecords(dns, many.flat());
     expect(await find()).toHaveLength(60);
@@ -103,6 +155,29 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
     await discovery.stop();
     expect((await changes.next()).done).toBe(true);
   });
+});
+
+describe.skipIf((await whyNoService('consul')) !== undefined)("with a real Consul's DNS", () => {
+  it('all five instances of a service are found, by SRV and by A records', async () => {
+    const [port] = await freePorts(1);
+    await using consul = await startService('consul', { args: () => [`-dns-port=${port}`] });
+    for (let n = 1; n <= 5; n++) {
+      const body = JSON.stringify({ ID: `n${n}`, Name: 'raft', Address: `10.0.0.${n}`, Port: 7_000 + n });
+      await fetch(`${consul.url}/v1/agent/service/register`, { method: 'PUT', body });
+    }
+    for (const recordType of ['SRV', 'A'] as const) {
+      const discovery = dnsDiscovery({ name: 'raft.service.consul', recordType, servers: [`127.0.0.1:${port}`] });
+      await discovery.start();
+      const addresses = async () => (await discovery.getNodes()).map(({ address }) => address).sort();
+      await expect.poll(addresses, { timeout: 30_000 }).toEqual([1, 2, 3, 4, 5].map((n) => `10.0.0.${n}`));
+      await discovery.stop();
+    }
+  }, 120_000);
+});
+
+it("a pod's resolv.conf gives the names to try", () => {
+  const list = parseResolvConf('# pod\ndomain old\nsearch prod.svc.local svc.local ; x\noptions edns0 ndots:5\n');
+  expect(candidatesFor('raft.prod', list)).toEqual(['raft.prod.prod.svc.local', 'raft.prod.svc.local', 'raft.prod']);
 });
 
 /** A fake DNS server. */
@@ -160,6 +235,24 @@ it('a target that cannot be looked up hides none of the others', async () => {
   server.close();
 });
 
+it('a server that rejects EDNS and TXT queries is still usable', async () => {
+  const server = await answering((bytes) => {
+    const { id, questions = [], additionals = [] } = decode(bytes);
+    const [formatError, refused] = [1, 5];
+    if (additionals.length > 0) return [encode({ type: 'response', id: id!, flags: formatError })];
+    const [{ type } = { type: 'SRV' }] = questions;
+    const srv = { type: 'SRV', name, data: { target: 'node-1.raft.test', port: 7_001 } } as const;
+    const address = { type: 'A', name: 'node-1.raft.test', data: '10.0.0.1' } as const;
+    const answers = [srv, address].filter((answer) => answer.type === type);
+    return [encode({ type: 'response', id: id!, flags: type === 'TXT' ? refused : 0, questions, answers })];
+  });
+  const discovery = dnsDiscovery({ name, servers: [`127.0.0.1:${server.address().port}`] });
+  await discovery.start();
+  expect(await discovery.getNodes()).toMatchObject([{ id: 'node-1', address: '10.0.0.1' }]);
+  await discovery.stop();
+  server.close();
+});
+
 it('a lost query is repeated, and a target without a response keeps its last result', async () => {
   let silent = '';
   const asked = new Map<string, number>();
@@ -197,7 +290,9 @@ it('hostile packets are ignored, and a timeout gives a clear error', async () =>
 });
 
 it('an unreachable server is an error, and the next one is tried', async () => {
-  // An address range reserved for documentation.
-  const discovery = dnsDiscovery({ name, servers: ['[2001:db8::1]:53', '127.0.0.1:9'], timeoutMs: 3_000 });
+  const closed = await Promise.all([answering(() => []), answering(() => [])]);
+  const servers = closed.map((socket) => `127.0.0.1:${socket.address().port}`);
+  await Promise.all(closed.map((socket) => socket[Symbol.asyncDispose]()));
+  const discovery = dnsDiscovery({ name, servers, timeoutMs: 3_000 });
   await expect(discovery.start()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE' });
 });

@@ -1,6 +1,6 @@
 import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
-import { Etcd3, type IOptions, isRecoverableError, type Lease } from 'etcd3';
+import { Etcd3, EtcdLeaseInvalidError, type IOptions, isRecoverableError, type Lease } from 'etcd3';
 
 export interface EtcdDiscoveryOptions {
   /** Default `http://127.0.0.1:2379`. With `https:` the connection is encrypted. */
@@ -30,7 +30,21 @@ export interface EtcdDiscoveryOptions {
 export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
   const { endpoints = ['http://127.0.0.1:2379'] } = options;
   const name = `etcd at ${endpoints.join(', ')}`;
-  return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name });
+  const where = `the prefix ${options.prefix ?? defaultPrefix} of ${name}`;
+  return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name, where });
+}
+
+const defaultPrefix = '/raft/default/';
+const advice = 'check that the other nodes are running, and use the same prefix and etcd cluster';
+
+/** The errors after which etcd's own client authenticates again. The library does so only for an invalid token. */
+const staleToken = /revision of auth store is old|user name is empty/;
+
+/** A lease, with the client that keeps it alive. */
+interface Held {
+  readonly id: string;
+  readonly lease: Lease;
+  readonly client: Etcd3;
 }
 
 type Policy = NonNullable<NonNullable<IOptions['faultHandling']>['global']>;
@@ -75,18 +89,21 @@ function clientOptions(endpoints: readonly string[], options: EtcdDiscoveryOptio
 }
 
 class EtcdBackend implements RegistryBackend {
-  readonly #client: Etcd3;
+  readonly #connect: () => Etcd3;
+  /** Replaced to authenticate again, which is why a lease has a client of its own. */
+  #client: Etcd3;
   readonly #prefix: string;
   readonly #options: EtcdDiscoveryOptions;
   readonly #closing = new AbortController();
   #wanted: DiscoveredNode | undefined;
   /** The lease of the registration. */
-  #registered: Lease | undefined;
+  #registered: Held | undefined;
 
   constructor(endpoints: readonly string[], options: EtcdDiscoveryOptions) {
     this.#options = options;
-    this.#prefix = options.prefix ?? '/raft/default/';
-    this.#client = new Etcd3(clientOptions(endpoints, options));
+    this.#prefix = options.prefix ?? defaultPrefix;
+    this.#connect = () => new Etcd3(clientOptions(endpoints, options));
+    this.#client = this.#connect();
   }
 
   async put(self: DiscoveredNode, signal: AbortSignal): Promise<void> {
@@ -97,42 +114,75 @@ class EtcdBackend implements RegistryBackend {
 
   async remove(): Promise<void> {
     this.#wanted = undefined;
-    const lease = this.#registered;
+    const held = this.#registered;
     this.#registered = undefined;
-    await lease?.revoke();
+    if (held !== undefined) await this.#revoke(held);
   }
 
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     if (after !== undefined) await this.#change(after, signal);
-    const { kvs, header } = await this.#client.getAll().prefix(this.#prefix).exec();
+    const { kvs, header } = await this.#call((client) => client.getAll().prefix(this.#prefix).exec());
     // A response can lack the header, although the types do not say so.
     if ((header as typeof header | null) === null) throw new Error('its response has no revision');
     const nodes = kvs.map(({ value }) => nodeIn(value)).filter((node) => node !== null);
     // The key was deleted externally while its lease is still alive.
     if (!nodes.some(({ id }) => id === this.#wanted?.id)) await this.#restore();
-    return { nodes, position: header.revision };
+    return { nodes, position: header.revision, advice };
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
     this.#client.close();
+    if (this.#registered !== undefined) release(this.#registered);
+  }
+
+  async #call<T>(request: (client: Etcd3) => Promise<T>): Promise<T> {
+    const client = this.#client;
+    try {
+      return await request(client);
+    } catch (error) {
+      if (this.#options.username === undefined || !staleToken.test(String(error))) throw error;
+      this.#replace(client);
+      return request(this.#client);
+    }
+  }
+
+  #replace(client: Etcd3): void {
+    if (client !== this.#client || this.#closing.signal.aborted) return;
+    this.#client = this.#connect();
+    client.close();
+  }
+
+  async #revoke(held: Held): Promise<void> {
+    release(held);
+    await this.#call((client) => client.leaseClient.leaseRevoke({ ID: held.id })).catch((error: unknown) => {
+      if (!(error instanceof EtcdLeaseInvalidError)) throw error;
+    });
   }
 
   async #announce(self: DiscoveredNode, signal: AbortSignal): Promise<void> {
-    const lease = this.#client.lease(Math.max(1, Math.round((this.#options.ttlMs ?? 60_000) / 1_000)));
+    const client = this.#connect();
+    const lease = client.lease(Math.max(1, Math.round((this.#options.ttlMs ?? 60_000) / 1_000)));
+    const id = await lease.grant().catch((error: unknown) => {
+      release({ lease, client });
+      throw error;
+    });
+    const held = { id, lease, client };
     try {
-      await lease.grant();
       signal.throwIfAborted();
-      await this.#write(lease, self);
+      await this.#write(held, self);
       signal.throwIfAborted();
       if (this.#wanted === undefined) throw new Error('the registration was cancelled');
     } catch (error) {
-      await lease.revoke().catch(() => {});
+      await this.#revoke(held).catch(() => {});
       await this.#restore();
       throw error;
     }
-    this.#registered = lease;
-    lease.once('lost', () => void this.#announceAgain(lease));
+    this.#registered = held;
+    lease.once('lost', () => {
+      client.close();
+      void this.#announceAgain(held);
+    });
   }
 
   /** An abandoned attempt may have put the key under its own lease, whose revocation then deleted the key. */
@@ -141,12 +191,18 @@ class EtcdBackend implements RegistryBackend {
     await this.#write(this.#registered, this.#wanted).catch(() => {});
   }
 
-  async #write(lease: Lease, self: DiscoveredNode): Promise<void> {
-    await lease.put(this.#prefix + self.id).value(JSON.stringify(self));
+  async #write({ id }: Held, self: DiscoveredNode): Promise<void> {
+    await this.#call((client) =>
+      client
+        .put(this.#prefix + self.id)
+        .value(JSON.stringify(self))
+        .lease(id)
+        .exec(),
+    );
   }
 
   /** Registers again after the lease and its key expired during an outage. */
-  async #announceAgain(lost: Lease): Promise<void> {
+  async #announceAgain(lost: Held): Promise<void> {
     const { ttlMs = 60_000 } = this.#options;
     for (let pauseMs = 200; ; pauseMs = Math.min(2 * pauseMs, ttlMs / 3, 10_000)) {
       const self = this.#wanted;
@@ -171,12 +227,21 @@ class EtcdBackend implements RegistryBackend {
     const changed = new AbortController();
     const done = (): void => changed.abort();
     const next = String(BigInt(revision) + 1n);
-    const watcher = this.#client.watch().prefix(this.#prefix).startRevision(next).watcher();
+    const client = this.#client;
+    const watcher = client.watch().prefix(this.#prefix).startRevision(next).watcher();
     for (const event of ['put', 'delete', 'error', 'end', 'disconnected'] as const) watcher.on(event as 'put', done);
+    // All watches of a client share one stream, which keeps the token that it was opened with.
+    watcher.once('error', () => this.#replace(client));
     await pause(refreshIntervalMs, AbortSignal.any([signal, changed.signal]));
     // Not awaited: cancelling a watch that etcd has already ended never resolves.
     void watcher.cancel().catch(() => {});
   }
+}
+
+/** Stops renewing the lease. */
+function release({ lease, client }: Omit<Held, 'id'>): void {
+  lease.release();
+  client.close();
 }
 
 function nodeIn(value: Buffer): DiscoveredNode | null {

@@ -1,8 +1,9 @@
-import { randomUUID } from 'node:crypto';
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { discoveryConformance } from '@raft/testing/discovery';
 import { Etcd3 } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { freePorts } from '../../../tooling/services/ports.mjs';
 import { invalidResponseIsAnError } from '../../../tooling/vitest/invalid-responses.ts';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { etcdDiscovery } from '../src/index.js';
@@ -40,7 +41,10 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
   }, 120_000);
 
   it('works while one endpoint is down and another responds', async () => {
-    const discovery = etcdDiscovery({ endpoints: ['http://127.0.0.1:1', etcd.url], prefix: `/raft/${randomUUID()}/` });
+    const discovery = etcdDiscovery({
+      endpoints: [`http://127.0.0.1:${await freePorts(1)}`, etcd.url],
+      prefix: `/raft/${randomUUID()}/`,
+    });
     await discovery.start();
     for (let i = 0; i < 20; i++) expect(await discovery.getNodes()).toEqual([]);
     await discovery.stop();
@@ -59,6 +63,42 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
     client.close();
     await Promise.all([a!.stop(), b!.stop()]);
   });
+});
+
+describe.skipIf(missing !== undefined)('with a real etcd that issues JWTs', () => {
+  it('reads, watches and registrations continue after its users or roles change', async () => {
+    const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
+    const files = {
+      'jwt.pub': String(publicKey.export({ type: 'spki', format: 'pem' })),
+      'jwt.key': String(privateKey.export({ type: 'pkcs1', format: 'pem' })),
+    };
+    const args = () => ['--auth-token=jwt,pub-key=jwt.pub,priv-key=jwt.key,sign-method=RS256', '--bcrypt-cost=4'];
+    await using etcd = await startService('etcd', { files, args });
+    const auth = { username: 'root', password: 'secret' };
+    const administer = async (work: (client: Etcd3) => Promise<unknown>, options = {}): Promise<void> => {
+      const client = new Etcd3({ hosts: etcd.url, ...options });
+      await work(client).finally(() => client.close());
+    };
+    await administer(async (client) => {
+      await client.role('root').create();
+      await (await client.user('root').create('secret')).addRole('root');
+      await client.auth.authEnable();
+    });
+    const changeRoles = () => administer((client) => client.role(randomUUID()).create(), { auth });
+    const [a, b] = [1, 2].map(() => etcdDiscovery({ endpoints: [etcd.url], ...auth, refreshIntervalMs: 600_000 }));
+    await Promise.all([a!.start(), b!.start()]);
+    const changes = b!.watch()[Symbol.asyncIterator]();
+    for (const port of [7_000, 7_001, 7_002]) {
+      const change = changes.next();
+      await changeRoles();
+      await a!.register({ id: 'a', address: '127.0.0.1', port });
+      expect((await change).value).toMatchObject({ node: { id: 'a', port } });
+    }
+    await changeRoles();
+    await a!.unregister();
+    expect((await changes.next()).value).toMatchObject({ type: 'removed' });
+    await Promise.all([a!.stop(), b!.stop()]);
+  }, 120_000);
 });
 
 /** Invalid responses from a broken etcd or another server. */
@@ -85,7 +125,8 @@ it.each(Object.keys(nonsense))('%s is an error, and the request is retried', asy
 });
 
 it('names the server that does not respond', async () => {
-  const away = etcdDiscovery({ endpoints: ['http://127.0.0.1:1'], timeoutMs: 2_000 });
-  await expect(away.start()).rejects.toThrow(/etcd at http:..127.0.0.1:1 request failed/);
+  const url = `http://127.0.0.1:${await freePorts(1)}`;
+  const away = etcdDiscovery({ endpoints: [url], timeoutMs: 2_000 });
+  await expect(away.start()).rejects.toThrow(`etcd at ${url} request failed`);
   await away.stop();
 });

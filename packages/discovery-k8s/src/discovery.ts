@@ -1,16 +1,9 @@
-import { STATUS_CODES } from 'node:http';
-import {
-  ApiException,
-  DiscoveryV1Api,
-  KubeConfig,
-  Observable,
-  type ObservableMiddleware,
-  type V1EndpointSlice,
-  type V1EndpointSliceList,
-  Watch,
-} from '@kubernetes/client-node';
+import { CoreV1Api, DiscoveryV1Api, type KubeConfig, Watch } from '@kubernetes/client-node';
 import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
-import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
+import { pause, type RegistryBackend, type RegistryView, registryDiscovery } from '@raft/core/discovery';
+import { Credentials } from './credentials.js';
+import { request } from './request.js';
+import { addressTypeOf, nodesIn } from './slices.js';
 
 export interface K8sDiscoveryOptions {
   /** The headless service whose pods are the nodes. Set `publishNotReadyAddresses` on it. Default `raft`. */
@@ -23,6 +16,11 @@ export interface K8sDiscoveryOptions {
   readonly labelSelector?: string;
   /** A kubeconfig file. Default: the service account of this pod, else what `kubectl` would use. */
   readonly kubeconfig?: string;
+  /**
+   * An existing ConfigMap in which the nodes record that their cluster exists. While it has the key `cluster`, empty nodes
+   * never bootstrap another. Needs the rights to `get` and `patch` it. Default: none.
+   */
+  readonly bootstrapRecord?: string;
   /** Request timeout. Default 10,000. */
   readonly timeoutMs?: number;
   /** How long a watch waits for a change before it polls anyway. Default 30,000. */
@@ -38,56 +36,70 @@ export interface K8sDiscoveryOptions {
  * pod's name is its node id, as in a StatefulSet.
  */
 export function k8sDiscovery(options: K8sDiscoveryOptions = {}): Discovery {
-  const name = `Kubernetes, for the endpoints of '${options.serviceName ?? 'raft'}',`;
-  return registryDiscovery(new K8sBackend(options), { ...options, name });
+  const backend = new K8sBackend(options);
+  const service = options.serviceName ?? 'raft';
+  const name = `Kubernetes, for the endpoints of '${service}',`;
+  return registryDiscovery(backend, { ...options, name, where: `the Service ${backend.namespace}/${service}` });
 }
 
 class K8sBackend implements RegistryBackend {
+  readonly namespace: string;
+  readonly bootstrapRecord?: NonNullable<RegistryBackend['bootstrapRecord']>;
   readonly #options: K8sDiscoveryOptions;
-  readonly #config = new KubeConfig();
-  readonly #namespace: string;
+  readonly #credentials: Credentials;
+  readonly #config: KubeConfig;
   readonly #selector: string;
+  #ownAddress: string | undefined;
 
   constructor(options: K8sDiscoveryOptions) {
-    const { kubeconfig, namespace, labelSelector, serviceName = 'raft' } = options;
+    const { kubeconfig, namespace, labelSelector, serviceName = 'raft', bootstrapRecord } = options;
     this.#options = options;
-    if (kubeconfig === undefined) this.#config.loadFromDefault();
-    else this.#config.loadFromFile(kubeconfig);
+    this.#credentials = new Credentials(kubeconfig);
+    this.#config = this.#credentials.config;
     const { currentContext } = this.#config;
-    this.#namespace = namespace ?? this.#config.getContextObject(currentContext)?.namespace ?? 'default';
+    this.namespace = namespace ?? this.#config.getContextObject(currentContext)?.namespace ?? 'default';
     const ofService = `kubernetes.io/service-name=${serviceName}`;
     this.#selector = labelSelector === undefined ? ofService : `${ofService},${labelSelector}`;
+    if (bootstrapRecord !== undefined) this.bootstrapRecord = this.#recordIn(bootstrapRecord);
   }
 
-  async put(): Promise<void> {}
+  async put({ address }: DiscoveredNode): Promise<void> {
+    this.#ownAddress = address;
+  }
+
   async remove(): Promise<void> {}
   async close(): Promise<void> {}
 
   async view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     if (after !== undefined) await this.#change(after, signal);
-    const list = await this.#list(signal);
-    const nodes = list.items.flatMap((slice) => this.#nodesIn(slice));
-    return {
-      nodes: [...new Map(nodes.map((node) => [node.id, node])).values()],
-      position: list.metadata?.resourceVersion ?? '0',
-    };
+    await this.#credentials.refresh();
+    const api = this.#config.makeApiClient(DiscoveryV1Api);
+    const which = { namespace: this.namespace, labelSelector: this.#selector };
+    const { items, metadata } = await request(signal, (options) => api.listNamespacedEndpointSlice(which, options));
+    const found = nodesIn(items, this.#options.portName ?? 'raft', addressTypeOf(this.#ownAddress));
+    return { ...found, position: metadata?.resourceVersion ?? '0' };
   }
 
-  async #list(signal: AbortSignal): Promise<V1EndpointSliceList> {
-    const api = this.#config.makeApiClient(DiscoveryV1Api);
-    const which = { namespace: this.#namespace, labelSelector: this.#selector };
-    const cancellable: ObservableMiddleware = {
-      pre: (context) => {
-        context.setSignal(signal);
-        return new Observable(Promise.resolve(context));
-      },
-      post: (context) => new Observable(Promise.resolve(context)),
+  #recordIn(name: string): NonNullable<RegistryBackend['bootstrapRecord']> {
+    const which = { namespace: this.namespace, name };
+    const client = async (): Promise<CoreV1Api> => {
+      await this.#credentials.refresh();
+      return this.#config.makeApiClient(CoreV1Api);
     };
-    try {
-      return await api.listNamespacedEndpointSlice(which, { middleware: [cancellable] });
-    } catch (error) {
-      throw error instanceof ApiException ? new Error(reasonOf(error), { cause: error }) : error;
-    }
+    return {
+      name: `the ConfigMap ${this.namespace}/${name}`,
+      async read(signal) {
+        const api = await client();
+        const { data } = await request(signal, (options) => api.readNamespacedConfigMap(which, options));
+        return data?.cluster || null;
+      },
+      async write(cluster, signal) {
+        const api = await client();
+        await request(signal, (options) =>
+          api.patchNamespacedConfigMap({ ...which, body: { data: { cluster } } }, options),
+        );
+      },
+    };
   }
 
   /**
@@ -97,7 +109,7 @@ class K8sBackend implements RegistryBackend {
     const { refreshIntervalMs = 30_000, watch = true } = this.#options;
     if (!watch) return pause(refreshIntervalMs, signal);
     const changed = new AbortController();
-    const path = `/apis/discovery.k8s.io/v1/namespaces/${this.#namespace}/endpointslices`;
+    const path = `/apis/discovery.k8s.io/v1/namespaces/${this.namespace}/endpointslices`;
     const query = { labelSelector: this.#selector, resourceVersion: version, allowWatchBookmarks: true };
     const onEvent = (type: string): void => {
       if (type !== 'BOOKMARK') changed.abort();
@@ -117,34 +129,12 @@ class K8sBackend implements RegistryBackend {
         },
       },
     });
-    const request = new Watch(config).watch(path, query, onEvent, onEnd);
-    request.catch(onEnd);
+    const watching = new Watch(config).watch(path, query, onEvent, onEnd);
+    watching.catch(onEnd);
     await pause(refreshIntervalMs, AbortSignal.any([signal, changed.signal]));
-    request.then((controller) => controller.abort()).catch(() => {});
+    watching.then((controller) => controller.abort()).catch(() => {});
     // Until the server starts to respond, destroying the agent is the only way to cancel the request.
     for (const agent of agents) agent.destroy?.();
     if (refusal !== undefined) throw new Error(`the watch was rejected: ${refusal.message}`, { cause: refusal });
-  }
-
-  #nodesIn(slice: V1EndpointSlice): DiscoveredNode[] {
-    const { portName = 'raft' } = this.#options;
-    // Empty lists arrive as null, although the types do not say so.
-    const [endpoints, ports] = [slice.endpoints ?? [], slice.ports ?? []];
-    const port = (ports.find(({ name }) => name === portName) ?? (ports.length === 1 ? ports[0] : undefined))?.port;
-    const nodes = endpoints.map(({ targetRef, hostname, addresses }) => {
-      return registration(targetRef?.name ?? hostname, addresses[0], port);
-    });
-    return nodes.filter((node) => node !== null);
-  }
-}
-
-/** The server's message in one line. The library's own message also includes the headers. */
-function reasonOf({ code, body }: ApiException<unknown>): string {
-  const status = `${code} ${STATUS_CODES[code] ?? ''}`.trimEnd();
-  try {
-    const { message } = JSON.parse(String(body)) as { readonly message?: unknown };
-    return typeof message === 'string' ? `${status}: ${message}` : status;
-  } catch {
-    return status;
   }
 }

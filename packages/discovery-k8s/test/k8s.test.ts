@@ -1,101 +1,179 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer, type Socket } from 'node:net';
-import type { DiscoveryChange } from '@raft/core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createHttpServer } from 'node:http';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Discovery, DiscoveryChange } from '@raft/core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type Kubernetes, startKubernetes, whyNoKubernetes } from '../../../tooling/services/kubernetes.mjs';
 import { watchLatency } from '../../../tooling/vitest/watch-latency.ts';
-import { k8sDiscovery } from '../src/index.js';
-import { ApiServer } from './support/api-server.js';
+import { type K8sDiscoveryOptions, k8sDiscovery } from '../src/index.js';
 
-let api: ApiServer;
-beforeAll(async () => {
-  api = await ApiServer.start();
-}, 120_000);
-afterAll(() => api.stop());
+const missing = await whyNoKubernetes();
 
-const missing = await whyNoService('kubectl');
-
-it.skipIf(missing !== undefined)(
-  'kubectl works with the fake API server',
-  async () => {
-    api.serve('kubectl-looks', [{ name: 'raft-0', ip: '10.0.0.1' }]);
-    const common = ['--kubeconfig', api.kubeconfig, '--cache-dir', `${api.folder}/cache`, 'get', 'endpointslices'];
-    expect(await runProgram('kubectl', [...common, '-o', 'name'])).toContain(
-      'endpointslice.discovery.k8s.io/kubectl-looks-abc',
-    );
-  },
-  120_000,
-);
-
-it('the pods of the service are the nodes, ready or not, and changes are reported at once', async () => {
-  api.serve('raft', [{ name: 'raft-0', ip: '10.0.0.1' }]);
-  const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig });
-  await discovery.start();
-  expect(await discovery.getNodes()).toEqual([{ id: 'raft-0', address: '10.0.0.1', port: 7_000 }]);
+function changesOf(discovery: Discovery): () => Promise<DiscoveryChange | undefined> {
   const changes = discovery.watch()[Symbol.asyncIterator]();
-  const next = async (): Promise<DiscoveryChange> => (await changes.next()).value as DiscoveryChange;
-  expect(await next()).toMatchObject({ type: 'added', node: { id: 'raft-0' } });
-  const second = next();
-  api.serve('raft', [
-    { name: 'raft-0', ip: '10.0.0.1' },
-    { name: 'raft-1', ip: '10.0.0.2' },
-  ]);
-  expect(await second).toMatchObject({ type: 'added', node: { id: 'raft-1' } });
-  const moved = next();
-  api.forget();
-  api.serve('raft', [
-    { name: 'raft-0', ip: '10.0.0.9' },
-    { name: 'raft-1', ip: '10.0.0.2' },
-  ]);
-  expect(await moved).toMatchObject({ type: 'updated', node: { address: '10.0.0.9' } });
-  await discovery.stop();
-  expect((await changes.next()).done).toBe(true);
+  return async () => (await changes.next()).value;
+}
+
+describe.skipIf(missing !== undefined)('with a real API server', () => {
+  let api: Kubernetes;
+  /** Of a service account with the rights that the README lists. */
+  let token: string;
+  let kubeconfig: string;
+
+  async function started(options: K8sDiscoveryOptions = {}): Promise<Discovery> {
+    const discovery = k8sDiscovery({ kubeconfig, ...options });
+    onTestFinished(() => discovery.stop());
+    await discovery.start();
+    return discovery;
+  }
+
+  beforeAll(async () => {
+    api = await startKubernetes();
+    const metadata = { name: 'raft' };
+    const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default';
+    const rules = [
+      { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
+      { apiGroups: [''], resources: ['configmaps'], resourceNames: ['record'], verbs: ['get', 'patch'] },
+    ];
+    await api.call('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata });
+    await api.call('POST', `${rbac}/roles`, { metadata, rules });
+    const subjects = [{ kind: 'ServiceAccount', name: 'raft' }];
+    await api.call('POST', `${rbac}/rolebindings`, { metadata, subjects, roleRef: { kind: 'Role', name: 'raft' } });
+    token = await api.tokenOf('raft');
+    kubeconfig = api.kubeconfigFor({ token });
+    const probe = k8sDiscovery({ kubeconfig });
+    await vi.waitFor(() => probe.start(), { timeout: 60_000 });
+    await probe.stop();
+  }, 180_000);
+  afterAll(() => api.stop());
+
+  it('the pods of the service are the nodes, ready or not, and changes are reported at once', async () => {
+    const [first, second] = [0, 1].map((n) => ({ name: `raft-${n}`, ip: `10.0.0.${n + 1}` }));
+    await api.serve('raft', [first!]);
+    const discovery = await started();
+    expect(await discovery.getNodes()).toEqual([{ id: 'raft-0', address: '10.0.0.1', port: 7_000 }]);
+    const next = changesOf(discovery);
+    expect(await next()).toMatchObject({ type: 'added', node: { id: 'raft-0' } });
+    await api.serve('raft', [first!, second!]);
+    expect(await next()).toMatchObject({ type: 'added', node: { id: 'raft-1' } });
+    await api.serve('raft', [{ name: 'raft-0', ip: '10.0.0.9' }, second!]);
+    expect(await next()).toMatchObject({ type: 'updated', node: { address: '10.0.0.9' } });
+    await api.serve('raft', [second!]);
+    expect(await next()).toMatchObject({ type: 'removed', node: { id: 'raft-0' } });
+    await discovery.stop();
+    expect(await next()).toBe(undefined);
+  });
+
+  it('a watch reports a new pod long before the next refresh', async () => {
+    const discovery = await started({ serviceName: 'quick' });
+    const appear = () => api.serve('quick', [{ name: 'quick-0', ip: '10.0.0.1' }]).then(() => undefined);
+    expect(await watchLatency('Kubernetes', discovery, appear)).toBeLessThan(15_000);
+  });
+
+  it.each([
+    ['10.0.0.2', '10.0.0.1'],
+    ['127.0.0.1', '10.0.0.1'],
+    ['::1', '10.0.0.1'],
+    ['fd00::2', 'fd00::1'],
+  ])('in a dual-stack service, a node at %s finds its peer at %s', async (address, expected) => {
+    await api.serve('dual', [{ name: 'dual-0', ip: '10.0.0.1' }]);
+    await api.serve('dual', [{ name: 'dual-0', ip: 'fd00::1' }], { addressType: 'IPv6' });
+    const discovery = await started({ serviceName: 'dual' });
+    await discovery.register({ id: 'dual-1', address, port: 7_000 });
+    expect(await discovery.getNodes()).toEqual([{ id: 'dual-0', address: expected, port: 7_000 }]);
+  });
+
+  it('an IPv6 service is used by a node on a wildcard address', async () => {
+    await api.serve('six', [{ name: 'six-0', ip: 'fd00::1' }], { addressType: 'IPv6' });
+    const discovery = await started({ serviceName: 'six' });
+    await discovery.register({ id: 'six-0', address: '::1', port: 7_000 });
+    expect(await discovery.getNodes()).toMatchObject([{ id: 'six-0', address: 'fd00::1' }]);
+  });
+
+  it.each([
+    [{ serviceName: 'misspelt' }, "it has no EndpointSlice; check the Service's name"],
+    [{ serviceName: 'ports', portName: 'peer' }, "it has no port named 'peer' (its ports: 'http', 'raft')"],
+    [{ serviceName: 'idle' }, 'check that the pods are running'],
+  ])('%o finds nobody, and says what to check', async (options, advice) => {
+    await api.serve('ports', [{ name: 'ports-0', ip: '10.0.0.1' }]);
+    await api.serve('idle', []);
+    const discovery = await started(options);
+    expect(await discovery.getNodes()).toEqual([]);
+    const where = `the Service default/${options.serviceName}`;
+    expect(discovery.describe?.()).toEqual({ where, advice: expect.stringContaining(advice) });
+  });
+
+  it('a token without rights, or a wrong one, gives a clear error', async () => {
+    await expect(started({ namespace: 'elsewhere' })).rejects.toThrow(
+      /403 Forbidden: .* in the namespace "elsewhere"$/,
+    );
+    await expect(started({ kubeconfig: api.kubeconfigFor({ token: 'wrong' }) })).rejects.toThrow(/401 Unauthorized/);
+  });
+
+  it('a tokenFile is read relative to the kubeconfig, and again after a rotation', async () => {
+    const file = join(api.server.folder, 'token');
+    writeFileSync(file, `${token}\n`);
+    const discovery = await started({ kubeconfig: api.kubeconfigFor({ tokenFile: 'token' }), serviceName: 'rotated' });
+    const added = changesOf(discovery)();
+    await api.serve('rotated', [{ name: 'rotated-0', ip: '10.0.0.1' }]);
+    expect(await added).toMatchObject({ node: { id: 'rotated-0' } });
+    writeFileSync(file, 'revoked');
+    await expect(discovery.getNodes()).rejects.toThrow(/401/);
+  });
+
+  it('the bootstrap record is kept in a ConfigMap, which must exist', async () => {
+    const { bootstrapRecord: record } = await started({ bootstrapRecord: 'record' });
+    await expect(record?.read()).rejects.toThrow(/404 Not Found: configmaps "record" not found/);
+    await api.call('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name: 'record' } });
+    expect(await record?.read()).toBe(null);
+    await record?.write('uuid');
+    expect(await record?.read()).toBe('uuid');
+  });
 });
+
+/** For what a real API server cannot be made to do. */
+async function discoveryAt(server: Server, options: K8sDiscoveryOptions = {}): Promise<Discovery> {
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const folder = mkdtempSync(join(tmpdir(), 'raft-k8s-'));
+  const kubeconfig = join(folder, 'config');
+  const cluster = {
+    server: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    'insecure-skip-tls-verify': true,
+  };
+  const contexts = [{ name: 'stub', context: { cluster: 'stub', user: 'stub' } }];
+  writeFileSync(
+    kubeconfig,
+    JSON.stringify({ 'current-context': 'stub', contexts, clusters: [{ name: 'stub', cluster }] }),
+  );
+  const discovery = k8sDiscovery({ kubeconfig, ...options });
+  onTestFinished(async () => {
+    await discovery.stop();
+    server.close();
+    rmSync(folder, { recursive: true });
+  });
+  return discovery;
+}
 
 it('disconnects from a server that does not respond', async () => {
   const sockets: Socket[] = [];
   const silent = createServer((socket) => sockets.push(socket.on('error', () => {}).resume()));
-  await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
-  const kubeconfig = `${api.folder}/silent`;
-  const { port } = silent.address() as AddressInfo;
-  const text = readFileSync(api.kubeconfig, 'utf8').replace(/"server":"[^"]*"/, `"server":"https://127.0.0.1:${port}"`);
-  writeFileSync(kubeconfig, text);
-  const discovery = k8sDiscovery({ kubeconfig, timeoutMs: 300 });
+  const discovery = await discoveryAt(silent, { timeoutMs: 300 });
   await expect(discovery.start()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE' });
-  await discovery.stop();
   await expect.poll(() => sockets.map(({ closed }) => closed)).toEqual([true]);
-  silent.close();
 });
 
-it('a watch reports a new pod within two seconds', async () => {
-  const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig, serviceName: 'quick' });
+it('lists again after a watch from an expired version', async () => {
+  let endpoints: object[] = [];
+  const server = createHttpServer((request, response) => {
+    const slice = { addressType: 'IPv4', ports: [{ port: 7_000 }], endpoints };
+    const isWatch = request.url?.includes('watch=true');
+    if (isWatch) endpoints = [{ hostname: 'late', addresses: ['10.0.0.1'] }];
+    const body = isWatch ? { type: 'ERROR', object: { kind: 'Status', code: 410 } } : { items: [slice] };
+    response.writeHead(200, { 'Content-Type': 'application/json' }).end(`${JSON.stringify(body)}\n`);
+  });
+  const discovery = await discoveryAt(server);
   await discovery.start();
-  const appear = async () => {
-    api.serve('quick', [{ name: 'quick-0', ip: '10.0.0.1' }]);
-    return undefined;
-  };
-  expect(await watchLatency('Kubernetes', discovery, appear)).toBeLessThan(2_000);
-  await discovery.stop();
-});
-
-it('a service without pods has no nodes', async () => {
-  api.serve('idle', []);
-  const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig, serviceName: 'idle' });
-  await discovery.start();
-  expect(await discovery.getNodes()).toEqual([]);
-  await discovery.stop();
-});
-
-it('a wrong namespace gives a clear error', async () => {
-  const discovery = k8sDiscovery({ kubeconfig: api.kubeconfig, namespace: 'elsewhere' });
-  await expect(discovery.start()).rejects.toThrow(/request failed: 403 Forbidden: .* in the namespace "elsewhere"$/);
-  await discovery.stop();
-});
-
-it('a wrong token gives a clear error', async () => {
-  const kubeconfig = `${api.folder}/wrong`;
-  writeFileSync(kubeconfig, readFileSync(api.kubeconfig, 'utf8').replace('a-token', 'another'));
-  const discovery = k8sDiscovery({ kubeconfig });
-  await expect(discovery.start()).rejects.toThrow(/401|Unauthorized/);
-  await discovery.stop();
+  expect(await changesOf(discovery)()).toMatchObject({ type: 'added', node: { id: 'late' } });
 });

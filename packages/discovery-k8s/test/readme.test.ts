@@ -1,15 +1,15 @@
 import { onTestFinished, vi } from 'vitest';
+import { startKubernetes } from '../../../tooling/services/kubernetes.mjs';
 import { discoveryOptionsTest } from '../../../tooling/vitest/discovery-readme.js';
 import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
-import { ApiServer } from './support/api-server.js';
 
 const folder = new URL('..', import.meta.url);
 
 async function quickStart(): Promise<void> {
-  const api = await ApiServer.start();
+  const api = await startKubernetes();
   onTestFinished(() => api.stop());
   const [port] = await stubFreePorts('PORT', 1);
-  api.serve('orders', [{ name: 'orders-0', ip: '127.0.0.1' }], port);
+  await api.serve('orders', [{ name: 'orders-0', ip: '127.0.0.1' }], { port: port!, addressType: 'FQDN' });
   const env = { KUBECONFIG: api.kubeconfig, POD_NAME: 'orders-0', POD_IP: '127.0.0.1', REPLICAS: '1' };
   for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
   const { node } = await import('./quick-start.js');

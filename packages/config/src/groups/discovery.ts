@@ -8,7 +8,7 @@ export const discovery = group('How nodes find each other. It never decides who 
     'static',
   ),
   endpoints: key(
-    "Where the registry is: `host:port` of DNS servers, URLs of Consul's agent or etcd's servers.",
+    "Where the registry is: `host:port` of DNS servers, URLs of Consul's agents or etcd's servers. They are tried in turn.",
     list(text()),
     [],
   ),
@@ -33,6 +33,21 @@ export const discovery = group('How nodes find each other. It never decides who 
     flag(),
     true,
   ),
+  auto_rejoin: key(
+    'A listed node that was removed, or has lost its storage, joins again under its id as a learner. Set it on every node.',
+    flag(),
+    false,
+  ),
+  remove_unlisted_after: optionalKey(
+    'The leader removes a member that has been both absent from the registry and silent for this long. It keeps `autopilot.min_quorum` voters.',
+    duration(),
+    { otherwise: 'never' },
+  ),
+  ca_file: optionalKey("For `consul` and `etcd`: the authorities of the registry's certificate, as PEM.", path(), {
+    otherwise: "the system's",
+  }),
+  cert_file: optionalKey('For `consul` and `etcd`: the client certificate, as PEM. It is read at the start.', path()),
+  key_file: optionalKey('For `consul` and `etcd`: the private key of `cert_file`, as PEM.', path()),
   token: optionalKey('For `consul`: the ACL token.', secret()),
   token_file: secretFileKey('token'),
   datacenter: optionalKey('For `consul`: the data centre.', text(), { otherwise: "the agent's" }),
@@ -46,6 +61,10 @@ export const discovery = group('How nodes find each other. It never decides who 
   kubeconfig: optionalKey('For `kubernetes`: a kubeconfig file.', path(), {
     otherwise: 'the service account of the pod',
   }),
+  bootstrap_record: optionalKey(
+    'For `kubernetes`: a ConfigMap in which the nodes record that their cluster exists, so that empty nodes never form another.',
+    text(),
+  ),
   record_type: optionalKey(
     'For `dns`: `SRV` records, which name host and port, or addresses, which go with `bind_port`.',
     choice(['SRV', 'A', 'AAAA']),

@@ -1,6 +1,8 @@
-import type { Discovery, Logger, Random } from '@raft/core';
+import { readFile } from 'node:fs/promises';
+import { type Discovery, type Logger, RaftError, type Random } from '@raft/core';
 import { listeningPort } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import { printablePath } from '../values/secret.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
@@ -21,13 +23,14 @@ const kubernetes = {
   label_selector: 'labelSelector',
   port_name: 'portName',
   kubeconfig: 'kubeconfig',
+  bootstrap_record: 'bootstrapRecord',
 } as const;
 
 /** The options of each discovery type. */
 export function discoveryOptions(config: ResolvedConfig) {
   const { discovery } = config;
   const { endpoints, token, password, namespace = 'default', service_name } = discovery;
-  const [url] = endpoints;
+  const urls = endpoints.map((url) => (url.includes('://') ? url : `http://${url}`));
   return {
     dns: {
       ...renamed(discovery, dns),
@@ -36,7 +39,7 @@ export function discoveryOptions(config: ResolvedConfig) {
     },
     consul: {
       ...renamed(discovery, consul),
-      ...(url !== undefined && { url: url.includes('://') ? url : `http://${url}` }),
+      ...(urls.length > 0 && { url: urls }),
       ...(token !== undefined && { token: token.reveal() }),
     },
     etcd: {
@@ -62,6 +65,20 @@ export async function discoveryOf(
   return discovery;
 }
 
+/** The PEM texts for the connection to the registry. */
+async function certificatesOf({ discovery }: ResolvedConfig): Promise<{ ca?: string; cert?: string; key?: string }> {
+  const texts: { ca?: string; cert?: string; key?: string } = {};
+  for (const name of ['ca', 'cert', 'key'] as const) {
+    const file = discovery[`${name}_file`];
+    if (file === undefined) continue;
+    texts[name] = await readFile(file, 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
+      const message = `discovery.${name}_file is ${printablePath(file)}, which cannot be read (${code}): correct the path`;
+      throw new RaftError('RAFT_INVALID_CONFIG', message);
+    });
+  }
+  return texts;
+}
+
 async function registryOf(config: ResolvedConfig, logger: Logger): Promise<Discovery | null> {
   const options = discoveryOptions(config);
   switch (config.discovery.type) {
@@ -73,11 +90,11 @@ async function registryOf(config: ResolvedConfig, logger: Logger): Promise<Disco
     }
     case 'consul': {
       const { consulDiscovery } = await load('@raft/discovery-consul');
-      return consulDiscovery({ ...options.consul, logger });
+      return consulDiscovery({ ...options.consul, ...(await certificatesOf(config)), logger });
     }
     case 'etcd': {
       const { etcdDiscovery } = await load('@raft/discovery-etcd');
-      return etcdDiscovery({ ...options.etcd, logger });
+      return etcdDiscovery({ ...options.etcd, ...(await certificatesOf(config)), logger });
     }
     case 'kubernetes': {
       const { k8sDiscovery } = await load('@raft/discovery-k8s');

@@ -48,6 +48,7 @@ export async function nodeOptions<C, R, Q, A>(
 /** The node's identity, initial members, admin URL and disabled events. */
 function identityOf(config: ResolvedConfig) {
   const adminUrl = adminUrlOf(config);
+  const { remove_unlisted_after: removeUnlistedAfterMs } = config.discovery;
   const { bootstrap_expect: bootstrapExpect } = config;
   return {
     nodeId: config.node_id,
@@ -55,6 +56,8 @@ function identityOf(config: ResolvedConfig) {
     peers: config.peers,
     ...(bootstrapExpect !== undefined && { bootstrapExpect }),
     autoJoin: config.discovery.auto_join,
+    autoRejoin: config.discovery.auto_rejoin,
+    ...(removeUnlistedAfterMs !== undefined && { removeUnlistedAfterMs }),
     ...(adminUrl !== undefined && { adminUrl }),
     ...(config.app_url !== undefined && { appUrl: config.app_url }),
     ...(config.raft.skip_entries.length > 0 && { skipEntries: config.raft.skip_entries }),

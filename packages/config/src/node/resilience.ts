@@ -49,6 +49,9 @@ export async function resilient(
       unregister: () => discovery.unregister(),
       getNodes: () => call(() => discovery.getNodes()),
       watch: (watching) => discovery.watch(watching),
+      ...(discovery.describe !== undefined && { describe: discovery.describe.bind(discovery) }),
+      // The node retries these itself.
+      ...(discovery.bootstrapRecord !== undefined && { bootstrapRecord: discovery.bootstrapRecord }),
     },
     companion: {
       adopt(next) {

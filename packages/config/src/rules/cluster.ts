@@ -4,7 +4,7 @@ import type { Rule } from './rule.js';
 
 type Discovery = ResolvedConfig['discovery'];
 type OptionalKey = { [K in keyof Discovery]-?: undefined extends Discovery[K] ? K : never }[keyof Discovery];
-type OwnKey = Exclude<OptionalKey, 'namespace' | `${string}_file`>;
+type OwnKey = Exclude<OptionalKey, 'namespace' | 'token_file' | 'password_file'>;
 
 /** The keys of `discovery` that apply to some types only. */
 const ownKeys: Readonly<Record<OwnKey, readonly Discovery['type'][]>> = {
@@ -15,7 +15,12 @@ const ownKeys: Readonly<Record<OwnKey, readonly Discovery['type'][]>> = {
   label_selector: ['kubernetes'],
   port_name: ['kubernetes'],
   kubeconfig: ['kubernetes'],
+  bootstrap_record: ['kubernetes'],
   record_type: ['dns'],
+  ca_file: ['consul', 'etcd'],
+  cert_file: ['consul', 'etcd'],
+  key_file: ['consul', 'etcd'],
+  remove_unlisted_after: ['dns', 'consul', 'etcd', 'kubernetes'],
 };
 
 /** Rules for the initial members and for discovery. */
@@ -60,6 +65,23 @@ export const clusterRules: readonly Rule[] = [
     key: 'discovery.password',
     must: 'be set together with `discovery.username`',
     holds: ({ discovery: { username, password } }) => (username === undefined) === (password === undefined),
+  },
+  {
+    key: 'discovery.key_file',
+    must: 'be set together with `discovery.cert_file`',
+    holds: ({ discovery: { cert_file, key_file } }) => (cert_file === undefined) === (key_file === undefined),
+  },
+  {
+    key: 'discovery.endpoints',
+    must: 'start with https:// when there is a `discovery.ca_file` or `discovery.cert_file`',
+    holds: ({ discovery: { endpoints, ca_file, cert_file } }) =>
+      (ca_file ?? cert_file) === undefined ||
+      (endpoints.length > 0 && endpoints.every((url) => url.startsWith('https://'))),
+  },
+  {
+    key: 'discovery.auto_rejoin',
+    must: 'be false when `discovery.type` is static or `discovery.auto_join` is false',
+    holds: ({ discovery: { type, auto_join, auto_rejoin } }) => !auto_rejoin || (auto_join && type !== 'static'),
   },
 ];
 

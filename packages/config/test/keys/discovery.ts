@@ -55,6 +55,24 @@ const asks = (says: string, keys: DiscoveryConfig, expected: string): Observatio
 const real = (title: string): Observation => shownBy(['config/test/discovery.test.ts', title]);
 const found = real('nodes discover each other and bootstrap one cluster');
 
+const secured = shownBy([
+  'config/test/discovery-tls.test.ts',
+  'a registry that requires certificates is reached with the configured files',
+]);
+
+/** Nodes `a` to `d` in one registry, after `d` has stopped. */
+async function shrunk(keys: DiscoveryConfig) {
+  const registry = new MemoryRegistry();
+  const cluster = new Cluster({ discovery: { type: 'dns', ...keys }, bootstrap_expect: 4 });
+  const add = (node_id: string, bind_port: number) =>
+    cluster.add({ node_id, bind_port }, { discovery: memoryDiscovery({ registry }) });
+  const [a, , , d] = await Promise.all(['a', 'b', 'c', 'd'].map((id, i) => add(id, i + 1)));
+  await cluster.leader();
+  await after(1_000);
+  await d!.stop();
+  return { a: a!, add };
+}
+
 export const discovery: Observations<DiscoveryConfig> = {
   type: found,
   endpoints: found,
@@ -109,6 +127,35 @@ export const discovery: Observations<DiscoveryConfig> = {
     'the API server is the one that it names',
     async () =>
       expect((await askedOfKubernetes({ namespace: 'apps' })).asked).toContain('/namespaces/apps/endpointslices'),
+  ],
+  ca_file: secured,
+  cert_file: secured,
+  key_file: secured,
+  bootstrap_record: [
+    'the node reads and writes this ConfigMap',
+    async () => {
+      const kubeconfig = fileWith('{}');
+      const registry = await registryWith({ type: 'kubernetes', kubeconfig, bootstrap_record: 'formed' });
+      expect(registry.bootstrapRecord?.name).toBe('the ConfigMap default/formed');
+    },
+  ],
+  remove_unlisted_after: [
+    'a member that has left the registry is removed',
+    async () => {
+      const { a } = await shrunk({ remove_unlisted_after: '20s' });
+      await after(15_000);
+      expect(a.clusterInfo().totalNodes).toBe(4);
+      await until(() => a.clusterInfo().totalNodes === 3);
+    },
+  ],
+  auto_rejoin: [
+    'a removed node is added again',
+    async () => {
+      const { a, add } = await shrunk({ auto_rejoin: true });
+      await a.removeNode('d');
+      await add('d', 4);
+      await until(() => a.clusterInfo().totalNodes === 4);
+    },
   ],
   auto_join: [
     'a node without a cluster is added to the one that it finds',

@@ -93,7 +93,7 @@ class RegistryDiscovery implements Discovery {
   /** Checks that the registry responds. */
   async start(): Promise<void> {
     if (this.#ending.signal.aborted) throw this.#error('was stopped; create a new instance');
-    await this.#call((signal) => this.#backend.view(signal));
+    await this.#call((signal) => this.#view(signal));
     this.#isStarted = true;
   }
 

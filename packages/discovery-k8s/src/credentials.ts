@@ -1,0 +1,42 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { KubeConfig, loadYaml } from '@kubernetes/client-node';
+
+interface KubeconfigFile {
+  readonly users?: readonly { readonly name: string; readonly user?: { readonly tokenFile?: string } | null }[] | null;
+}
+
+/** A kubeconfig, with support for `tokenFile`, which the client library ignores. */
+export class Credentials {
+  readonly config = new KubeConfig();
+  readonly #tokenFile: string | undefined;
+
+  constructor(kubeconfig: string | undefined) {
+    if (kubeconfig === undefined) this.config.loadFromDefault();
+    else this.config.loadFromFile(kubeconfig);
+    const files = kubeconfig === undefined ? defaultFiles() : [kubeconfig];
+    [this.#tokenFile] = files.flatMap((file) => tokenFileIn(file, this.config.getCurrentUser()?.name) ?? []);
+  }
+
+  /** Reads the token again, because such a file is rotated. */
+  async refresh(): Promise<void> {
+    if (this.#tokenFile === undefined) return;
+    const token = (await readFile(this.#tokenFile, 'utf8')).trim();
+    const current = this.config.getCurrentUser();
+    this.config.users = this.config.users.map((user) => (user === current ? { ...user, token } : user));
+  }
+}
+
+/** The files that `loadFromDefault` reads. */
+function defaultFiles(): string[] {
+  const files = process.env.KUBECONFIG ? process.env.KUBECONFIG.split(delimiter) : [join(homedir(), '.kube', 'config')];
+  return files.filter((file) => existsSync(file));
+}
+
+function tokenFileIn(file: string, userName: string | undefined): string | undefined {
+  const { users } = loadYaml<KubeconfigFile | undefined>(readFileSync(file, 'utf8')) ?? {};
+  const path = users?.find(({ name }) => name === userName)?.user?.tokenFile;
+  return path ? resolve(dirname(file), path) : undefined;
+}
