@@ -36,7 +36,7 @@ function adviceFor(slices: readonly V1EndpointSlice[], portName: string): string
     return "it has no EndpointSlice; check the Service's name, its namespace and the label selector";
   const portless = slices.find((slice) => slice.endpoints?.length && portOf(slice, portName) === undefined);
   if (portless === undefined) {
-    return "check that the pods are running and match the Service's selector, and that the StatefulSet has podManagementPolicy: Parallel";
+    return "check that the pods are running and match the Service's selector, and that the StatefulSet's pod management policy is Parallel";
   }
   const names = (portless.ports ?? []).map(({ name }) => `'${name}'`).join(', ') || 'none';
   return `it has no port named '${portName}' (its ports: ${names}); check the port name`;
