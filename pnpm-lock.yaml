@@ -251,6 +251,9 @@ importers:
       '@raft/admin-http':
         specifier: workspace:^
         version: link:../admin-http
+      '@raft/client':
+        specifier: workspace:^
+        version: link:../client
       '@raft/config':
         specifier: workspace:^
         version: link:../config

@@ -14,6 +14,7 @@ import { createApp } from './http/app.js';
 import { kvRoutes } from './http/kv-routes.js';
 import { HttpServer } from './http/server.js';
 import { statusRoutes } from './http/status-routes.js';
+import { watchRoutes } from './http/watch-routes.js';
 import { jsonLogger } from './log.js';
 import { makeService } from './service.js';
 import { exportTraces } from './tracing.js';
@@ -43,15 +44,16 @@ async function run(path: string): Promise<void> {
   const config = httpConfigOf(service.sections);
   const log = logger.child({ node: node.nodeId });
   const { host, port } = config;
-  const http = new HttpServer(
-    createApp([kvRoutes(kv, config), statusRoutes(service)], boundedLogger(log), node.nodeId),
-  );
+  const endWatches = new AbortController();
+  const routers = [kvRoutes(kv, config), watchRoutes(kv, config, endWatches.signal), statusRoutes(service)];
+  const http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId));
 
   const stop = async (why: string, graceful: boolean): Promise<void> => {
     if (stopping) return;
     stopping = true;
     log.info({}, `stopping: ${why}`);
     setTimeout(() => process.exit(1), stopDeadlineMs).unref();
+    endWatches.abort();
     await http.close(stopDeadlineMs / 4);
     await node.stop({ graceful, timeoutMs: stopDeadlineMs / 4 });
     await sendLastSpans().catch((error: unknown) => log.warn({ err: error }, 'the last spans were not sent'));

@@ -1,11 +1,18 @@
 import { InvalidArgumentError } from 'commander';
 
-/** A duration such as `500ms`, `10s` or `1m`, in milliseconds. */
+/** A duration such as `500ms`, `10s`, `1m` or `2h`, in milliseconds. */
 export function milliseconds(text: string): number {
-  const [, number, unit = 's'] = /^([\d.]+)(ms|s|m)?$/.exec(text) ?? [];
-  const value = Number(number) * { ms: 1, s: 1_000, m: 60_000 }[unit as 'ms' | 's' | 'm'];
+  const [, number, unit = 's'] = /^([\d.]+)(ms|s|m|h)?$/.exec(text) ?? [];
+  const value = Number(number) * { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }[unit as 'ms' | 's' | 'm' | 'h'];
   if (value > 0) return value;
   throw new InvalidArgumentError('It must be a duration such as 500ms, 10s or 1m.');
+}
+
+export const wholeMilliseconds = (text: string): number => Math.max(1, Math.round(milliseconds(text)));
+
+export function numberFromZero(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('It must be a whole number from 0.');
 }
 
 export function wholeNumber(text: string): number {

@@ -1,4 +1,5 @@
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { Connection } from './connection/connection.js';
@@ -49,6 +50,10 @@ export class Invocation {
 
   async anyNode(): Promise<Reached> {
     return (await this.#connect()).anyNode();
+  }
+
+  async remote(url: string): Promise<RemoteNode> {
+    return (await this.#connect()).remote(url);
   }
 
   /** With `--dry-run`, prints the action and returns true: the caller must then skip it. */

@@ -9,6 +9,8 @@ import { addCompletionCommand } from './commands/completion.js';
 import { addConfigCommands } from './commands/config.js';
 import { addContextCommands } from './commands/context.js';
 import { addDevCommand } from './commands/dev.js';
+import { addKvCommands } from './commands/kv.js';
+import { addLeaseCommands } from './commands/lease.js';
 import { addLogCommands } from './commands/log.js';
 import { addMemberCommands } from './commands/members.js';
 import { addRecoveryCommands } from './commands/recovery.js';
@@ -46,6 +48,8 @@ export function makeProgram(shell: Shell): Command {
   addClusterCommands(program, shell);
   addMemberCommands(program, shell);
   addStateCommands(program, shell);
+  addKvCommands(program, shell);
+  addLeaseCommands(program, shell);
   addStartCommand(program, shell);
   addDevCommand(program, shell);
   addConfigCommands(program, shell);

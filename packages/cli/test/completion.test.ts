@@ -15,7 +15,7 @@ it.each([
   ['mem', ['members', 'member']],
   ['log ', ['inspect', 'verify', 'dump']],
   ['-o json --yes member pro', ['promote']],
-  ['-e host : 8080 le', ['leader']],
+  ['-e host : 8080 lead', ['leader']],
   ['--endpoint = http : //host : 8080/consensus log d', ['dump']],
   ['--context log mem', ['members', 'member']],
   ['member add a host : 1 --le', ['--learner']],

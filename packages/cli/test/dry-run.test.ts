@@ -10,7 +10,7 @@ import { StartedCluster, tokens } from './support/started.js';
 const readOnly = [
   ...['status', 'members', 'health', 'why', 'events', 'metrics', 'read', 'completion', 'leader show', 'context list'],
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
-  ...['backup verify', 'storage check'],
+  ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv watch', 'lease ttl', 'lease list'],
 ];
 
 const asReader = 'the same with the role read';
@@ -25,6 +25,11 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['leader transfer', '--to b', '--to z', /not a member/],
   ['leader stepdown', '', asReader, /role/],
   ['apply', 'set {"key":"kept","value":2}', asReader, /role/],
+  ['kv put', 'kept 2', 'kept 2 --if-version 0', /has version/],
+  ['kv del', 'kept', asReader, /role/],
+  ['lease grant', '1h', asReader, /role/],
+  ['lease keep-alive', '$lease', '999999', /no lease/],
+  ['lease revoke', '$lease', asReader, /role/],
   ['snapshot', '', asReader, /role/],
   ['check perf', '', asReader, /role/],
   ['check disk', '@', '@/missing', /missing/],
@@ -48,10 +53,11 @@ let cluster: StartedCluster;
 /** A node that waits to be added. */
 let spare: StartedCluster;
 const stopSpare = new AbortController();
+let lease = '';
 let spareRun: Promise<unknown>;
 
 function run(line: string, env: Record<string, string> = {}) {
-  const words = line.replaceAll('$c', String(spare.nodes[0]!.port)).split(' ').filter(Boolean);
+  const words = line.replace('$lease', lease).replaceAll('$c', String(spare.nodes[0]!.port)).split(' ').filter(Boolean);
   const args = words.map((word) => word.replace('@', cluster.folder));
   // These read a configuration, which RAFT_… variables would override.
   return raft([...args, '--yes'], line.includes(' -c ') ? {} : { ...cluster.env, ...env });
@@ -83,6 +89,7 @@ beforeAll(async () => {
   for (const line of [...files, ...contexts, 'apply set {"key":"kept","value":1}']) {
     expect(await run(line), line).toMatchObject({ code: 0 });
   }
+  lease = (await run('lease grant 1h')).out.trim();
 }, 120_000);
 
 afterAll(async () => {

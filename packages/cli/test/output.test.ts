@@ -84,7 +84,10 @@ it('control characters are escaped in every format, and JSON and YAML keep the v
 
 it('every command prints JSON with -o json', async () => {
   const [a, b] = cluster.nodes.map(({ port }) => `127.0.0.1:${port}`);
+  const lease = (await run('lease', 'grant', '1h')).out.trim();
   await printsJson(
+    ...['kv put | k 1', 'kv get | k', 'kv list', 'kv del | k', 'lease grant | 1h', 'lease list'],
+    ...[`lease ttl | ${lease}`, `lease keep-alive | ${lease} --once`, `lease revoke | ${lease}`],
     ...['status', 'members', 'health', 'why', 'events', 'metrics', 'snapshot', 'leader show', 'config reload'],
     ...['check network', 'check clock', 'check perf', 'check disk | @', 'completion | bash', 'config schema'],
     ...['config validate | @/a.json', 'config show | @/a.json', 'config reload | --dry-run'],
@@ -114,6 +117,8 @@ it('every command prints JSON with -o json', async () => {
   );
   cluster.configure(cluster.nodes[1]!, { storage: { path: join(cluster.folder, 'new') } });
   await printsJson('restore | @/backup -c @/b.json', 'start | -c @/b.json --dry-run');
+  // It never ends by itself; map.test.ts covers its JSON.
+  walked.add('kv watch');
   expect([...walked].sort()).toEqual(allCommands().sort());
 
   const started = await raft(['start', '-c', cluster.nodes[0]!.file, '-o', 'json'], {}, [], AbortSignal.abort());

@@ -20,7 +20,10 @@ export function createApp(routers: readonly Router[], logger: Logger, nodeId = '
     .disable('x-powered-by')
     .use(requestSpans(nodeId), toExpress(rejectCrossSite()), ...routers)
     .use(() => {
-      throw new HttpProblem('NOT_FOUND', 'unknown path; use /kv, /kv/KEY, /status, /status/hash or /healthz');
+      throw new HttpProblem(
+        'NOT_FOUND',
+        'unknown path; use /kv, /kv/KEY, /watch, /leases/ID, /status, /status/hash or /healthz',
+      );
     })
     .use(onError);
 }

@@ -1,24 +1,25 @@
 import { isObject } from '@raft/cli/launcher';
-import type { ApplyOptions, CallOptions, ReadOptions } from '@raft/core';
-import type { JsonValue, KvClient, KvExpectation, KvRange, KvWritten } from '@raft/kv';
+import type { CallOptions, ReadOptions } from '@raft/core';
+import type { JsonValue, KvClient, KvExpectation, KvRange, KvSetOptions, KvWritten } from '@raft/kv';
 import { type Request, type Response, Router } from 'express';
 import type { HttpConfig } from '../config.js';
-import { bodyOf, disconnectSignal, queryOf } from './requests.js';
+import { bodyOf, disconnectSignal, integerOf, queryOf } from './requests.js';
 import { HttpProblem, onlyMethods, type ProblemDocument, problemDocument, sendJson } from './responses.js';
 
 const maxBulkRows = 1_000;
 
 type Query = ReadonlyMap<string, string>;
 
-/** `/kv` and `/kv/KEY`. Any node serves them: the node forwards writes to the leader by itself. */
+/** `/kv`, `/kv/KEY` and `/leases/ID`. Any node serves them: the node forwards writes to the leader by itself. */
 export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutMs' | 'maxBodyBytes'>): Router {
   const { requestTimeoutMs: timeoutMs, maxBodyBytes } = limits;
   const call = (response: Response): CallOptions => ({ signal: disconnectSignal(response), timeoutMs });
   const read = (query: Query, response: Response): ReadOptions => ({ ...call(response), ...consistencyOf(query) });
-  const write = (request: Request, response: Response): ApplyOptions => {
-    queryOf(request);
+  const write = (request: Request, response: Response): KvSetOptions => {
+    const query = queryOf(request, request.method === 'DELETE' ? [] : ['ttlMs']);
+    const ttlMs = integerOf('ttlMs', query.get('ttlMs'), 1);
     const requestId = request.get('x-request-id');
-    return { ...call(response), ...(requestId !== undefined && { requestId }) };
+    return { ...call(response), ...(requestId !== undefined && { requestId }), ...(ttlMs !== undefined && { ttlMs }) };
   };
 
   const router = Router({ strict: true, caseSensitive: true });
@@ -58,6 +59,16 @@ export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutM
       sendJson(response, { key, deleted: existed, index });
     })
     .all(onlyMethods('GET, HEAD, PUT, DELETE'));
+  router
+    .route('/leases/:id')
+    .get(async (request, response) => {
+      queryOf(request);
+      const { id } = request.params;
+      const lease = await kv.timeToLive(id, call(response));
+      if (lease === null) throw new HttpProblem('LEASE_NOT_FOUND', `there is no lease '${id}'; it may have expired`);
+      sendJson(response, lease);
+    })
+    .all(onlyMethods('GET, HEAD'));
   return router;
 }
 
@@ -127,7 +138,7 @@ function rowsOf(body: unknown): readonly Row[] {
 }
 
 /** Writes all rows in one batch. If any fails, responds with the first error and the outcome of each row. */
-async function bulk(kv: KvClient, rows: readonly Row[], options: ApplyOptions, response: Response): Promise<void> {
+async function bulk(kv: KvClient, rows: readonly Row[], options: KvSetOptions, response: Response): Promise<void> {
   const outcomes = await kv.setMany(rows, options);
   const failed: { readonly row: number; readonly problem: ProblemDocument }[] = [];
   let index = 0;

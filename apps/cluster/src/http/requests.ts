@@ -23,6 +23,13 @@ export function queryOf({ url }: Request, allowed: readonly string[] = []): Read
   return query;
 }
 
+/** A parameter or header that must be an integer from `least`, if it is given. */
+export function integerOf(name: string, text: string | undefined, least: number): number | undefined {
+  if (text === undefined) return undefined;
+  if (/^\d{1,15}$/.test(text) && Number(text) >= least) return Number(text);
+  throw new HttpProblem('BAD_REQUEST', `${name} must be an integer from ${least}, not '${text}'`);
+}
+
 /** The JSON body. `express.json()` would round large numbers and replace invalid UTF-8. */
 export async function bodyOf(request: Request, response: Response, maxBytes: number): Promise<unknown> {
   const body = await readJson(nodeRequest(request, response), { maxBytes }).catch((error: unknown) => {

@@ -10,6 +10,7 @@ const statusOf = {
   BAD_JSON: 400,
   BAD_REQUEST: 400,
   KEY_NOT_FOUND: 404,
+  LEASE_NOT_FOUND: 404,
   VERSION_MISMATCH: 412,
 };
 
@@ -39,9 +40,23 @@ export function problemDocument(error: unknown): ProblemDocument {
   return { type: 'about:blank', title, status, code, detail, retryable: false, indeterminate: false, details };
 }
 
+/** JSON in which a `value` of bytes, which other clients of the map can write, is base64 with an `encoding` beside it. */
+export function jsonText(body: unknown): string {
+  const text = JSON.stringify(body);
+  // A replacer is slow, and bytes are rare.
+  return text.includes('"value":{"type":"Buffer"') ? JSON.stringify(body, withBase64) : text;
+}
+
+function withBase64(_: string, holder: unknown): unknown {
+  const value = (holder as { readonly value?: unknown } | null | undefined)?.value;
+  return Buffer.isBuffer(value)
+    ? { ...(holder as object), value: value.toString('base64'), encoding: 'base64' }
+    : holder;
+}
+
 /** Like `response.json`, with a final newline for curl. */
 export function sendJson(response: Response, body: unknown, type = 'application/json'): void {
-  const bytes = Buffer.from(`${JSON.stringify(body)}\n`);
+  const bytes = Buffer.from(`${jsonText(body)}\n`);
   response.setHeader('content-type', type).setHeader('content-length', bytes.length).end(bytes);
 }
 

@@ -88,7 +88,7 @@ export class ClientConnection {
   }
 
   private release(): void {
-    this.closed.abort();
+    this.closed.abort(new RaftError('RAFT_CONNECTION_FAILED', 'the connection of the client has closed'));
     this.watches.cancelAll();
   }
 

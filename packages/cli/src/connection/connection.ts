@@ -1,9 +1,10 @@
 import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
+import { connect, type RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Terminal } from '../output/terminal.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
 import { type Target, type TargetFlags, targetOf } from './target.js';
-import { fetchWith } from './tls.js';
+import { fetchWith, readTlsFiles } from './tls.js';
 
 /** Access to the admin APIs of one cluster. */
 export class Connection {
@@ -27,6 +28,22 @@ export class Connection {
     const fetch: typeof globalThis.fetch = (input, { signal, ...init } = {}) =>
       this.fetch(input, { ...init, signal: AbortSignal.any([this.io.signal, signal ?? this.io.signal]) });
     return adminClient({ url, timeoutMs: this.timeoutMs, fetch, ...(token !== undefined && { token }) });
+  }
+
+  /** A connection to the state machine, which begins at the node at `url` and follows the leader. */
+  async remote(url: string): Promise<RemoteNode> {
+    const { io, target } = this;
+    const endpoints = [url, ...target.endpoint];
+    const timeoutMs = Math.min(Math.ceil(this.timeoutMs), 2 ** 31 - 1);
+    return connect({
+      endpoints,
+      token: target.token || undefined,
+      tls: endpoints.some((one) => one.startsWith('https:')) ? await readTlsFiles(target, io.env) : undefined,
+      signal: io.signal,
+      connectTimeoutMs: timeoutMs,
+      applyTimeoutMs: timeoutMs,
+      readTimeoutMs: timeoutMs,
+    });
   }
 
   /** A member's own status; null if it does not respond, or another node is now at its URL. */

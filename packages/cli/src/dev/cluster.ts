@@ -72,8 +72,8 @@ ${rows.join('\n')}
   data: ${existed ? 'of an earlier run' : 'new'}
 
 Any node takes any request. In another terminal (with npx in front, unless raft is on your PATH):
-  ${raft(0)} apply set '{"key":"greeting","value":"hello"}'
-  ${raft(1)} read '{"type":"get","key":"greeting"}'
+  ${raft(0)} kv put greeting hello
+  ${raft(1)} kv get greeting
   ${raft(0)} status
   curl ${endpointOf(members[0]!)}/why
 

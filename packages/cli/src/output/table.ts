@@ -7,7 +7,7 @@ export function table(
   paint: (cell: string) => string,
 ): string {
   const cells = [head.map((name) => name.toUpperCase()), ...rows.map((row) => row.map(show))];
-  const widths = head.map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
+  const widths = head.map((_, column) => cells.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0));
   const lines = cells.map((row) =>
     row
       .map((cell, column) => paint(cell) + (column < row.length - 1 ? ' '.repeat(widths[column]! - cell.length) : ''))
