@@ -32,6 +32,9 @@ importers:
       consul:
         specifier: ^2.0.1
         version: 2.0.1
+      cron-parser:
+        specifier: ^5.10.7
+        version: 5.10.7
       devalue:
         specifier: ^6.0.4
         version: 6.0.4
@@ -408,6 +411,22 @@ importers:
         specifier: ^4.10.2
         version: 4.10.2
 
+  packages/coordination:
+    dependencies:
+      cron-parser:
+        specifier: ^5.10.7
+        version: 5.10.7
+    devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
+      node-cron:
+        specifier: ^4.6.0
+        version: 4.6.0
+
   packages/core:
     devDependencies:
       fast-check:
@@ -537,6 +556,40 @@ importers:
       rxjs:
         specifier: ^7.8.2
         version: 7.8.2
+
+  packages/node:
+    dependencies:
+      '@opentelemetry/api':
+        specifier: ^1.9.0
+        version: 1.10.0
+      '@raft/admin-http':
+        specifier: workspace:^
+        version: link:../admin-http
+      '@raft/config':
+        specifier: workspace:^
+        version: link:../config
+      '@raft/observability':
+        specifier: workspace:^
+        version: link:../observability
+      '@raft/security':
+        specifier: workspace:^
+        version: link:../security
+      '@raft/storage-sqlite':
+        specifier: workspace:^
+        version: link:../storage-sqlite
+      '@raft/transport-grpc':
+        specifier: workspace:^
+        version: link:../transport-grpc
+    devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
+      better-sqlite3:
+        specifier: ^12.11.1
+        version: 12.11.1
 
   packages/observability:
     dependencies:
@@ -818,6 +871,9 @@ importers:
       '@raft/config':
         specifier: workspace:*
         version: link:../packages/config
+      '@raft/coordination':
+        specifier: workspace:*
+        version: link:../packages/coordination
       '@raft/core':
         specifier: workspace:*
         version: link:../packages/core
@@ -839,6 +895,9 @@ importers:
       '@raft/middleware':
         specifier: workspace:*
         version: link:../packages/middleware
+      '@raft/node':
+        specifier: workspace:*
+        version: link:../packages/node
       '@raft/observability':
         specifier: workspace:*
         version: link:../packages/observability
@@ -2288,6 +2347,10 @@ packages:
     resolution: {integrity: sha512-tJtZBBHA6vjIAaF6EnIaq6laBBP9aq/Y3ouVJjEfoHbRBcHBAHYcMh/w8LDrk2PvIMMq8gmopa5D4V8RmbrxGw==}
     engines: {node: '>= 0.10'}
 
+  cron-parser@5.10.7:
+    resolution: {integrity: sha512-ST6Y7vq40qyah/5sGTKpj2DpABiRL9khy8xC+amICUXbwAWXzzzWs11wxyV/hG+SVQHMLyUKRxBZpqElsJo8+Q==}
+    engines: {node: '>=18'}
+
   cross-spawn@7.0.6:
     resolution: {integrity: sha512-uV2QOWP2nWzsy2aMp8aRibhi9dlzF5Hgh5SHaB9OiTGEyDTiJJyx0uy51QXdyWbtAHNua4XJzUKca3OzKUd3vA==}
     engines: {node: '>= 8'}
@@ -2971,6 +3034,10 @@ packages:
   lunr@2.3.9:
     resolution: {integrity: sha512-zTU3DaZaF3Rt9rhN3uBMGQD3dD2/vFQqnvZCDv4dl5iOzq2IZQqTxu90r4E5J+nP70J3ilqVCrbho2eWaeW8Ow==}
 
+  luxon@3.7.2:
+    resolution: {integrity: sha512-vtEhXh/gNjI9Yg1u4jX/0YVPMvxzHuGgCm6tC5kZyb08yjGWGnqAjGJvcXbqQR2P3MyMEFnRbpcdFS6PBcLqew==}
+    engines: {node: '>=12'}
+
   magic-string@0.30.21:
     resolution: {integrity: sha512-vd2F4YUyEXKGcLHoq+TEyCjxueSeHnFxyyjNp80yg0XV4vUhnDer/lvvlqM/arB5bXQN5K2/3oinyCRyx8T2CQ==}
 
@@ -3140,6 +3207,10 @@ packages:
   node-addon-api@8.9.2:
     resolution: {integrity: sha512-VijLXbi3UACN69I0JVXJsX4tjACjNoQDgv2gTF6sx2wWEi8tkSg2eX8p5gSIFi8z2+DL3oHmY6OyKce38SDolg==}
     engines: {node: ^18 || ^20 || >= 21}
+
+  node-cron@4.6.0:
+    resolution: {integrity: sha512-Si/bzYiKRHOB8/a99T2+SDGN582ONDMSTlJr5oCkT6GtnqPjZ2s10eoQRYkW9ZHwjVxONL+W8Fb+qR0AHMQsdg==}
+    engines: {node: '>=20'}
 
   node-emoji@2.2.0:
     resolution: {integrity: sha512-Z3lTE9pLaJF47NyMhd4ww1yFTAP8YhYI8SleJiHzM46Fgpm5cnNzSl9XfzFNqbaz+VlJrIj3fXQ4DeN1Rjm6cw==}
@@ -5434,6 +5505,10 @@ snapshots:
       object-assign: 4.1.1
       vary: 1.1.2
 
+  cron-parser@5.10.7:
+    dependencies:
+      luxon: 3.7.2
+
   cross-spawn@7.0.6:
     dependencies:
       path-key: 3.1.1
@@ -6168,6 +6243,8 @@ snapshots:
 
   lunr@2.3.9: {}
 
+  luxon@3.7.2: {}
+
   magic-string@0.30.21:
     dependencies:
       '@jridgewell/sourcemap-codec': 1.6.0
@@ -6315,6 +6392,8 @@ snapshots:
   node-addon-api@6.1.0: {}
 
   node-addon-api@8.9.2: {}
+
+  node-cron@4.6.0: {}
 
   node-emoji@2.2.0:
     dependencies:

@@ -25,7 +25,7 @@ export interface KvExpiry {
 /** A step of a transaction. It sees the writes of the steps before it. */
 export type KvOperation<V = JsonValue> =
   | ({ readonly type: 'set'; readonly key: string; readonly value: V } & KvExpiry)
-  /** Sets a new key that begins with `prefix`, and sorts after all that were appended to it before. */
+  /** Sets a new key: `prefix` and a sequence number of 16 digits, which is above all earlier ones. */
   | ({ readonly type: 'append'; readonly prefix: string; readonly value: V } & KvExpiry)
   /** Adds `by` (default 1) to an integer; an absent key counts as 0. The expiry applies only if the key is absent. */
   | ({ readonly type: 'increment'; readonly key: string; readonly by?: number } & KvExpiry)
@@ -34,7 +34,9 @@ export type KvOperation<V = JsonValue> =
   | Omit<KvGet, 'revision'>
   | Omit<KvRange, 'revision'>
   | Omit<KvCount, 'revision'>
-  | { readonly type: 'timeToLive'; readonly lease: string };
+  | { readonly type: 'timeToLive'; readonly lease: string }
+  /** Of the lease of the first key with the prefix. */
+  | { readonly type: 'timeToLive'; readonly prefix: string };
 
 export interface KvLeaseStatus {
   readonly id: string;
@@ -46,7 +48,7 @@ export interface KvLeaseStatus {
 
 interface Results<V> {
   readonly set: { readonly version: number; readonly existed: boolean };
-  readonly append: { readonly key: string; readonly version: number };
+  readonly append: { readonly key: string; readonly version: number; readonly sequence: number };
   readonly increment: { readonly value: number; readonly version: number };
   readonly delete: { readonly existed: boolean };
   readonly deleteRange: { readonly deleted: number };

@@ -10,7 +10,7 @@ const numbers = [1, 2, 3];
  * @param {number} _count
  * @param {number} base
  */
-const layout = (_count, base) =>
+export const layout = (_count, base) =>
   numbers.map((n) => ({
     id: `${n}`,
     host: '127.0.0.1',

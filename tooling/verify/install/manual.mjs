@@ -21,3 +21,14 @@ export function gettingStartedProgram() {
   if (program === undefined) throw new Error('docs/getting-started.md has no block that begins with "// node.mts"');
   return program;
 }
+
+/**
+ * A program of the README's quick start.
+ * @param {string} name
+ */
+export function quickStartProgram(name) {
+  const blocks = page('../README.md').split('```js\n');
+  const program = blocks.find((block) => block.startsWith(`// ${name}\n`))?.split('```')[0];
+  if (program === undefined) throw new Error(`README.md has no block that begins with "// ${name}"`);
+  return program;
+}

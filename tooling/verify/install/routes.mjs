@@ -7,6 +7,7 @@ import { checkBundles, programText } from './bundles.mjs';
 import { runGettingStarted } from './getting-started.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
+import { runQuickStart } from './quick-start.mjs';
 import { nodeOf } from './site.mjs';
 import { checkImportsAndTypes, entryPoints } from './types.mjs';
 
@@ -42,6 +43,17 @@ export async function minimalSet(route) {
 }
 
 /**
+ * The packages of the README's quick start, and nothing else.
+ * @param {Route} route
+ */
+export async function mapSet(route) {
+  const project = projectWithTarballs(route, 'map');
+  await project.run(printedLines(`map ${route.manager}`));
+  if (route.node.major === 20) linkDriver(project);
+  await runQuickStart(project);
+}
+
+/**
  * All tarballs, deployed: the project is moved and installed again from its lockfile.
  * @param {Route} route
  */
@@ -54,6 +66,7 @@ export async function allTarballs(route) {
   rmSync(built.folder, { recursive: true });
   await project.run(route.manager === 'npm' ? 'npm ci' : 'pnpm install --frozen-lockfile');
   await checkEverything(project, route.manager);
+  await runQuickStart(project);
 }
 
 /** @param {Route} route */
@@ -73,7 +86,9 @@ export async function gitUrl({ site, node, manager }) {
  */
 export async function alone({ site, node, manager }, source) {
   const project = new Project(site, `alone-${source.folder}-${manager}`, node);
-  const tarballs = [...packages.values()].filter((one) => one === source || one.folder === 'core');
+  const { peerDependencies = {}, peerDependenciesMeta = {} } = source.manifest;
+  const isPeer = (/** @type {string} */ name) => name in peerDependencies && !peerDependenciesMeta[name]?.optional;
+  const tarballs = [...packages.values()].filter((one) => one === source || isPeer(one.manifest.name));
   const files = tarballs.map((one) => join(site.vendor, tarballName(one)));
   await project.run(`${add(manager)} --ignore-scripts ${files.join(' ')} @types/node@${node.major}`);
   await checkImportsAndTypes(project, entryPoints(source));

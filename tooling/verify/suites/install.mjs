@@ -6,7 +6,7 @@
  *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
  */
 import { packages } from '../../scripts/lib/packages.mjs';
-import { allTarballs, alone, gitUrl, minimalSet, otherRuntimes } from '../install/routes.mjs';
+import { allTarballs, alone, gitUrl, mapSet, minimalSet, otherRuntimes } from '../install/routes.mjs';
 import { nodeOf, openSite, thisNode } from '../install/site.mjs';
 
 export const printsOnly = true;
@@ -26,6 +26,7 @@ const quick = [checkOf('tarballs', allTarballs, 'npm', thisNode.major), checkOf(
 const all = [
   ...[oldest, lts].flatMap((major) => [
     .../** @type {const} */ (['npm', 'pnpm']).flatMap((manager) => [
+      checkOf('map', mapSet, manager, major),
       checkOf('minimal', minimalSet, manager, major),
       checkOf('tarballs', allTarballs, manager, major),
       checkOf('git', gitUrl, manager, major),

@@ -16,8 +16,8 @@ import { queryProblem } from './queries.js';
 
 /** The most conditions of a transaction, and the most steps of each branch. */
 export const maxOperations = 1_000;
-/** As long as what `append` adds to its prefix. */
-const appendedSuffix = '0'.repeat(20);
+/** What `append` adds to its prefix. */
+export const sequenceDigits = 16;
 const comparisons: readonly unknown[] = [undefined, '=', '!=', '<', '<=', '>', '>='];
 
 /** Commands are untrusted, so every field is checked. The result depends only on the command, so all nodes agree. */
@@ -108,7 +108,7 @@ function operationProblem(operation: Fields): Problem {
       return writeProblem(operation, 'key') ?? keyProblem(key);
     case 'append':
       if (typeof prefix !== 'string') return 'prefix must be a string';
-      return writeProblem(operation, 'prefix') ?? keyProblem(prefix + appendedSuffix);
+      return writeProblem(operation, 'prefix') ?? keyProblem(prefix + '0'.repeat(sequenceDigits));
     case 'increment': {
       const by = operation.by === undefined || Number.isSafeInteger(operation.by) ? undefined : 'by must be an integer';
       return only(operation, 'key', 'by', 'lease', 'ttlMs') ?? keyProblem(key) ?? by ?? expiryProblem(operation);
@@ -126,6 +126,7 @@ function operationProblem(operation: Fields): Problem {
     case 'count':
       return only(operation, 'prefix', 'start', 'end') ?? queryProblem(operation);
     case 'timeToLive':
+      if (typeof prefix === 'string') return only(operation, 'prefix');
       return only(operation, 'lease') ?? leaseProblem(operation.lease);
     default:
       return 'type must be set, append, increment, delete, deleteRange, get, range, count or timeToLive';

@@ -1,4 +1,4 @@
-import { maxOperations } from '../checks/commands.js';
+import { sequenceDigits } from '../checks/commands.js';
 import type { TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
 import { answer, type ReadMeter } from '../queries.js';
 import { rangeOf } from '../store/key-range.js';
@@ -21,6 +21,7 @@ export function applyTxn(store: Store, command: TxnCommand, moment: Moment): Txn
   try {
     const results = ((ok ? command.then : command.else) ?? []).map((operation, step) => steps.run(operation, step));
     store.commit();
+    store.sequence = steps.sequence;
     return { ok, results };
   } catch (error) {
     store.rollBack();
@@ -31,11 +32,14 @@ export function applyTxn(store: Store, command: TxnCommand, moment: Moment): Txn
 class Steps {
   readonly #meter: ReadMeter = { length: 0 };
   #entries = 0;
+  sequence: number;
 
   constructor(
     private readonly store: Store,
     private readonly moment: Moment,
-  ) {}
+  ) {
+    this.sequence = store.sequence;
+  }
 
   run(operation: WireOperation, step: number): unknown {
     const { store } = this;
@@ -46,9 +50,11 @@ class Steps {
         return { version, existed: previous !== undefined };
       }
       case 'append': {
-        const key = `${operation.prefix}${padded(version, 16)}-${padded(step, String(maxOperations - 1).length)}`;
+        // Unlike log indexes, cluster time does not go back when a backup is restored.
+        this.sequence = Math.max(this.sequence + 1, Math.floor(this.moment.clusterTime * 1_000));
+        const key = operation.prefix + String(this.sequence).padStart(sequenceDigits, '0');
         store.put(key, textOf(operation), version, this.#leaseFor(operation, step));
-        return { key, version };
+        return { key, version, sequence: this.sequence };
       }
       case 'increment':
         return { value: this.#increment(operation, step), version };
@@ -60,10 +66,18 @@ class Steps {
         return { deleted: keys.length };
       }
       case 'timeToLive':
-        return statusOf(store, operation.lease, this.moment);
+        return statusOf(
+          store,
+          'lease' in operation ? operation.lease : this.#firstLease(operation.prefix),
+          this.moment,
+        );
       default:
         return this.#read(operation);
     }
+  }
+
+  #firstLease(prefix: string): string {
+    return new RangeReader(this.store, rangeOf({ prefix })).pairs().next().value?.[1].lease ?? '';
   }
 
   #read(query: Extract<WireOperation, { type: 'get' | 'range' | 'count' }>): unknown {
@@ -93,8 +107,4 @@ class Steps {
     store.grant(leaseOf(id, ttlMs, moment.clusterTime, true));
     return id;
   }
-}
-
-function padded(value: number, digits: number): string {
-  return String(value).padStart(digits, '0');
 }

@@ -1,7 +1,7 @@
 /**
  * Format 2 has these records, in this order, each after its kind. Fields are `SnapshotWriter`'s numbers and texts.
  *
- *     0 header   change number; the history's start (read, watch, number) and limits (changes, bytes)
+ *     0 header   change number, sequence; the history's start (read, watch, number) and limits (changes, bytes)
  *     1 lease    id, TTL, deadline, 1 if implicit                          ascending by id
  *     2 key      key, value                                                ascending by key
  *     3 change   key, version, change number, 0 or 1 and previous value    oldest first
@@ -21,9 +21,9 @@ import { SnapshotWriter, section } from './writer.js';
 const Kind = { header: 0, lease: 1, key: 2, change: 3 } as const;
 
 /** Captures the state at the call, and encodes it lazily. */
-export function encodeVersion2({ tree, leases, history, changeNumber }: Store): Generator<Uint8Array> {
+export function encodeVersion2({ tree, leases, history, changeNumber, sequence }: Store): Generator<Uint8Array> {
   const { start, limits } = history;
-  const header = [changeNumber, start.read, start.watch, start.number, limits.maxChanges, limits.maxBytes];
+  const header = [changeNumber, sequence, start.read, start.watch, start.number, limits.maxChanges, limits.maxBytes];
   const [keyView, leaseView, changes] = [tree.view(), leases.view(), history.all()];
   const writer = new SnapshotWriter();
 
@@ -101,7 +101,7 @@ export class Version2Decoder implements RecordDecoder {
   readonly #builder = new TreeBuilder<KvRecord>();
   readonly #leases = new Leases();
   readonly #changes: Omit<Change, 'record'>[] = [];
-  #header: (Pick<History, 'start' | 'limits'> & { readonly changeNumber: number }) | undefined;
+  #header: (Pick<History, 'start' | 'limits'> & Pick<Store, 'changeNumber' | 'sequence'>) | undefined;
   #fingerprint = 0;
 
   read(reader: BlockReader): void {
@@ -121,6 +121,7 @@ export class Version2Decoder implements RecordDecoder {
     } else if (kind === Kind.header) {
       this.#header = {
         changeNumber: reader.number(),
+        sequence: reader.number(),
         start: { read: reader.number(), watch: reader.number(), number: reader.number() },
         limits: { maxChanges: reader.number(), maxBytes: reader.number() },
       };
@@ -129,7 +130,7 @@ export class Version2Decoder implements RecordDecoder {
 
   finish(): Store {
     if (this.#header === undefined) throw corrupt('it has no header');
-    const { changeNumber, start, limits } = this.#header;
+    const { changeNumber, sequence, start, limits } = this.#header;
     const tree = this.#builder.build();
     const later = new Map<string, KvRecord | undefined>();
     const changes = this.#changes.reverse().map(({ key, version, number, previous }): Change => {
@@ -139,6 +140,7 @@ export class Version2Decoder implements RecordDecoder {
     });
     const store = new Store(tree, this.#leases, new History(changes.reverse(), start, limits));
     store.changeNumber = changeNumber;
+    store.sequence = sequence;
     store.fingerprint = this.#fingerprint;
     return store;
   }

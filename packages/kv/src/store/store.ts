@@ -13,6 +13,8 @@ export class Store {
    * cluster has application version 2, under which alone leases and byte values exist.
    */
   changeNumber = 0;
+  /** The number in the last appended key. */
+  sequence = 0;
   /** The sum of the records' checksums, modulo 2³². */
   fingerprint = 0;
   onChange: (change: Change) => void = () => {};

@@ -1,0 +1,64 @@
+import type { ReadOptions } from '@raft/core';
+import type { JsonValue, KvEntry } from '@raft/kv';
+import { type Kv, prefixOf, sequenceOf } from './keys.js';
+import type { Held, Place } from './line.js';
+import { acquire, type LockOptions, lineOf, lockOptions } from './lock.js';
+import { checkOptions, invalid } from './options.js';
+import { nextEvent, persist, withSignal } from './waiting.js';
+
+export interface ElectOptions extends LockOptions {
+  /** What others read about this candidate when it is the leader, such as its URL. Default: its host name and process id. */
+  readonly value?: JsonValue;
+}
+
+export interface Leader {
+  readonly value: JsonValue;
+  /** Its fencing token. */
+  readonly token: number;
+}
+
+const maxValueLength = 64 * 1024;
+
+/** Waits until this caller is the leader of `name`. Candidates succeed each other in the order of arrival. */
+export async function elect(kv: Kv, name: string, options: ElectOptions = {}): Promise<Held> {
+  checkOptions(options, ['value', ...lockOptions]);
+  const line = lineOf(prefixOf('election', name), options);
+  const { value = line.value } = options;
+  // Contenders read their neighbours' values, and must get them in one page.
+  if (JSON.stringify(value)?.length > maxValueLength) throw invalid('the value of a candidate must be at most 64 KiB');
+  return acquire(kv, { ...line, value }, options, `this candidate did not become the leader of '${name}'`);
+}
+
+/** The current leader of an election; null if it has no candidate. */
+export async function leaderOf(kv: Kv, name: string, options?: ReadOptions): Promise<Leader | null> {
+  return leaderFrom((await kv.range({ prefix: prefixOf('election', name), limit: 1 }, options)).entries[0]);
+}
+
+/** Yields the current leader, and each later one. A slow reader skips to the latest. */
+export async function* watchLeader(
+  kv: Kv,
+  name: string,
+  options: { readonly signal?: AbortSignal } = {},
+): AsyncGenerator<Leader | null, void> {
+  checkOptions(options, ['signal']);
+  const prefix = prefixOf('election', name);
+  const call = withSignal(options.signal);
+  /** Undefined before the first. */
+  let token: number | null | undefined;
+  const nextLeader = async (): Promise<Leader | null> => {
+    for (let revision = await kv.revision(call); ; ) {
+      const leader = await leaderOf(kv, name, { ...call, consistency: 'local', minIndex: revision });
+      if ((leader?.token ?? null) !== token) return leader;
+      revision = await nextEvent(kv, { prefix, from: revision + 1, ...call });
+    }
+  };
+  for (;;) {
+    const leader = await persist(kv.clock, call, 'the leader did not change', nextLeader);
+    token = leader?.token ?? null;
+    yield leader;
+  }
+}
+
+function leaderFrom(entry: KvEntry<unknown> | undefined): Leader | null {
+  return entry === undefined ? null : { value: (entry.value as Place).value, token: sequenceOf(entry.key) };
+}

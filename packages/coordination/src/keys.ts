@@ -1,0 +1,28 @@
+import { hostname } from 'node:os';
+import type { JsonValue, KvClient } from '@raft/kv';
+import { invalid } from './options.js';
+
+/** A `KvClient` with any type of values. */
+export type Kv = KvClient<JsonValue | object>;
+
+type Kind = 'lock' | 'semaphore' | 'election' | 'counter' | 'rate' | 'queue' | 'cron' | 'node-cron';
+
+const maxNameLength = 1_000;
+
+/** The prefix of a recipe's keys. `/` is escaped, so that the keys of one name never lie under another's prefix. */
+export function prefixOf(kind: Kind, name: string): string {
+  if (typeof name !== 'string' || name === '' || name.length > maxNameLength) {
+    throw invalid(`the name of a ${kind} must be a string of 1 to ${maxNameLength} characters`);
+  }
+  return `_coordination/${kind}/${name.replace(/[%/]/g, encodeURIComponent)}/`;
+}
+
+/** The sequence number of an appended key. */
+export function sequenceOf(key: string): number {
+  return Number(key.slice(key.lastIndexOf('/') + 1));
+}
+
+/** Names the holder of a key for operators. */
+export function thisProcess(): string {
+  return `${hostname().slice(0, 100)}:${process.pid}`;
+}

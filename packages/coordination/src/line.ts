@@ -1,0 +1,138 @@
+/**
+ * The waiting line behind locks, semaphores and elections. Each contender appends a key with its own lease, and the first
+ * `permits` keys hold. A key never gains a predecessor, so a stale read can delay a contender but never admit one too many.
+ */
+import { RaftError } from '@raft/core';
+import type { JsonValue, KvCondition, KvEntry, KvRenewedLease } from '@raft/kv';
+import type { Kv } from './keys.js';
+import { invalid } from './options.js';
+import { isTransient, nextEvent, Scope, withSignal } from './waiting.js';
+
+/** A lock, a permit of a semaphore, or a leadership. `await using` releases it. */
+export interface Held extends AsyncDisposable {
+  /** The fencing token: greater than that of every contender that came earlier. */
+  readonly token: number;
+  /** Aborts with `RAFT_LEASE_EXPIRED` when it is released or may be lost. A process that is paused sees that late. */
+  readonly signal: AbortSignal;
+  /** A condition for `kv.txn` that is true only while it is held. */
+  readonly guard: KvCondition<never>;
+  /** Can be called again. If the cluster cannot be reached, it resolves nevertheless, and the lease ends by itself. */
+  release(): Promise<void>;
+}
+
+export interface Line {
+  readonly prefix: string;
+  readonly permits: number;
+  readonly ttlMs: number;
+  /** What others can read about this contender. */
+  readonly value: JsonValue;
+}
+
+/** The value of a contender's key. */
+export type Place = { readonly permits: number; readonly value: JsonValue };
+
+/** A short hold is not worth a watch. The watch then starts in the past, and misses nothing. */
+const watchAfterMs = 20;
+/** How long a contender that gives up waits for its key to be removed. */
+const leaveWithinMs = 1_000;
+
+/** One attempt. Without `waits`, returns null if all permits are taken. */
+export async function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> {
+  const { prefix, permits, ttlMs, value } = line;
+  const lease = await kv.grant({ ttlMs, renew: true, ...withSignal(signal) });
+  let held: Held | null = null;
+  try {
+    using scope = new Scope(signal, lease.signal);
+    const place: Place = { permits, value };
+    const entered = await kv.txn(
+      {
+        if: waits ? [] : [{ prefix, op: '<', count: permits }],
+        then: [
+          { type: 'range', prefix, reverse: true, limit: permits },
+          { type: 'append', prefix, value: place, lease: lease.id },
+        ],
+      },
+      { signal: scope.signal },
+    );
+    if (!entered.ok) return null;
+    const [{ entries: ahead }, { key, version, sequence }] = entered.results;
+    checkPermits(permits, ahead[0]);
+    const index = await waitForTurn(kv, line, key, ahead, version, scope.signal);
+    scope.signal.throwIfAborted();
+    held = hold(kv, lease, { key, version }, sequence, index);
+    return held;
+  } finally {
+    if (held === null) await lease.revoke({ timeoutMs: leaveWithinMs }).catch(() => {});
+  }
+}
+
+function checkPermits(permits: number, other: KvEntry<unknown> | undefined): void {
+  const theirs = (other?.value as Place | undefined)?.permits ?? permits;
+  if (theirs === permits) return;
+  throw invalid(
+    `the semaphore is in use with ${theirs} permits, not ${permits}: give the same number, or use another name`,
+  );
+}
+
+/** Watches only the nearest predecessors, so that a release wakes few waiters. Returns the revision that showed the turn. */
+async function waitForTurn(
+  kv: Kv,
+  { prefix, permits }: Line,
+  key: string,
+  nearest: readonly KvEntry<unknown>[],
+  enteredAt: number,
+  signal: AbortSignal,
+): Promise<number> {
+  const end = `${key}\0`;
+  let [ahead, revision] = [nearest, enteredAt];
+  while (ahead.length >= permits) {
+    const start = ahead.at(-1)!.key;
+    revision = await nextEvent(kv, { start, end, from: revision + 1, signal });
+    const range = { prefix, end, reverse: true, limit: permits + 1 };
+    const [own, ...others] = (await kv.range(range, { consistency: 'local', minIndex: revision, signal })).entries;
+    if (own?.key !== key) throw removed(key);
+    ahead = others;
+  }
+  return revision;
+}
+
+function hold(
+  kv: Kv,
+  lease: KvRenewedLease,
+  guard: { key: string; version: number },
+  token: number,
+  index: number,
+): Held {
+  const lost = new Scope(lease.signal);
+  const { signal } = lost;
+  const watch = (): void => {
+    if (signal.aborted) return;
+    nextEvent(kv, { key: guard.key, from: index + 1, signal }).then(
+      () => lost.abort(removed(guard.key)),
+      // Renewals still notice the end of the lease.
+      () => {},
+    );
+  };
+  const timer = kv.clock.setTimer(watch, watchAfterMs);
+  let released: Promise<void> | undefined;
+  const release = (): Promise<void> => {
+    timer.cancel();
+    released ??= revokeQuietly(lease);
+    return released;
+  };
+  return { token, signal, guard, release, [Symbol.asyncDispose]: release };
+}
+
+/** A lease that cannot be revoked now is no longer renewed, and ends by itself. */
+export async function revokeQuietly(lease: KvRenewedLease): Promise<void> {
+  try {
+    await lease.revoke();
+  } catch (error) {
+    if (!isTransient(error) && RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
+  }
+}
+
+function removed(key: string): RaftError {
+  const message = `${key} was removed: its lease has expired or was revoked. Stop the work that it protects`;
+  return new RaftError('RAFT_LEASE_EXPIRED', message, { details: { key } });
+}

@@ -1,0 +1,53 @@
+import { type Kv, prefixOf, thisProcess } from './keys.js';
+import { enter, type Held, type Line } from './line.js';
+import { checkInteger, checkOptions, checkTtl, defaultTtlMs } from './options.js';
+import { persist, type WaitOptions } from './waiting.js';
+
+/** `signal` and `timeoutMs` limit only the wait: neither releases what was acquired. */
+export interface LockOptions extends WaitOptions {
+  /** How long others wait after the holder has died, in milliseconds. Keep it well above an election. Default 10 000. */
+  readonly ttlMs?: number;
+}
+
+export interface SemaphoreOptions extends LockOptions {
+  /** How many may hold it at once, 1 to 5 000. All contenders must give the same number. */
+  readonly permits: number;
+}
+
+export const lockOptions = ['ttlMs', 'signal', 'timeoutMs'];
+const maxPermits = 5_000;
+
+/** Waits for a lock, in the order of arrival. It is renewed until it is released. Not reentrant. */
+export async function lock(kv: Kv, name: string, options: LockOptions = {}): Promise<Held> {
+  checkOptions(options, lockOptions);
+  return acquire(kv, lineOf(prefixOf('lock', name), options), options, `the lock '${name}' was not acquired`);
+}
+
+/** Takes a lock if nobody holds it or waits for it; otherwise returns null. */
+export async function tryLock(
+  kv: Kv,
+  name: string,
+  options: Omit<LockOptions, 'timeoutMs'> = {},
+): Promise<Held | null> {
+  checkOptions(options, ['ttlMs', 'signal']);
+  return enter(kv, lineOf(prefixOf('lock', name), options), false, options.signal);
+}
+
+/** Waits for one of `permits`, in the order of arrival. */
+export async function semaphore(kv: Kv, name: string, options: SemaphoreOptions): Promise<Held> {
+  checkOptions(options, ['permits', ...lockOptions]);
+  const { permits } = options;
+  checkInteger('permits', permits, 1, maxPermits);
+  const line = { ...lineOf(prefixOf('semaphore', name), options), permits };
+  return acquire(kv, line, options, `no permit of the semaphore '${name}' was acquired`);
+}
+
+export function lineOf(prefix: string, { ttlMs = defaultTtlMs }: LockOptions): Line {
+  checkTtl(ttlMs);
+  return { prefix, permits: 1, ttlMs, value: thisProcess() };
+}
+
+/** A contender that loses its lease while it waits goes to the end of the line. */
+export function acquire(kv: Kv, line: Line, options: WaitOptions, failure: string): Promise<Held> {
+  return persist(kv.clock, options, failure, async (signal) => (await enter(kv, line, true, signal))!);
+}

@@ -1,0 +1,19 @@
+import { type Kv, prefixOf, thisProcess } from './keys.js';
+
+/** The shape of node-cron's `RunCoordinator`. */
+export interface NodeCronCoordinator {
+  shouldRun(key: string, ttlMs: number): Promise<boolean>;
+}
+
+/** A claim outlasts the run, so that an instance whose clock is behind does not run the tick again. */
+const minClaimMs = 3_600_000;
+
+/** For node-cron's `setRunCoordinator`: each tick of a `distributed` task runs on one instance. */
+export function nodeCronCoordinator(kv: Kv): NodeCronCoordinator {
+  return {
+    async shouldRun(key, ttlMs) {
+      const options = { ttlMs: ttlMs > minClaimMs ? Math.ceil(ttlMs) : minClaimMs };
+      return (await kv.cas(`${prefixOf('node-cron', key)}claim`, { version: 0 }, thisProcess(), options)).ok;
+    },
+  };
+}

@@ -1,0 +1,169 @@
+import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { JsonValue, KvEntry, KvOperation } from '@raft/kv';
+import { type Kv, prefixOf, thisProcess } from './keys.js';
+import { checkInteger, checkOptions } from './options.js';
+import { nextEvent, persist, type WaitOptions, withSignal } from './waiting.js';
+
+export interface QueueOptions {
+  /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
+  readonly ackWithinMs?: number;
+}
+
+/** One delivery of a job. Its methods return false, and change nothing, once the delivery has ended. */
+export interface Job<T> {
+  /** The same in every delivery: use it to make the work idempotent. */
+  readonly id: string;
+  readonly value: T;
+  /** Counts the job's deliveries from 1, so it is also a fencing token for this job. */
+  readonly attempt: number;
+  /** Removes the job from the queue. */
+  ack(options?: ApplyOptions): Promise<boolean>;
+  /** Gives the job back, to be delivered again after `delayMs` (default 0). */
+  nack(options?: ApplyOptions & { readonly delayMs?: number }): Promise<boolean>;
+  /** Restarts the time for the acknowledgement. */
+  extend(options?: ApplyOptions): Promise<boolean>;
+}
+
+export interface Queue<T> {
+  /** Adds a job, once, and returns its id. */
+  push(value: T, options?: ApplyOptions): Promise<string>;
+  /** Waits for the oldest job that nobody is working on. */
+  take(options?: WaitOptions): Promise<Job<T>>;
+  /** Takes one job after another. */
+  jobs(options?: Pick<WaitOptions, 'signal'>): AsyncGenerator<Job<T>, void>;
+  /** The number of jobs that are not acknowledged, including those being worked on. */
+  size(options?: ReadOptions): Promise<number>;
+}
+
+/** A work queue with at-least-once delivery. `T` is JSON or bytes, and is not checked at run time. */
+export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
+  checkOptions(options, ['ackWithinMs']);
+  const { ackWithinMs = 30_000 } = options;
+  checkInteger('ackWithinMs', ackWithinMs, 1);
+  return new WorkQueue(kv, name, ackWithinMs);
+}
+
+/** The value of a claim that only delays the next delivery. */
+const delayed = false;
+
+/** A job is `jobs/ID`, with `attempts/ID` once it was delivered, and with `claims/ID` until that delivery ends. */
+class WorkQueue<T> implements Queue<T> {
+  readonly #prefix: string;
+  readonly #jobs: string;
+  readonly #claims: string;
+  /** The claims that this process is sending, so that its concurrent takers try different jobs. */
+  readonly #claiming = new Map<string, Promise<unknown>>();
+
+  constructor(
+    private readonly kv: Kv,
+    private readonly name: string,
+    private readonly ackWithinMs: number,
+  ) {
+    this.#prefix = prefixOf('queue', name);
+    this.#jobs = `${this.#prefix}jobs/`;
+    this.#claims = `${this.#prefix}claims/`;
+  }
+
+  async push(value: T, options?: ApplyOptions): Promise<string> {
+    const { results } = await this.kv.txn(
+      { then: [{ type: 'append', prefix: this.#jobs, value: value as JsonValue }] },
+      options,
+    );
+    return results[0].key.slice(this.#jobs.length);
+  }
+
+  async take(options: WaitOptions = {}): Promise<Job<T>> {
+    checkOptions(options, ['signal', 'timeoutMs']);
+    return persist(this.kv.clock, options, `no job came from the queue '${this.name}'`, (signal) => this.#take(signal));
+  }
+
+  async *jobs(options: Pick<WaitOptions, 'signal'> = {}): AsyncGenerator<Job<T>, void> {
+    for (;;) yield await this.take(options);
+  }
+
+  size(options?: ReadOptions): Promise<number> {
+    return this.kv.count(this.#jobs, options);
+  }
+
+  async #take(signal: AbortSignal | undefined): Promise<Job<T>> {
+    const call = withSignal(signal);
+    for (let revision = await this.kv.revision(call); ; ) {
+      const job = await this.#claimOldest({ ...call, consistency: 'local', minIndex: revision });
+      if (job !== null) return job;
+      const watch = { prefix: this.#prefix, from: revision + 1, ...call };
+      revision = await nextEvent(this.kv, watch, ({ type, key }) =>
+        key.startsWith(type === 'put' ? this.#jobs : this.#claims),
+      );
+    }
+  }
+
+  async #claimOldest(read: ReadOptions): Promise<Job<T> | null> {
+    const claimed = new Set<string>();
+    for await (const { key } of this.kv.scan({ prefix: this.#claims, limit: 1_000 }, read)) {
+      claimed.add(key.slice(this.#claims.length));
+    }
+    const skipped: [KvEntry<unknown>, Promise<unknown>][] = [];
+    const limit = Math.min(1_000, claimed.size + this.#claiming.size + 8);
+    for await (const entry of this.kv.scan({ prefix: this.#jobs, limit }, read)) {
+      const id = entry.key.slice(this.#jobs.length);
+      const sent = this.#claiming.get(id);
+      if (sent !== undefined) skipped.push([entry, sent]);
+      const job = sent !== undefined || claimed.has(id) ? null : await this.#claim(entry, read.signal);
+      if (job !== null) return job;
+    }
+    // A claim that fails with an error leaves its job free, and causes no event.
+    for (const [entry, sent] of skipped) {
+      const job = await sent.then(
+        () => null,
+        () => this.#claim(entry, read.signal),
+      );
+      if (job !== null) return job;
+    }
+    return null;
+  }
+
+  /** A claim that was sent is not aborted: its job would be hidden until the claim ends. */
+  async #claim({ key, value }: KvEntry<unknown>, signal: AbortSignal | undefined): Promise<Job<T> | null> {
+    signal?.throwIfAborted();
+    const id = key.slice(this.#jobs.length);
+    const [claim, attempts] = [this.#claims + id, `${this.#prefix}attempts/${id}`];
+    const sent = this.kv.txn({
+      if: [
+        { key, exists: true },
+        { key: claim, exists: false },
+      ],
+      then: [
+        { type: 'increment', key: attempts },
+        { type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs },
+      ],
+    });
+    this.#claiming.set(id, sent);
+    const claimed = await sent.finally(() => this.#claiming.delete(id));
+    if (!claimed.ok) return null;
+    return this.#delivery({ id, value: value as T, attempt: claimed.results[0].value }, { key, claim, attempts });
+  }
+
+  #delivery(job: Pick<Job<T>, 'id' | 'value' | 'attempt'>, keys: Record<'key' | 'claim' | 'attempts', string>): Job<T> {
+    const { claim, attempts } = keys;
+    const isCurrent = [
+      { key: attempts, value: job.attempt },
+      { key: claim, exists: true },
+      { key: claim, op: '!=', value: delayed },
+    ] as const;
+    const run = async (then: readonly KvOperation[], options: ApplyOptions | undefined): Promise<boolean> =>
+      (await this.kv.txn({ if: isCurrent, then }, options)).ok;
+    const remove = (key: string): KvOperation => ({ type: 'delete', key });
+    return {
+      ...job,
+      ack: (options) => run(Object.values(keys).map(remove), options),
+      extend: (options) => run([{ type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs }], options),
+      async nack({ delayMs = 0, ...options } = {}) {
+        checkInteger('delayMs', delayMs, 0);
+        return run(
+          [delayMs === 0 ? remove(claim) : { type: 'set', key: claim, value: delayed, ttlMs: delayMs }],
+          options,
+        );
+      },
+    };
+  }
+}

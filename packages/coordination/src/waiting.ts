@@ -1,0 +1,101 @@
+import { once, setMaxListeners } from 'node:events';
+import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
+import type { KvEvent, KvWatchOptions } from '@raft/kv';
+import type { Kv } from './keys.js';
+import { checkInteger } from './options.js';
+
+const retryAfterMs = 100;
+
+/** Whether the cluster may well answer the next attempt, as after an election. */
+export function isTransient(error: unknown): boolean {
+  if (!(error instanceof RaftError)) return false;
+  const codes: readonly string[] = ['RAFT_TIMEOUT', 'RAFT_COMPACTED', 'RAFT_LEASE_EXPIRED', 'RAFT_NOT_STARTED'];
+  return error.code !== 'RAFT_STOPPED' && (isRetryable(error) || isIndeterminate(error) || codes.includes(error.code));
+}
+
+/** Aborts with the first of some signals, or at a deadline. Disposing it releases them, which `AbortSignal.any` cannot. */
+export class Scope extends AbortController implements Disposable {
+  #timer: Timer | undefined;
+  readonly #parents: AbortSignal[] = [];
+  readonly #follow = (event: Event): void => this.abort((event.target as AbortSignal).reason);
+
+  constructor(...parents: readonly (AbortSignal | undefined)[]) {
+    super();
+    for (const parent of parents) {
+      if (parent === undefined) continue;
+      if (parent.aborted) this.abort(parent.reason);
+      this.#parents.push(parent);
+      follow(parent, this.#follow);
+    }
+  }
+
+  abortAfter(clock: Clock, delayMs: number, reason: () => unknown): void {
+    this.#timer = clock.setTimer(() => this.abort(reason()), delayMs);
+  }
+
+  [Symbol.dispose](): void {
+    this.#timer?.cancel();
+    for (const parent of this.#parents) parent.removeEventListener('abort', this.#follow);
+  }
+}
+
+function follow(signal: AbortSignal, listener: (event: Event) => void): void {
+  // Many waiters may share a service's shutdown signal; that is no leak.
+  setMaxListeners(0, signal);
+  signal.addEventListener('abort', listener);
+}
+
+export interface WaitOptions {
+  /** Aborts the wait with its reason. */
+  readonly signal?: AbortSignal;
+  /** Ends the wait with `RAFT_TIMEOUT`. Default: it has no limit, and outlasts elections and a lost quorum. */
+  readonly timeoutMs?: number;
+}
+
+/** Repeats `attempt` after transient errors, within the limits of `options`. */
+export async function persist<T>(
+  clock: Clock,
+  { signal, timeoutMs }: WaitOptions,
+  what: string,
+  attempt: (signal: AbortSignal | undefined) => Promise<T>,
+): Promise<T> {
+  if (timeoutMs !== undefined) checkInteger('timeoutMs', timeoutMs, 1);
+  using scope = timeoutMs === undefined ? undefined : new Scope(signal);
+  let cause: unknown;
+  scope?.abortAfter(clock, timeoutMs!, () => {
+    return new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, { cause, retryable: true });
+  });
+  const limit = scope?.signal ?? signal;
+  for (;;) {
+    try {
+      limit?.throwIfAborted();
+      return await attempt(limit);
+    } catch (error) {
+      limit?.throwIfAborted();
+      if (!isTransient(error)) throw error;
+      cause = error;
+    }
+    await sleep(clock, retryAfterMs, limit);
+  }
+}
+
+/** Resolves after the delay, or early when the signal aborts. */
+export async function sleep(clock: Clock, delayMs: number, signal: AbortSignal | undefined): Promise<void> {
+  using scope = new Scope(signal);
+  scope.abortAfter(clock, delayMs, () => null);
+  if (!scope.signal.aborted) await once(scope.signal, 'abort');
+}
+
+/** Waits for an event that `matches`, and returns a revision that includes it. */
+export async function nextEvent(
+  kv: Kv,
+  options: KvWatchOptions,
+  matches: (event: KvEvent<unknown>) => boolean = () => true,
+): Promise<number> {
+  for await (const { events, index } of kv.watchBatches(options)) if (events.some(matches)) return index;
+  throw new RaftError('RAFT_STOPPED', 'the connection to the cluster was closed');
+}
+
+export function withSignal(signal: AbortSignal | undefined): { readonly signal?: AbortSignal } {
+  return signal === undefined ? {} : { signal };
+}

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { counter, queue, rateLimit } from '../src/index.ts';
+
+describe('a queue', () => {
+  it('gives each job to one of many workers, across a change of leader, and ends empty', async () => {
+    await using cluster = await KvCluster.start();
+    const queues = cluster.followers.map((id) => queue(cluster.kv(id), 'mail'));
+    const done = [];
+    const abort = new AbortController();
+    const workers = [...queues, ...queues, ...queues].map(async (one) => {
+      for await (const job of one.jobs({ signal: abort.signal })) {
+        await after(10);
+        if (await job.ack()) done.push(job.value);
+      }
+    });
+    const pushed = Array.from({ length: 30 }, (_, i) => queues[i % 2].push(i));
+    await until(() => done.length > 5);
+    await cluster.crash(cluster.leader);
+    await until(() => done.length === 30);
+    abort.abort('done');
+    expect(await Promise.allSettled(workers)).toEqual(Array(6).fill({ status: 'rejected', reason: 'done' }));
+    expect([done.sort((a, b) => a - b), new Set(await Promise.all(pushed)).size]).toEqual([[...Array(30).keys()], 30]);
+    expect(await cluster.kv(cluster.leader).count()).toBe(0);
+  });
+
+  it('delivers a job again that is not acknowledged in time, and refuses the late worker', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const jobs = queue(cluster.kv(), 'mail', { ackWithinMs: 500 });
+    const id = await jobs.push(Buffer.from('bytes'));
+    const first = await jobs.take();
+    await after(400);
+    const extendedAt = clock.now();
+    expect(await first.extend()).toBe(true);
+    const second = await jobs.take();
+    expect(clock.now() - extendedAt).toBeGreaterThanOrEqual(500);
+    expect(second).toMatchObject({ id, value: Buffer.from('bytes'), attempt: 2 });
+    expect([await first.ack(), await first.nack(), await first.extend(), await jobs.size()]).toEqual([
+      false,
+      false,
+      false,
+      1,
+    ]);
+    expect([await second.ack(), await second.ack(), await jobs.size()]).toEqual([true, false, 0]);
+    await expect(jobs.take({ timeoutMs: 100 })).rejects.toThrow("no job came from the queue 'mail' within 100 ms");
+  });
+
+  it('keeps the place of a job that is given back, unless it is delayed', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const jobs = queue(cluster.kv(), 'mail');
+    for (const value of ['one', 'two']) await jobs.push(value);
+    await (await jobs.take()).nack();
+    const again = await jobs.take();
+    await again.nack({ delayMs: 300 });
+    expect(await again.ack()).toBe(false);
+    expect([again, await jobs.take(), await jobs.take()]).toMatchObject([
+      { value: 'one', attempt: 2 },
+      { value: 'two', attempt: 1 },
+      { value: 'one', attempt: 3 },
+    ]);
+  });
+});
+
+it('a counter gives each caller another value', async () => {
+  await using cluster = await KvCluster.start();
+  const counters = cluster.ids.map((id) => counter(cluster.kv(id), 'invoices'));
+  const values = await Promise.all([...counters, ...counters].map((one) => one.add()));
+  expect(values.sort()).toEqual([1, 2, 3, 4, 5, 6]);
+  const [one] = counters;
+  await expect(one.add(0.5)).rejects.toThrow('by must be an integer');
+  expect([await one.add(-2), await one.get(), await one.reset(), await one.get()]).toEqual([4, 4, 4, 0]);
+});
+
+it('a rate limit allows no more than its limit in any window, over all nodes', async () => {
+  await using cluster = await KvCluster.start();
+  const call = (id, name = 'ann') => rateLimit(cluster.kv(id), name, { limit: 3, windowMs: 1_000 });
+  expect(await call('a')).toEqual({ allowed: true, remaining: 2, retryAfterMs: 0 });
+  await after(900);
+  const burst = async () =>
+    (await Promise.all(cluster.ids.map((id) => call(id)))).filter(({ allowed }) => allowed).length;
+  expect(await burst()).toBe(2);
+  const { allowed, retryAfterMs } = await call('b');
+  expect([allowed, Math.round(retryAfterMs / 10), (await call('b', 'bob')).allowed]).toEqual([false, 10, true]);
+  await after(retryAfterMs + 5);
+  expect(await burst()).toBe(1);
+  await after(1_100);
+  expect(await cluster.kv().count()).toBe(0);
+});

@@ -1,0 +1,63 @@
+import { type Config, type ConfigSource, loadConfig } from '@raft/config';
+import { type LoggerLike, type PeerAddress, RaftError } from '@raft/core';
+
+export interface StartOptions {
+  /** This member's name: one of `peers`, and the same at every start. */
+  readonly id: string;
+  /** The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of objects. */
+  readonly peers: string | readonly (string | PeerAddress)[];
+  /** The folder of this member's data. It is created if it is missing, and must outlast restarts. */
+  readonly dir: string;
+  /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
+  readonly secret?: string | undefined;
+  /** Serves the admin API, for the `raft` command, the dashboard, metrics and `@raft/client`, on loopback. Default: not served. */
+  readonly adminPort?: number | undefined;
+  /** Any other settings, as an object or a file. They override these options, and `RAFT_…` variables override both. */
+  readonly config?: Partial<Config> | string | URL;
+  /** Default: warnings and errors go to `process.stderr`. */
+  readonly logger?: LoggerLike;
+  /** Aborts the wait for the cluster, and stops the node. It has no effect afterwards. */
+  readonly signal?: AbortSignal;
+}
+
+const known = ['id', 'peers', 'dir', 'secret', 'adminPort', 'config', 'logger', 'signal'];
+const example = "startNode({ id: 'a', peers: 'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000', dir: 'data' })";
+
+/** The configuration that the options stand for, in layers. */
+export async function sourcesOf(options: StartOptions): Promise<ConfigSource[]> {
+  check(options);
+  const { id, peers, dir, secret, adminPort, config, logger } = options;
+  const base: Config = {
+    node_id: id,
+    // The configuration also reads peers as text, which its type does not say.
+    peers: peers as PeerAddress[],
+    storage: { path: dir },
+    admin_api: adminPort === undefined ? { enabled: false } : { bind_port: adminPort },
+    observability: {
+      metrics: { enabled: adminPort !== undefined },
+      ...(logger === undefined && { logging: { level: 'warn', enable_structured: false } }),
+    },
+    ...(secret !== undefined && { security: { cluster_secret: secret } }),
+  };
+  const sources = config === undefined ? [base] : [base, config as ConfigSource];
+  const { config: read } = await loadConfig(sources, { requireConfig: true });
+  // A cluster on one machine is not exposed to the network.
+  const own = read.peers.find((peer) => peer.id === read.node_id);
+  return own !== undefined && /^(127\.[\d.]+|::1|localhost)$/.test(own.address)
+    ? [{ node_id: id, bind_addr: own.address }, ...sources]
+    : sources;
+}
+
+function check(options: StartOptions): void {
+  const given: Readonly<Record<string, unknown>> = { ...options };
+  const problems = [
+    ...['id', 'peers', 'dir'].filter((name) => (given[name] ?? '') === '').map((name) => `${name} is missing`),
+    ...Object.keys(given)
+      .filter((name) => !known.includes(name))
+      .map((name) => `there is no option '${name}'`),
+  ];
+  if (problems.length === 0) return;
+  throw new RaftError('RAFT_INVALID_CONFIG', `${problems.join('; ')}. Call it as ${example}`, {
+    details: { problems },
+  });
+}

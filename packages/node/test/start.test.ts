@@ -1,0 +1,72 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it, vi } from 'vitest';
+import { startNode } from '../src/index.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-node-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function freePorts(count) {
+  const servers = Array.from({ length: count }, () => createServer());
+  await Promise.all(servers.map((server) => new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))));
+  const ports = servers.map((server) => server.address().port);
+  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
+  return ports;
+}
+
+const quiet = { observability: { logging: { level: 'silent' } } };
+
+it('forms a cluster on loopback, and has its data after a restart', async () => {
+  const [adminPort, ...ports] = await freePorts(3);
+  const peers = `a=127.0.0.1:${ports[0]},b=127.0.0.1:${ports[1]}`;
+  const start = (id, rest) =>
+    startNode({ id, peers, dir: join(folder, id), secret: 's'.repeat(32), config: quiet, ...rest });
+  const [a, b] = await Promise.all([start('a', { adminPort }), start('b')]);
+  await a.kv.set('greeting', 'hello', { ttlMs: 600_000 });
+  expect([b.node.config.bind_addr, b.node.config.admin_api.enabled]).toEqual(['127.0.0.1', false]);
+  expect((await fetch(`http://127.0.0.1:${adminPort}/consensus/metrics`)).status).toBe(200);
+  await b.stop();
+  await using again = await start('b', {
+    peers: ports.map((port, i) => ({ id: 'ab'[i], address: '127.0.0.1', port })),
+  });
+  expect((await again.kv.get('greeting', { consistency: 'local' })).value).toBe('hello');
+  expect(readdirSync(join(folder, 'b'))).toContain('raft.db');
+  await a.stop();
+});
+
+it('says whom it waits for, and stops when the wait is aborted', async () => {
+  const ports = await freePorts(2);
+  const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
+  const abort = new AbortController();
+  const options = {
+    id: 'x',
+    peers: ports.map((port, i) => `${'xy'[i]}=127.0.0.1:${port}`),
+    dir: join(folder, 'x'),
+    logger,
+  };
+  const started = startNode({ ...options, signal: abort.signal });
+  await vi.waitUntil(() => /waiting for its cluster.*\by\b/.test(JSON.stringify(logger.warn.mock.calls)), {
+    timeout: 30_000,
+  });
+  abort.abort('enough');
+  await expect(started).rejects.toBe('enough');
+  // The port and the folder are free again.
+  await expect(startNode({ ...options, signal: AbortSignal.timeout(1_000) })).rejects.toMatchObject({
+    name: 'TimeoutError',
+  });
+});
+
+it.each([
+  [undefined, 'id is missing; peers is missing; dir is missing'],
+  [{ id: 'a', peers: 'a=127.0.0.1:1', folder: 'data' }, "dir is missing; there is no option 'folder'"],
+  [{ id: 'z', peers: 'a=127.0.0.1:1', dir: folder }, 'must contain this node'],
+  [{ id: 'a', peers: '127.0.0.1:1,127.0.0.1:2', dir: folder }, 'write ID=host:port'],
+  [{ id: 'a', peers: 'a=127.0.0.1:1', dir: folder, config: join(folder, 'missing.yaml') }, 'missing.yaml'],
+])('rejects %j', async (options, message) => {
+  await expect(startNode(options)).rejects.toMatchObject({
+    code: 'RAFT_INVALID_CONFIG',
+    message: expect.stringContaining(message),
+  });
+});
