@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { HistoryRecorder } from '@raft/testing/linearizability';
 import { eventually } from './cluster.mjs';
 import { lostWrites } from './judge.mjs';
+import { Recipes } from './recipes.mjs';
 
 /** @typedef {import('./node-process.mjs').NodeProcess} NodeProcess */
 
@@ -36,6 +37,7 @@ export class Load {
   /** @param {import('./plan.mjs').Dice} dice */
   constructor(dice) {
     this.dice = dice;
+    this.recipes = new Recipes(dice);
   }
 
   /** @param {NodeProcess[]} nodes */
@@ -43,6 +45,7 @@ export class Load {
     if (this.#isRunning) return;
     this.#isRunning = true;
     this.#clients = nodes.flatMap((node) => Array.from({ length: CLIENTS_PER_NODE }, () => this.#client(node)));
+    this.#clients.push(...nodes.map((node) => this.#useRecipes(node)));
   }
 
   async stop() {
@@ -86,6 +89,7 @@ export class Load {
       throw new Error(`${lost.length} acknowledged writes are lost or changed on ${node.id}, first ${lost[0]?.key}`);
     const applied = found.find(({ key }) => this.rejected.has(key));
     if (applied) throw new Error(`the write of ${applied.key} was reported as not applied, but ${node.id} has it`);
+    await this.recipes.auditWatch(node, expected.at(-1)?.version ?? 0);
   }
 
   /** Writes a new key of the ledger. @param {NodeProcess} node */
@@ -110,6 +114,14 @@ export class Load {
     while (this.#isRunning) {
       if (node.isUp) await (this.dice.int(4) === 0 ? this.append(node) : this.#contend(node));
       await sleep(10 + this.dice.int(60));
+    }
+  }
+
+  /** @param {NodeProcess} node */
+  async #useRecipes(node) {
+    while (this.#isRunning) {
+      if (node.isUp) await this.recipes.step(node, this.epochs.length);
+      await sleep(20 + this.dice.int(150));
     }
   }
 

@@ -25,6 +25,7 @@ syncBuiltinESMExports();
 const { MemoryRegistry, memoryDiscovery, RaftNode } = await import('@raft/core');
 const { createNode, createStorage } = await import('@raft/config');
 const { KvClient, KvStateMachine } = await import('@raft/kv');
+const { recipeMethods } = await import('./member-recipes.mjs');
 
 /** @param {import('./node-process.mjs').Message} message */
 const send = (message) => process.send?.(message, undefined, {}, () => {});
@@ -72,7 +73,9 @@ function methodsOf(node) {
   const options = { timeoutMs: 2_000 };
   /** Only a leader's UUID counts: a follower may acknowledge before it has the current configuration. */
   const uuid = () => (node.isLeader ? node.configuration().configuration.origin : undefined);
+  const origin = () => (node.state === 'running' ? node.configuration().configuration.origin : undefined);
   return {
+    ...recipeMethods(kv, origin, (violation) => send({ violation })),
     /** @param {string} key */
     get: (key) => kv.get(key, options),
     /** @param {string} key @param {number} value */

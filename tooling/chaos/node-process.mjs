@@ -5,7 +5,8 @@ import { openSync } from 'node:fs';
 /**
  * @typedef {import('./member.mjs').Methods} Methods
  * @typedef {{ code: string, message: string, indeterminate: boolean }} Failure
- * @typedef {{ id?: number, value?: unknown, error?: Failure, leaderIn?: number, installedSnapshot?: true }} Message
+ * @typedef {{ id?: number, value?: unknown, error?: Failure, leaderIn?: number, installedSnapshot?: true,
+ *   violation?: string }} Message
  */
 /**
  * @template T
@@ -21,6 +22,8 @@ export class NodeProcess {
   isUp = false;
   isPaused = false;
   installedSnapshots = 0;
+  /** What the application on the node has seen go wrong. @type {string[]} */
+  violations = [];
   /** The port of its proxy, which the other nodes dial. */
   port = 0;
   /** @type {Map<number, (message: Message) => void>} */
@@ -57,6 +60,7 @@ export class NodeProcess {
     child.on('message', (/** @type {Message} */ message) => {
       if (message.leaderIn !== undefined) this.onElected(message.leaderIn);
       if (message.installedSnapshot) this.installedSnapshots++;
+      if (message.violation !== undefined) this.violations.push(`${this.id}: ${message.violation}`);
       if (message.id !== undefined) this.#pending.get(message.id)?.(message);
     });
     child.on('close', (code, signal) => {

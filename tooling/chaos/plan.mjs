@@ -31,6 +31,8 @@ export class Dice {
   }
 }
 
+/** Faults whose victim must be able to answer when they are healed. */
+const alone = ['paused-holder'];
 const cuts = ['partition', 'one-way', 'dead-connections'];
 
 /** The faults that can be added to `name`. None of them harms data. @param {string} name */
@@ -51,5 +53,6 @@ function extrasFor(name) {
 export function* plan(seed, names) {
   const dice = new Dice(`${seed}/plan`);
   for (;;)
-    for (const name of dice.shuffle(names)) yield dice.int(2) === 0 ? [name] : [name, dice.pick(extrasFor(name))];
+    for (const name of dice.shuffle(names))
+      yield dice.int(2) === 0 || alone.includes(name) ? [name] : [name, dice.pick(extrasFor(name))];
 }

@@ -3,9 +3,10 @@ import { accidents } from './accidents.mjs';
 import { measureCpuWait } from './cpu-wait.mjs';
 import { faults } from './faults.mjs';
 import { Dice } from './plan.mjs';
+import { recipeFaults } from './recipes.mjs';
 import { restores } from './restores.mjs';
 
-export const catalog = { ...faults, ...accidents, ...restores };
+export const catalog = { ...faults, ...accidents, ...restores, ...recipeFaults };
 
 /** Faults whose heal only starts nodes, which can be done while a second fault lasts. */
 const restarts = ['kill', 'bit-flip', 'truncation', 'lost-disk', 'old-copy', 'move-one'];

@@ -149,6 +149,7 @@ async function run() {
   await stage('final audit', async () => {
     await load.stop();
     for (const node of cluster.nodes) await load.audit(node);
+    await load.recipes.auditLeases(await cluster.leader());
   });
 }
 
@@ -171,7 +172,13 @@ const history = load.recorder.history();
 // Before the checker runs, so that the history survives it.
 records.save('history.json', history);
 const limits = { healLimitMs: HEAL_LIMIT_MS, allowCpuWait: options['allow-cpu-wait'] };
-const violations = [...aborted, ...cluster.violations, ...judge({ history, epochs: load.epochs, rounds }, limits)];
+const violations = [
+  ...aborted,
+  ...cluster.violations,
+  ...cluster.processes.flatMap((node) => node.violations),
+  ...load.recipes.violations(),
+  ...judge({ history, epochs: load.epochs, rounds }, limits),
+];
 const ok = violations.length === 0;
 const report = {
   ok,
@@ -183,6 +190,7 @@ const report = {
   operations: history.length,
   indeterminate: history.filter(({ outcome }) => outcome === 'indeterminate').length,
   auditedWrites: load.ledger.length,
+  ...load.recipes.counts,
   elections: load.epochs.flatMap(({ leaders }) => leaders).length,
   installedSnapshots: cluster.processes.reduce((sum, node) => sum + node.installedSnapshots, 0),
   replacements: cluster.replacements,
@@ -202,6 +210,7 @@ else {
 }
 const summary = [
   `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.installedSnapshots} snapshots installed, ${report.replacements} nodes replaced`,
+  `${report.transfers} transfers, ${report.leases} leases, ${report.locks} locks, ${report.fencedWrites} stale holders refused, ${report.watchAudits} audits of watches`,
   `slowest heal ${report.slowestHealMs} ms, limit ${HEAL_LIMIT_MS} ms${limits.allowCpuWait ? ' plus CPU wait' : ''}`,
   ...(report.notReached.length > 0 ? [`not reached in this run: ${report.notReached.join(', ')}`] : []),
   ...(aborted.length > 0

@@ -3,17 +3,19 @@
  *
  *   --seeds N [--from S] [--minutes M] [--workers W] [--json]   many seeds; exit code 1 on any violation
  *   --seed N [--trace] [--only a,b] [--without a,b] [--safety MS] [--nodes N]   one seed
+ *   --application FILE   runs that module's state machine and clients
  *   --beyond-budget   storage is destroyed on any number of machines: checks safety only
  */
 import { writeSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { loadEngine, loadWire } from './load-engine.js';
+import { loadApplication, loadEngine, loadWire } from './load-engine.js';
 import type { PlanOverrides } from './plan.js';
 import { runPool } from './pool.js';
 import { describeFailure } from './report/failure.js';
 import { type SeedReport, summarise } from './report/summary.js';
-import { runSeed, type SeedOptions } from './run-seed.js';
+import { runSeed, type SeedOptions, type SeedResult } from './run-seed.js';
 import { shrink } from './shrink.js';
 
 const { values } = parseArgs({
@@ -29,6 +31,7 @@ const { values } = parseArgs({
     without: { type: 'string' },
     safety: { type: 'string' },
     nodes: { type: 'string' },
+    application: { type: 'string' },
     'beyond-budget': { type: 'boolean', default: false },
   },
 });
@@ -55,16 +58,24 @@ function numberOf(text: string | undefined): number | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
+const applicationUrl = values.application === undefined ? undefined : pathToFileURL(values.application).href;
+const { application, without } = await loadApplication(applicationUrl);
+
 const plan: PlanOverrides = {
   only: listOf(values.only),
-  without: listOf(values.without),
+  without: without === undefined ? listOf(values.without) : [...without, ...(listOf(values.without) ?? [])],
   safetyMs: numberOf(values.safety),
   nodes: numberOf(values.nodes),
   beyondBudget: values['beyond-budget'],
 };
 
 async function optionsOf(): Promise<SeedOptions> {
-  return { engine: await loadEngine(), wire: await loadWire(), plan };
+  return { engine: await loadEngine(), wire: await loadWire(), plan, application };
+}
+
+async function explain(result: SeedResult, options: SeedOptions): Promise<void> {
+  const flag = values.application === undefined ? '' : `--application ${values.application} `;
+  say(describeFailure(await shrink(result, options)).replace('sim -- ', `sim -- ${flag}`));
 }
 
 /** One seed: with its trace, or shrunk if it fails. */
@@ -78,7 +89,7 @@ async function one(seed: number): Promise<boolean> {
     return true;
   }
   if (values.trace) say(`seed ${seed} breaks "${violation.invariant}": ${violation.message}\ntrace ${traceHash}`);
-  else say(describeFailure(await shrink(result, options)));
+  else await explain(result, options);
   return false;
 }
 
@@ -96,7 +107,7 @@ async function many(): Promise<boolean> {
     seedsPerProcess: 1_000,
     next: () => {
       if (given >= count || Date.now() > until) return undefined;
-      return { seed: from + given++, plan, countAssertions: true };
+      return { seed: from + given++, plan, countAssertions: true, application: applicationUrl };
     },
     onReport: (report) => {
       reports.push(report);
@@ -111,7 +122,7 @@ async function many(): Promise<boolean> {
   const first = reports.filter(({ violation }) => violation !== null).sort((a, b) => a.seed - b.seed)[0];
   if (first !== undefined && !values.json) {
     const options = await optionsOf();
-    say(describeFailure(await shrink(await runSeed(first.seed, options), options)));
+    await explain(await runSeed(first.seed, options), options);
   }
   say(JSON.stringify(summary, null, values.json ? 0 : 2));
   return first === undefined;

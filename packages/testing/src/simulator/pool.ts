@@ -11,6 +11,8 @@ export interface WorkOrder {
   readonly countAssertions: boolean;
   /** The URL of the engine to run; that of the process when it is left out. */
   readonly engine?: string | undefined;
+  /** The URL of a module that exports an `application`. Default: registers, lists and counters. */
+  readonly application?: string | undefined;
 }
 
 export interface PoolOptions {

@@ -1,5 +1,5 @@
 /** A process of the pool: runs the seeds it is sent, and answers each with its report. */
-import { loadEngine, loadWire } from './load-engine.js';
+import { loadApplication, loadEngine, loadWire } from './load-engine.js';
 import type { WorkOrder } from './pool.js';
 import { reportOf } from './report/summary.js';
 import { runSeed } from './run-seed.js';
@@ -10,10 +10,11 @@ const wire = await loadWire();
 // Most errors of a run are expected, and their stacks are costly. The replay of a seed has them.
 Error.stackTraceLimit = 0;
 
-async function work({ seed, plan, countAssertions, engine: url }: WorkOrder): Promise<void> {
+async function work({ seed, plan, countAssertions, engine: url, ...order }: WorkOrder): Promise<void> {
   const engine = url === undefined ? usual : await loadEngine(url);
+  const { application } = await loadApplication(order.application);
   const before = process.cpuUsage();
-  const result = await runSeed(seed, { engine, wire, plan, countAssertions });
+  const result = await runSeed(seed, { engine, wire, plan, countAssertions, application });
   const { user, system } = process.cpuUsage(before);
   process.send?.(reportOf(result, (user + system) / 1_000));
 }

@@ -69,6 +69,14 @@ export const coverageNames = [
   'versionChanges',
   'gatedCommands',
   'wakes',
+  'transactions',
+  'watchEvents',
+  'watchesResumed',
+  'watchesAcrossSnapshot',
+  'watchesCompacted',
+  'leasesExpired',
+  'locksAcquired',
+  'fencedWrites',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];

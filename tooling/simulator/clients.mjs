@@ -1,0 +1,126 @@
+import { Bank } from './bank.mjs';
+import { Holders } from './holders.mjs';
+import { clusterError, Process } from './process.mjs';
+import { Watcher } from './watcher.mjs';
+
+/** @typedef {import('./kv.mjs').Host} Host */
+
+const pollMs = 500;
+
+/** The workload: a bank, watchers, and holders of leases and locks, on every node. */
+export class Clients {
+  pending = 0;
+  calls = 0;
+  #isStopped = false;
+  #isLimited = false;
+  /** @type {WeakMap<import('./kv.mjs').Run, Process>} */
+  #processes = new WeakMap();
+
+  /** @param {import('./kv.mjs').World} world @param {import('./oracle.mjs').Oracle} oracle */
+  constructor(world, oracle) {
+    this.world = world;
+    this.rng = world.rng.stream('clients');
+    this.bank = new Bank(oracle);
+    this.holders = new Holders(oracle);
+    this.watchers = ['', 'bank/account/', 'resource'].map((prefix) => new Watcher(oracle, prefix));
+    /** Small, because snapshots travel in chunks as small as 100 bytes. */
+    this.maxChanges = this.rng.pick([10, 60, 200]);
+  }
+
+  start() {
+    for (let client = 0; client < this.world.plan.clients; client++) this.#next(client);
+    this.#poll();
+  }
+
+  stop() {
+    this.#isStopped = true;
+  }
+
+  /** @param {number} count @param {Host | null} [host] */
+  burst(count, host = this.#someHost()) {
+    if (host !== null) for (let i = 0; i < count; i++) this.write(0, host, () => {});
+  }
+
+  /** @param {number} _client @param {Host} host @param {() => void} then */
+  write(_client, host, then, timeoutMs = this.rng.scaled(300, 8_000)) {
+    this.#call(host, then, 'ok', async (process) => {
+      if (this.#isLimited) return this.bank.transfer(process, timeoutMs);
+      await process.kv.limitHistory({ maxChanges: this.maxChanges }, { timeoutMs });
+      this.#isLimited = true;
+    });
+  }
+
+  /** @param {number} _client @param {Host} host @param {() => void} then */
+  read(_client, host, then, timeoutMs = this.rng.scaled(300, 8_000)) {
+    this.#call(host, then, 'reads', (process) => this.bank.read(process, timeoutMs, !this.#isStopped));
+  }
+
+  verdict() {
+    const { plan, coverage } = this.world;
+    const problems = [this.bank, ...this.watchers].map((part) => part.problem());
+    return [...problems, this.holders.problem(!plan.beyondBudget && coverage.lostQuorums === 0)].find(Boolean) ?? null;
+  }
+
+  #poll() {
+    this.world.schedule(pollMs, () => {
+      for (const watcher of this.watchers) {
+        const host = this.#someHost();
+        if (host?.isMember && !host.isPaused) watcher.poll(this.#processOf(host));
+      }
+      this.#poll();
+    });
+  }
+
+  /** @param {number} client */
+  #next(client) {
+    const { world, rng } = this;
+    world.schedule(rng.exponential(world.plan.thinkMs), () => {
+      if (this.#isStopped) return;
+      const host = this.#someHost();
+      const again = () => this.#next(client);
+      if (host === null) again();
+      else if (rng.chance(world.plan.readShare)) this.read(client, host, again);
+      else this.write(client, host, again);
+    });
+  }
+
+  #someHost() {
+    const up = this.world.hosts.filter((host) => host.isUp && host.harm === null);
+    return up.length === 0 ? null : this.rng.pick(up);
+  }
+
+  /** @param {Host} host */
+  #processOf(host) {
+    const known = host.run === null ? undefined : this.#processes.get(host.run);
+    if (known !== undefined) return known;
+    const process = new Process(host);
+    this.#processes.set(process.run, process);
+    this.holders.start(process);
+    return process;
+  }
+
+  /** @param {Host} host @param {() => void} then @param {'ok' | 'reads'} counter @param {(process: Process) => Promise<void>} call */
+  #call(host, then, counter, call) {
+    const { world } = this;
+    const process = this.#processOf(host);
+    const finish = () => {
+      host.waiting.delete(finish);
+      this.pending--;
+      then();
+    };
+    /** @param {'ok' | 'reads' | 'failed' | 'indeterminate'} outcome */
+    const settle = (outcome) => {
+      if (process.run.dead) return;
+      world.coverage[outcome]++;
+      finish();
+    };
+    this.calls++;
+    this.pending++;
+    host.waiting.add(finish);
+    world.touch(host, process.run);
+    call(process).then(
+      () => settle(counter),
+      (error) => settle(clusterError(error).indeterminate ? 'indeterminate' : 'failed'),
+    );
+  }
+}

@@ -1,0 +1,41 @@
+import { KvClient } from '@raft/kv';
+
+/** The application beside one run of a node. It is paused with its host, and ends with the run. */
+export class Process {
+  /** @param {import('./kv.mjs').Host} host */
+  constructor(host) {
+    const run = /** @type {import('./kv.mjs').Run} */ (host.run);
+    this.host = host;
+    this.run = run;
+    this.machine = /** @type {import('./machine.mjs').Machine} */ (run.machine);
+    /** The node's own clock would count these timers as leaks. @type {import('@raft/core').Clock} */
+    const clock = {
+      now: () => run.clock.now(),
+      wallNow: () => run.clock.wallNow(),
+      defer: (callback) => run.clock.defer(callback),
+      setTimer(callback, delayMs) {
+        const scheduled = host.post(run, delayMs + host.timerLateness(), callback);
+        return { cancel: () => Object.assign(scheduled, { cancelled: true }) };
+      },
+    };
+    /** @type {KvClient} */
+    this.kv = new KvClient(/** @type {import('@raft/kv').KvNode} */ (run.node), { clock });
+  }
+
+  get isRunning() {
+    return !this.run.dead && this.run.state === 'running';
+  }
+
+  /** @param {number} delayMs @returns {Promise<void>} */
+  sleep(delayMs) {
+    return new Promise((resolve) => this.host.post(this.run, delayMs, resolve));
+  }
+}
+
+/** Errors of the cluster are expected under faults; any other is a bug. @param {unknown} error */
+export function clusterError(error) {
+  const { code } = /** @type {import('@raft/core').RaftError} */ (error);
+  if (!code?.startsWith('RAFT_') || ['RAFT_INTERNAL', 'RAFT_INVALID_COMMAND', 'RAFT_VALIDATION'].includes(code))
+    throw error;
+  return /** @type {import('@raft/core').RaftError} */ (error);
+}
