@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { type StoreErrors, syncDirectory } from '@raft/core/storage';
 import type { SqliteConnection, SqliteDriver, SqliteRow } from './driver.js';
 import { applicationId, formatVersion } from './file-header.js';
-import type { SqliteSettings } from './options.js';
+import type { FileSettings } from './options.js';
 import { checkStructure } from './reads.js';
 import { Records } from './records.js';
 import { createTables, Statements, sql } from './statements.js';
@@ -26,7 +26,7 @@ async function pragma(connection: SqliteConnection, name: string): Promise<unkno
  * A single connection needs no shared memory file and no lock call per transaction, and avoids the races between
  * connections (sqlite.org/wal.html#walresetbug).
  */
-function connectionPragmas({ pageCacheBytes, mmapBytes, walCheckpointBytes }: SqliteSettings): string {
+function connectionPragmas({ pageCacheBytes, mmapBytes, walCheckpointBytes }: FileSettings): string {
   return `
     PRAGMA locking_mode = EXCLUSIVE;
     PRAGMA busy_timeout = 0;
@@ -85,7 +85,7 @@ export interface DatabaseOptions {
   readonly driver: SqliteDriver;
   /** The database's real path, with links resolved. */
   readonly file: string;
-  readonly settings: SqliteSettings;
+  readonly settings: FileSettings;
   readonly errors: StoreErrors;
 }
 

@@ -13,6 +13,12 @@ export interface SqliteDriver {
   open(path: string): MaybePromise<SqliteConnection>;
 }
 
+export interface LoadedDriver {
+  readonly driver: SqliteDriver;
+  /** What a worker thread requires to get the same library. Absent: the driver runs in the calling thread. */
+  readonly module?: string;
+}
+
 export interface SqliteConnection {
   exec(sql: string): MaybePromise<void>;
   prepare(sql: string): MaybePromise<SqliteStatement>;

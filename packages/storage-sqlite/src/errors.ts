@@ -1,4 +1,4 @@
-import type { Trouble } from '@raft/core/storage';
+import { StoreErrors, type Trouble } from '@raft/core/storage';
 
 /** SQLite's primary result codes that are told apart, by number. */
 const codeNames: Readonly<Record<number, string>> = {
@@ -38,4 +38,7 @@ export function lacksTemporaryFile(error: unknown): boolean {
   return sqliteCode(error) === 'CANTOPEN' || code === 'SQLITE_IOERR_GETTEMPPATH' || errcode === 6_410;
 }
 
-export const diagnose = (error: unknown): Trouble | undefined => troubles[sqliteCode(error) ?? ''];
+const diagnose = (error: unknown): Trouble | undefined => troubles[sqliteCode(error) ?? ''];
+
+export const storeErrors = (path: string): StoreErrors =>
+  new StoreErrors({ store: 'SQLite storage', place: path, diagnose });

@@ -13,9 +13,15 @@ export interface SqliteStorageOptions {
   readonly path: string;
   /**
    * The SQLite library: a name, or an object of your own. Default: the first of `node:sqlite`, `better-sqlite3` and
-   * `sqlite3` that can be loaded.
+   * `sqlite3` (deprecated by its makers) that can be loaded.
    */
   readonly driver?: SqliteDriverName | SqliteDriver;
+  /**
+   * Whether `node:sqlite` or `better-sqlite3` runs in a worker thread, where the disk cannot block the event loop for more
+   * than 2 ms. It costs some 10 MiB, and two thread switches per operation. `'auto'`: if a sync takes 1 ms or more at `open`.
+   * Without the thread, only syncs leave the event loop, once they have been slow. Default `'auto'`.
+   */
+  readonly workerThread?: 'auto' | 'always' | 'never';
   /**
    * `false`: never wait for the disk, even for a write with `sync`. A power cut then loses acknowledged writes, which
    * breaks Raft's guarantees; the file stays intact. Every `open` logs a warning. Default `true`.
@@ -40,6 +46,9 @@ export interface SqliteStorageOptions {
 /** The options with defaults, checked. */
 export type SqliteSettings = Required<Omit<SqliteStorageOptions, 'driver'>> & Pick<SqliteStorageOptions, 'driver'>;
 
+/** The settings that the open file needs. They can be sent to another thread. */
+export type FileSettings = Omit<SqliteSettings, 'driver' | 'logger'>;
+
 /** What SQLite maps at most (SQLITE_MAX_MMAP_SIZE). */
 const maxMmapBytes = 0x7fff0000;
 
@@ -54,6 +63,8 @@ const isDriver: OptionRule = (driver) => {
 const rules: Readonly<Record<keyof SqliteStorageOptions, OptionRule>> = {
   path: isPath,
   driver: isDriver,
+  workerThread: (value) =>
+    value === 'auto' || value === 'always' || value === 'never' ? undefined : 'must be one of auto, always, never',
   sync: isBoolean,
   pageCacheBytes: isBuffer,
   mmapBytes: between(0, maxMmapBytes),
@@ -62,6 +73,7 @@ const rules: Readonly<Record<keyof SqliteStorageOptions, OptionRule>> = {
 };
 
 const defaults = {
+  workerThread: 'auto' as const,
   sync: true,
   pageCacheBytes: 16 * 1024 * 1024,
   mmapBytes: 0,

@@ -1,18 +1,18 @@
 import type { BatchOp, WriteOptions } from '@raft/core';
-import { type MaintainedStorage, RecoverableStorage, StoreErrors } from '@raft/core/storage';
+import { type MaintainedStorage, RecoverableStorage } from '@raft/core/storage';
 import { SqliteEngine } from './engine.js';
-import { diagnose } from './errors.js';
+import { storeErrors } from './errors.js';
 import { type SqliteSettings, type SqliteStorageOptions, settingsFrom } from './options.js';
+import { ThreadedFile } from './thread/threaded-file.js';
 
-/**
- * A `Storage` in a SQLite file, with maintenance operations. A synchronous driver blocks the event loop during the
- * structure check of `check`, and for all of `compact`.
- */
+/** A `Storage` in a SQLite file, with maintenance operations. */
 export interface SqliteStorage extends MaintainedStorage {
   /** The database file, absolute. */
   readonly path: string;
   /** The library in use; `undefined` unless open. */
   readonly driver: string | undefined;
+  /** Whether the store is open, and its library runs in a worker thread. */
+  readonly hasWorkerThread: boolean;
 }
 
 class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStorage {
@@ -22,7 +22,7 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
     const { path, sync, logger } = settings;
     // Opening moves the write-ahead log into the database file.
     const ballast = { kind: 'file', recoveryBytes: 3 * settings.walCheckpointBytes } as const;
-    super({ errors: new StoreErrors({ store: 'SQLite storage', place: path, diagnose }), sync, logger, path, ballast });
+    super({ errors: storeErrors(path), sync, logger, path, ballast });
     this.#settings = settings;
   }
 
@@ -34,11 +34,21 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
     return this.engine?.driverName;
   }
 
+  get hasWorkerThread(): boolean {
+    return this.engine?.file instanceof ThreadedFile;
+  }
+
   override batch(ops: readonly BatchOp[], options?: WriteOptions): Promise<void> {
     const written = super.batch(ops, options);
-    // With a synchronous driver, back-to-back awaited writes never yield, so the scheduled checkpoint would starve.
+    // On a fast disk, back-to-back awaited writes never yield, so the scheduled checkpoint would starve.
     if (this.engine?.checkpointer.isOverdue === true) this.#checkpoint();
     return written;
+  }
+
+  override async acceptLoss(): Promise<void> {
+    // The caller's record of the loss must be durable before the loss is accepted.
+    await this.batch([], { sync: true });
+    await this.whileOpen((session) => session.write((engine) => engine.file.acceptLoss()));
   }
 
   override close(): Promise<void> {
@@ -60,7 +70,7 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
    */
   #merge(): void {
     this.session
-      ?.write((engine) => engine.merge())
+      ?.write((engine) => engine.file.merge())
       .catch((error: unknown) => {
         this.errors.warn(this.logger, 'the change buffer was not merged; its records stay where they are', error);
       });
@@ -72,7 +82,7 @@ class SqliteStore extends RecoverableStorage<SqliteEngine> implements SqliteStor
     if (engine === undefined) return;
     engine.checkpointer.started();
     this.#merge();
-    this.whileOpen((session) => session.write(() => engine.checkpoint())).catch((error: unknown) => {
+    this.whileOpen((session) => session.write(() => engine.file.checkpoint())).catch((error: unknown) => {
       const message = 'a checkpoint failed; the write-ahead log grows until one succeeds';
       this.errors.warn(this.logger, message, error);
     });

@@ -1,5 +1,7 @@
 import { closeSync, constants, fdatasync, fdatasyncSync, openSync } from 'node:fs';
 import { promisify } from 'node:util';
+import type { MaybePromise } from '@raft/core/storage';
+import { Pace } from './pace.js';
 
 /** Read-write, because Windows syncs only such files. Without access times: each read after a write would update the inode. */
 function openLog(path: string): number {
@@ -23,6 +25,7 @@ function openLog(path: string): number {
 export class WriteAheadLog {
   readonly path: string;
   readonly descriptor: number;
+  readonly #pace = new Pace();
 
   /** @param database a file to which a connection is open */
   constructor(database: string) {
@@ -36,8 +39,16 @@ export class WriteAheadLog {
   }
 
   /** Like `sync`, but without blocking the event loop. */
-  syncInThread(): Promise<void> {
+  syncInPool(): Promise<void> {
     return promisify(fdatasync)(this.descriptor);
+  }
+
+  /** Like `sync`, but blocks the event loop only while the latest syncs were quick. */
+  syncInPoolIfSlow(): MaybePromise<void> {
+    return this.#pace.run(
+      () => this.sync(),
+      () => this.syncInPool(),
+    );
   }
 
   close(): void {

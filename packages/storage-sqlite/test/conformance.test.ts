@@ -9,8 +9,13 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => child.remove());
 
-for (const driver of ['better-sqlite3', 'sqlite3'] as const) {
-  const subject = sqliteSubject(driver, () => child.file);
+const script = (): string => child.file;
+
+for (const subject of [
+  sqliteSubject('better-sqlite3', script),
+  sqliteSubject('better-sqlite3', script, 'always'),
+  sqliteSubject('sqlite3', script),
+]) {
   storageConformance(subject, { describe, it });
   storageKillTest(subject, { kills: 8 }, { describe, it });
   storageSyncTest(subject, { describe, it });

@@ -17,7 +17,7 @@ describe('sqliteStorage on node:sqlite', () => {
       try {
         const args = ['--test-reporter=tap', program.file, child.file];
         // skipIf: there is one.
-        const { stdout, stderr, status } = spawnSync(newerNode!, args, { timeout: 60_000, encoding: 'utf8' });
+        const { stdout, stderr, status } = spawnSync(newerNode!, args, { timeout: 150_000, encoding: 'utf8' });
         expect(stdout.match(/not ok .*/g) ?? []).toEqual([]);
         expect(status, stderr).toBe(0);
         expect(stdout).toMatch(/^# pass [1-9]/m);
@@ -26,6 +26,6 @@ describe('sqliteStorage on node:sqlite', () => {
         child.remove();
       }
     },
-    90_000,
+    180_000,
   );
 });

@@ -3,7 +3,9 @@ import { sqliteSubject } from './support/subject.js';
 
 /** The kit on `node:sqlite`, for Node's own test runner: run by node-sqlite.test.ts with a Node that has the module. */
 const [script = ''] = process.argv.slice(2);
-const subject = sqliteSubject('node:sqlite', () => script);
-storageConformance(subject);
-storageKillTest(subject);
-storageSyncTest(subject);
+for (const workerThread of ['never', 'always'] as const) {
+  const subject = sqliteSubject('node:sqlite', () => script, workerThread);
+  storageConformance(subject);
+  storageKillTest(subject, { kills: 8 });
+  storageSyncTest(subject);
+}

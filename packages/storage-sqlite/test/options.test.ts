@@ -27,12 +27,16 @@ describe('options', () => {
       'sync: must be true or false',
       'pageCacheBytes: must be a whole number of bytes from 65536 to 9007199254740991, not 1',
       'mmapBytes: must be a whole number of bytes from 0 to 2147418112, not -1',
-      'walCheckpoint: unknown; the options are path, driver, sync, pageCacheBytes, mmapBytes, walCheckpointBytes, logger',
+      'walCheckpoint: unknown; the options are path, driver, workerThread, sync, pageCacheBytes, mmapBytes, walCheckpointBytes, logger',
     ]);
   });
 
   it.each([':memory:', 'file:raft.db', '', 'raft.db '])('do not take %j for a path', (path) => {
     expect(problemsOf({ path })).toHaveLength(1);
+  });
+
+  it.each([true, 'yes'])('do not take %j for workerThread', (workerThread) => {
+    expect(problemsOf({ path: 'raft.db', workerThread })).toEqual(['workerThread: must be one of auto, always, never']);
   });
 
   it.each([0, 65_535, 1.5, Number.NaN, '4MiB'])('do not take %j for walCheckpointBytes', (walCheckpointBytes) => {

@@ -2,6 +2,7 @@ import { fdatasync, fdatasyncSync, fstatSync, statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Logger, silentLogger } from '@raft/core';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { Pace } from '../src/pace.js';
 import { openStore, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
@@ -10,15 +11,23 @@ vi.mock('node:fs', async (original) => {
   return { ...fs, fdatasync: vi.fn(fs.fdatasync), fdatasyncSync: vi.fn(fs.fdatasyncSync) };
 });
 
-beforeEach(() => void vi.resetAllMocks());
+const setQuick = (isQuick: boolean): void => void vi.spyOn(Pace.prototype, 'isQuick', 'get').mockReturnValue(isQuick);
+
+beforeEach(() => {
+  vi.resetAllMocks();
+  setQuick(true);
+});
 
 const value = text('1');
 
 describe.each([
-  { driver: 'better-sqlite3', used: vi.mocked(fdatasyncSync), unused: fdatasync },
-  { driver: 'sqlite3', used: vi.mocked(fdatasync), unused: fdatasyncSync },
-] as const)('sync with $driver', ({ driver, used, unused }) => {
-  it('is done for the writes that ask for it, and blocks only if the driver does', async () => {
+  { driver: 'better-sqlite3', disk: 'fast', used: vi.mocked(fdatasyncSync), unused: fdatasync },
+  { driver: 'better-sqlite3', disk: 'slow', used: vi.mocked(fdatasync), unused: fdatasyncSync },
+  { driver: 'sqlite3', disk: 'fast', used: vi.mocked(fdatasync), unused: fdatasyncSync },
+] as const)('sync with $driver on a $disk disk', ({ driver, disk, used, unused }) => {
+  beforeEach(() => setQuick(disk === 'fast'));
+
+  it('is done for the writes that ask for it, and blocks only for a synchronous driver on a fast disk', async () => {
     const store = await openStore({ driver });
     const counts: number[] = [];
     for (const sync of [true, true, false, false, true]) {

@@ -16,6 +16,11 @@ const sqlite = group('Only for `type: sqlite`.', {
   driver: optionalKey('The SQLite library.', choice(['node:sqlite', 'better-sqlite3', 'sqlite3']), {
     otherwise: 'the first that can be loaded',
   }),
+  worker_thread: key(
+    'Whether SQLite runs in a worker thread, where a stalled disk cannot block the event loop. `auto`: if syncs are slow at the start.',
+    choice(['auto', 'always', 'never']),
+    'auto',
+  ),
   page_cache: key('Bytes of the database kept in memory.', size({ min: 64 * KiB }), 16 * MiB),
   mmap_size: key('Bytes of the file that are read through a memory map.', size({ max: 0x7fff0000 }), 0),
   wal_checkpoint_size: key(

@@ -11,6 +11,7 @@ const mergeTree = { cache_size: 'cacheBytes', write_buffer: 'writeBufferBytes' }
 
 const sqlite = {
   driver: 'driver',
+  worker_thread: 'workerThread',
   page_cache: 'pageCacheBytes',
   mmap_size: 'mmapBytes',
   wal_checkpoint_size: 'walCheckpointBytes',

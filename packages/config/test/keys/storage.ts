@@ -13,7 +13,7 @@ const pragma = (sqlite: StorageConfig['sqlite'], statement: string): Observation
   `SQLite is told "${statement}"`,
   async () => {
     const exec = vi.spyOn(Database.prototype, 'exec');
-    await filesOf({ sqlite: { driver: 'better-sqlite3', ...sqlite } });
+    await filesOf({ sqlite: { driver: 'better-sqlite3', worker_thread: 'never', ...sqlite } });
     expect(exec.mock.calls.join()).toContain(statement);
   },
 ];
@@ -84,10 +84,15 @@ export const sqlite: Observations<NonNullable<StorageConfig['sqlite']>> = {
       const opened = vi.spyOn(Database.prototype, 'exec');
       await filesOf({ sqlite: { driver: 'sqlite3' } });
       expect(opened).not.toHaveBeenCalled();
-      await filesOf({ sqlite: { driver: 'better-sqlite3' } });
+      await filesOf({ sqlite: { driver: 'better-sqlite3', worker_thread: 'never' } });
       expect(opened).toHaveBeenCalled();
     },
   ],
+  worker_thread: handedOn(
+    { storage: { sqlite: { worker_thread: 'always' } } },
+    ['storage.sqlite.workerThread', 'always'],
+    ['storage-sqlite/test/worker-thread.test.ts', 'is used as the option says'],
+  ),
   page_cache: pragma({ page_cache: '2MiB' }, 'cache_size = -2048'),
   mmap_size: pragma({ mmap_size: '1MiB' }, 'mmap_size = 1048576'),
   wal_checkpoint_size: handedOn(

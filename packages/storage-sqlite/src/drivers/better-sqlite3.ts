@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import type Database from 'better-sqlite3';
-import type { SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
+import type { LoadedDriver, SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
 import { importNative } from './import-native.js';
 
 function prepare(database: Database.Database, sql: string): SqliteStatement {
@@ -36,14 +36,20 @@ function crashesThisNode(): boolean {
   }
 }
 
+/** The file from which Node loaded the library. Resolving its name again would fail in some bundles. */
+function fileOf(library: typeof Database): string | undefined {
+  return Object.values(createRequire(process.execPath).cache).find((module) => module?.exports === library)?.filename;
+}
+
+export function betterSqlite3Driver(BetterSqlite3: typeof Database): SqliteDriver {
+  return { name: 'better-sqlite3', open: (path) => connect(new BetterSqlite3(path, { timeout: 0 })) };
+}
+
 /** The synchronous driver over the npm package `better-sqlite3`. Rejects when it is not installed or not built. */
-export async function loadBetterSqlite3(): Promise<SqliteDriver> {
+export async function loadBetterSqlite3(): Promise<LoadedDriver> {
   if (crashesThisNode()) throw new Error(`better-sqlite3 13 and newer do not run on Node ${process.version}`);
   const { default: BetterSqlite3 } = await importNative<{ default: typeof Database }>('better-sqlite3');
   // The package loads its native part with the first connection: find out now, while another driver can be picked.
   new BetterSqlite3(':memory:').close();
-  return {
-    name: 'better-sqlite3',
-    open: (path) => connect(new BetterSqlite3(path, { timeout: 0 })),
-  };
+  return { driver: betterSqlite3Driver(BetterSqlite3), module: fileOf(BetterSqlite3) ?? 'better-sqlite3' };
 }

@@ -1,21 +1,27 @@
 import { RaftError } from '@raft/core';
 import type { MaybePromise } from '@raft/core/storage';
-import type { SqliteDriver } from '../driver.js';
+import type { LoadedDriver, SqliteDriver } from '../driver.js';
 import { loadBetterSqlite3 } from './better-sqlite3.js';
 import { loadNodeSqlite } from './node-sqlite.js';
 import { loadSqlite3 } from './sqlite3.js';
 
 interface Candidate {
-  readonly load: () => MaybePromise<SqliteDriver>;
-  /** How to install it. */
+  readonly load: () => MaybePromise<LoadedDriver>;
+  /** What to do if it cannot be loaded. */
   readonly remedy: string;
 }
 
-/** In order of preference: nothing to install, then the faster of the two to install. */
+/** In order of preference: nothing to install, then the maintained library. */
 const candidates = {
-  'node:sqlite': { load: loadNodeSqlite, remedy: 'run Node 22.13 or newer' },
+  'node:sqlite': {
+    load: () => ({ driver: loadNodeSqlite(), module: 'node:sqlite' }),
+    remedy: 'run Node 22.13 or newer',
+  },
   'better-sqlite3': { load: loadBetterSqlite3, remedy: 'npm install better-sqlite3@12' },
-  sqlite3: { load: loadSqlite3, remedy: 'npm install sqlite3' },
+  sqlite3: {
+    load: async () => ({ driver: await loadSqlite3() }),
+    remedy: 'its makers have deprecated it. Leave out `driver`',
+  },
 } as const satisfies Record<string, Candidate>;
 
 /** The built-in drivers. */
@@ -27,7 +33,7 @@ export const sqliteDriverNames: readonly SqliteDriverName[] = Object.freeze(
 );
 
 /** The driver called `name`. */
-async function loadNamed(name: SqliteDriverName): Promise<SqliteDriver> {
+async function loadNamed(name: SqliteDriverName): Promise<LoadedDriver> {
   const { load, remedy } = candidates[name];
   try {
     return await load();
@@ -37,7 +43,7 @@ async function loadNamed(name: SqliteDriverName): Promise<SqliteDriver> {
   }
 }
 
-async function loadFirst(): Promise<SqliteDriver> {
+async function loadFirst(): Promise<LoadedDriver> {
   const reasons: unknown[] = [];
   for (const name of sqliteDriverNames) {
     try {
@@ -46,13 +52,15 @@ async function loadFirst(): Promise<SqliteDriver> {
       reasons.push(error);
     }
   }
-  const remedies = sqliteDriverNames.map((name) => `${candidates[name].remedy} (${name})`).join(', or ');
+  const remedies = (['node:sqlite', 'better-sqlite3'] as const)
+    .map((name) => `${candidates[name].remedy} (${name})`)
+    .join(', or ');
   const cause = new AggregateError(reasons, 'why each driver cannot be loaded');
   throw new RaftError('RAFT_INVALID_CONFIG', `no SQLite driver was found: ${remedies}`, { cause });
 }
 
 /** The user-supplied or named driver, or else the first that can be loaded. */
-export async function pickDriver(choice: SqliteDriverName | SqliteDriver | undefined): Promise<SqliteDriver> {
+export async function pickDriver(choice: SqliteDriverName | SqliteDriver | undefined): Promise<LoadedDriver> {
   if (choice === undefined) return await loadFirst();
-  return typeof choice === 'string' ? await loadNamed(choice) : choice;
+  return typeof choice === 'string' ? await loadNamed(choice) : { driver: choice };
 }

@@ -18,7 +18,7 @@ export function sqliteError(code: string): Error {
 
 /** better-sqlite3, watched. */
 export async function watchedDriver(): Promise<WatchedDriver> {
-  const real = await loadBetterSqlite3();
+  const { driver: real } = await loadBetterSqlite3();
   const watched: WatchedDriver = {
     name: 'watched',
     log: [],

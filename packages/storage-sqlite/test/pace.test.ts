@@ -1,0 +1,47 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { Pace } from '../src/pace.js';
+
+afterEach(() => void vi.useRealTimers());
+
+function paceAfter(...durationsMs: number[]): Pace {
+  const pace = new Pace();
+  for (const ms of durationsMs) pace.record(ms);
+  return pace;
+}
+
+const quickOnes = Array.from({ length: 100 }, () => 0.2);
+
+describe('the pace of a disk', () => {
+  it('stays quick after an outlier, turns slow with slow operations, and recovers', () => {
+    expect(paceAfter(...quickOnes, 50).isQuick).toBe(true);
+    expect(paceAfter(...quickOnes, 8, 8, 8).isQuick).toBe(false);
+    expect(paceAfter(8, 8, 8, ...quickOnes).isQuick).toBe(true);
+  });
+
+  it('is tried by blocking for a small share of the time, and is quick again after one quick trial', async () => {
+    vi.useFakeTimers();
+    const pace = new Pace();
+    let diskMs = 8;
+    let blockedMs = 0;
+    const blocking = (): void => {
+      blockedMs += diskMs;
+      vi.advanceTimersByTime(diskMs);
+    };
+    // A busy event loop: every background operation seems slow.
+    const background = async (): Promise<void> => void vi.advanceTimersByTime(10);
+    for (let n = 0; n < 1_000; n++) await pace.run(blocking, background);
+    expect(blockedMs / 10_000).toBeLessThan(0.01);
+    diskMs = 0;
+    for (let n = 0; n < 200; n++) await pace.run(blocking, background);
+    expect(pace.run(blocking, background)).toBeUndefined();
+  });
+
+  it('is slow for a minute after a stall', () => {
+    vi.useFakeTimers();
+    const pace = paceAfter(3_000, ...quickOnes);
+    vi.advanceTimersByTime(59_000);
+    expect(pace.isQuick).toBe(false);
+    vi.advanceTimersByTime(1_000);
+    expect(pace.isQuick).toBe(true);
+  });
+});
