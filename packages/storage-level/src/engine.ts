@@ -21,10 +21,12 @@ import {
 } from '@raft/core/storage';
 import { type LevelDatabase, type LevelOp, type LevelRange, raw } from './database.js';
 import { inspectDirectory } from './inspect-directory.js';
+import { LogSyncer } from './log-syncer.js';
 import { LogTracker } from './log-tracker.js';
 import { makeDatabase } from './make-database.js';
 import { readManifest } from './manifest.js';
 import type { LevelPlace, LevelSettings } from './options.js';
+import { Pace } from './pace.js';
 
 /** User-supplied databases in use. They have no lock of their own. */
 const userDatabases = new WeakSet<LevelDatabase>();
@@ -54,6 +56,9 @@ export class LevelEngine implements StorageEngine {
   readonly #claim: Claim;
   readonly #sync: boolean;
   readonly #isRocksDb: boolean;
+  /** Only for RocksDB, whose binding syncs in the calling thread. */
+  readonly #syncer: LogSyncer | undefined;
+  readonly #pace = new Pace();
   /** A user-supplied database may keep and return the caller's arrays without copying (`memory-level`). */
   readonly #keepsArrays: boolean;
   /** True if the log ends with the format marker, or a write has failed. */
@@ -65,6 +70,7 @@ export class LevelEngine implements StorageEngine {
     this.#claim = owned;
     this.#sync = sync;
     this.#isRocksDb = 'engine' in place && place.engine === 'rocksdb';
+    if (this.#isRocksDb && sync) this.#syncer = new LogSyncer(owned.path);
     this.#keepsArrays = 'database' in place;
   }
 
@@ -177,7 +183,10 @@ export class LevelEngine implements StorageEngine {
   }
 
   async #write(ops: LevelOp[]): Promise<void> {
-    await this.#database.batch(ops, { ...raw, sync: this.#sync });
+    const batch = (sync = this.#sync): Promise<void> => this.#database.batch(ops, { ...raw, sync });
+    const syncer = this.#syncer;
+    if (syncer === undefined || ops.length === 0) await batch();
+    else await this.#pace.run(batch, () => batch(false).then(() => syncer.sync()));
     if (this.#sync && ops.length > 0) this.#tracker?.synced();
   }
 }

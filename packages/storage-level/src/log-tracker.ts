@@ -6,9 +6,11 @@ import type { SideFiles } from '@raft/core/storage';
 export const fileName = (number: number, extension: string): string =>
   `${String(number).padStart(6, '0')}.${extension}`;
 
+export const isLog = (name: string): boolean => /^\d{6,}\.log$/.test(name);
+
 /** The numbers of the logs in a directory, ascending. */
 export function logsIn(directory: string): number[] {
-  const names = readdirSync(directory).filter((name) => /^\d{6,}\.log$/.test(name));
+  const names = readdirSync(directory).filter(isLog);
   return names.map((name) => Number.parseInt(name, 10)).sort((a, b) => a - b);
 }
 

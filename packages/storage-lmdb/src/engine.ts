@@ -5,7 +5,9 @@ import {
   type Claim,
   checksum,
   type KeyRange,
+  type MaybePromise,
   otherStoreType,
+  rangesOf,
   SideFiles,
   type StorageEngine,
   type StoredRecord,
@@ -14,10 +16,13 @@ import {
   storeTypeOfFile,
   syncDirectory,
   syncFile,
+  toPointOps,
+  translateErrors,
 } from '@raft/core/storage';
 import type { RangeOptions as LmdbRange } from 'lmdb';
 import {
   commit,
+  commitInPool,
   type Environment,
   findHiddenRecords,
   lastTransaction,
@@ -29,6 +34,7 @@ import { fullCode } from './errors.js';
 import { inspectFile } from './inspect-file.js';
 import type { LmdbSettings } from './options.js';
 import { lockFile, ownFile } from './owned-file.js';
+import { Pace } from './pace.js';
 
 function lmdbRange(range: KeyRange, { limit, reverse = false }: RangeOptions = {}): LmdbRange {
   const { start, end } = shortRange(range);
@@ -60,14 +66,15 @@ interface Owned {
 }
 
 /**
- * The storage engine on an LMDB file, which it owns. Synchronous: LMDB reads from memory and syncs in the calling
- * thread.
+ * The storage engine on an LMDB file, which it owns. Reads come from the memory map, in the calling thread. So do
+ * commits while they are quick.
  */
 export class LmdbEngine implements StorageEngine {
   readonly sideFiles: SideFiles;
   readonly #unlock: () => void;
   readonly #settings: LmdbSettings;
   readonly #errors: StoreErrors;
+  readonly #pace = new Pace();
   #file: Claim;
   #environment: Environment;
   #records: Records;
@@ -124,22 +131,17 @@ export class LmdbEngine implements StorageEngine {
     return [...this.#records.getRange({ ...lmdbRange(range, options), versions: true }).map(recordOf)];
   }
 
-  write(ops: readonly BatchOp[]): void {
-    try {
-      let transaction = 0;
-      commit(this.#environment, () => {
-        transaction = this.#environment.getWriteTxnId();
-        let hasChanged = false;
-        for (const op of ops) hasChanged = this.#apply(op) || hasChanged;
-        // LMDB does not commit a transaction that has changed nothing.
-        if (!hasChanged) transaction--;
-      });
-      if (this.#settings.sync) this.sideFiles.writeMark(() => [transaction]);
-    } catch (error) {
-      if (!this.#isDiskFull()) throw error;
+  write(ops: readonly BatchOp[]): MaybePromise<void> {
+    return translateErrors(
+      () =>
+        this.#pace.run(
+          () => this.#commit(ops),
+          () => this.#commitInPool(ops),
+        ),
       // LMDB reports a short write on a full disk as a generic I/O error.
-      throw Object.assign(new Error('no space left', { cause: error }), { code: fullCode });
-    }
+      (cause) =>
+        this.#isDiskFull() ? Object.assign(new Error('no space left', { cause }), { code: fullCode }) : cause,
+    );
   }
 
   check(): string[] {
@@ -186,6 +188,33 @@ export class LmdbEngine implements StorageEngine {
       this.#file.release();
       this.#unlock();
     }
+  }
+
+  #commit(ops: readonly BatchOp[]): void {
+    let transaction = 0;
+    commit(this.#environment, () => {
+      transaction = this.#environment.getWriteTxnId();
+      let hasChanged = false;
+      for (const op of ops) hasChanged = this.#apply(op) || hasChanged;
+      // LMDB does not commit a transaction that has changed nothing.
+      if (!hasChanged) transaction--;
+    });
+    if (this.#settings.sync) this.sideFiles.writeMark(() => [transaction]);
+  }
+
+  async #commitInPool(ops: readonly BatchOp[]): Promise<void> {
+    const records = this.#records;
+    const present = rangesOf(ops).map((range) => [...records.getKeys(lmdbRange(range))]);
+    const changes = toPointOps(ops, present).map((op) => ({
+      key: asBuffer(op.key),
+      record: op.type === 'set' ? { value: asBuffer(op.value), sum: checksum(op.key, op.value) } : undefined,
+    }));
+    await commitInPool(records, () => {
+      // Within a batch, these promises are already resolved.
+      for (const { key, record } of changes)
+        void (record ? records.put(key, record.value, record.sum) : records.remove(key));
+    });
+    if (this.#settings.sync) this.sideFiles.writeMark(() => [lastTransaction(this.#environment)]);
   }
 
   /** Returns whether anything changed. */

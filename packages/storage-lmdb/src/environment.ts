@@ -22,6 +22,8 @@ export function openEnvironment(path: string, { sync, mapSizeBytes }: LmdbSettin
     // Each commit syncs its data pages, then its meta page.
     overlappingSync: false,
     noSync: !sync,
+    // Its batch has a promise that nobody can handle, so a failed commit would end the process.
+    eventTurnBatching: false,
   });
   // Clear stale readers, or their pages would never be reused.
   environment.readerCheck();
@@ -56,6 +58,20 @@ const abortableAndSynced = 1 | 2;
 
 export function commit(environment: Environment, changes: () => void): void {
   environment.transactionSync(changes, abortableAndSynced);
+}
+
+/**
+ * Like `commit`, in Node's thread pool. `enqueue` calls `put` and `remove`, which become one transaction, and must not throw.
+ * The library's asynchronous transactions will not do: their thread waits for a callback, and `process.exit` for that thread.
+ */
+export async function commitInPool(records: Records, enqueue: () => void): Promise<void> {
+  try {
+    await records.batch(enqueue);
+  } catch (error) {
+    // The reason for a failed commit is the rejection of this promise.
+    await (error as { readonly commitError?: Promise<never> }).commitError;
+    throw error;
+  }
 }
 
 /**

@@ -1,0 +1,45 @@
+import type { MaybePromise } from '@raft/core/storage';
+
+/** Passing an operation to another thread adds little to one that takes this long. */
+const quickMs = 1;
+
+/** In the average, so that three slow operations in a row end a quick pace, and a preempted thread does not. */
+const weight = 1 / 8;
+const maxCountedMs = 4 * quickMs;
+
+/** A disk that has stalled for this long is likely to stall again, and counts as slow for `distrustMs`. */
+const stallMs = 100;
+const distrustMs = 60_000;
+
+/** The share of the time for which trials of a slow disk may block. */
+const trialShare = 0.005;
+
+/** Whether one kind of operation has been quick enough lately to block the event loop for it. */
+export class Pace {
+  #averageMs = 0;
+  #distrustedUntil = 0;
+  /** Background times include the event loop's delay, so only a blocking trial shows that a busy node's disk is fast again. */
+  #trialAt = Number.POSITIVE_INFINITY;
+
+  get isQuick(): boolean {
+    const now = performance.now();
+    return (this.#averageMs < quickMs || now >= this.#trialAt) && now >= this.#distrustedUntil;
+  }
+
+  record(durationMs: number): void {
+    if (durationMs >= stallMs) this.#distrustedUntil = performance.now() + distrustMs;
+    this.#averageMs += weight * (Math.min(durationMs, maxCountedMs) - this.#averageMs);
+  }
+
+  /** Runs `blocking` while the operation is quick, and `background` otherwise. */
+  run(blocking: () => MaybePromise<void>, background: () => Promise<void>): MaybePromise<void> {
+    const started = performance.now();
+    if (!this.isQuick) return background().then(() => this.record(performance.now() - started));
+    const result = blocking();
+    const durationMs = performance.now() - started;
+    if (durationMs < quickMs && this.#averageMs >= quickMs) this.#averageMs = 0;
+    this.record(durationMs);
+    this.#trialAt = started + durationMs / trialShare;
+    return result;
+  }
+}
