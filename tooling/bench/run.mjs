@@ -8,6 +8,8 @@
  *     --clients 1,64  --bytes 16,256                 other loads
  *     --rounds 5  --seconds 2                        how many windows each, and how long
  *     --transport tcp  --storage sqlite              other parts, several separated by commas
+ *     --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips: see `suitesWithConditions`
+ *     --keys 1000000                                 the sizes of the state in `large-state`
  *     --data /mnt/disk                               where the members keep their data: the disk to measure
  *     --against ../other                             the build of another checkout beside this one
  *     --profile                                      CPU time by file and by function
@@ -34,6 +36,8 @@ import { writeQuotes, writeReport } from './report/write.mjs';
  * @property {string[] | undefined} storages likewise
  * @property {number[] | undefined} clients from the command line; otherwise the suite decides
  * @property {number[] | undefined} bytes of a command, likewise
+ * @property {number[] | undefined} keys in the state, likewise
+ * @property {import('./subjects/cluster.mjs').Conditions} conditions those from the command line
  * @property {boolean} quick a smoke test
  * @property {number | undefined} seconds as asked for
  * @property {number} rounds
@@ -63,10 +67,21 @@ const { values } = parseArgs({
     seconds: { type: 'string' },
     transport: { type: 'string' },
     storage: { type: 'string' },
+    nodes: { type: 'string' },
+    'sync-ms': { type: 'string' },
+    'network-ms': { type: 'string' },
+    keys: { type: 'string' },
     data: { type: 'string' },
     against: { type: 'string', multiple: true, default: [] },
   },
 });
+
+const suitesWithConditions = ['cluster', 'conditions', 'event-loop', 'large-state', 'matrix', 'sizes', 'stacks'];
+const conditions = Object.fromEntries(
+  Object.entries({ nodes: values.nodes, syncMs: values['sync-ms'], networkMs: values['network-ms'] }).flatMap(
+    ([name, value]) => numbers(value)?.map((number) => [name, number]) ?? [],
+  ),
+);
 
 const suites = readdirSync(new URL('suites', import.meta.url)).map((file) => basename(file, '.mjs'));
 const wanted = values.suite?.split(',') ?? [];
@@ -74,8 +89,11 @@ const unknown = wanted.filter((suite) => !suites.includes(suite));
 if (unknown.length > 0) {
   process.stderr.write(`unknown suite "${unknown.join(', ')}"; choose from: ${suites.join(', ')}\n`);
   process.exitCode = 1;
+} else if (Object.keys(conditions).length > 0 && !wanted.every((suite) => suitesWithConditions.includes(suite))) {
+  process.stderr.write(`--nodes, --sync-ms and --network-ms work only with: ${suitesWithConditions.join(', ')}\n`);
+  process.exitCode = 1;
 } else if (wanted.length === 0) {
-  for (const suite of suites) process.stdout.write(`${suite.padEnd(10)} ${(await load(suite)).about}\n`);
+  for (const suite of suites) process.stdout.write(`${suite.padEnd(11)} ${(await load(suite)).about}\n`);
 } else {
   for (const suite of wanted) await measure(suite);
 }
@@ -152,6 +170,8 @@ async function contextOf(suite, folder) {
     storages: values.storage?.split(','),
     clients: numbers(values.clients),
     bytes: numbers(values.bytes),
+    keys: numbers(values.keys),
+    conditions,
     quick: values.quick,
     seconds: values.seconds === undefined ? undefined : Number(values.seconds),
     rounds: Number(values.rounds ?? (values.quick ? 1 : 5)),

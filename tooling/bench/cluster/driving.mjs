@@ -30,12 +30,13 @@ async function breathing(read) {
  * window.
  * @param {CounterNode} node
  * @param {import('../lib/load.mjs').Load & { bytes: number, operation: Operation, settles?: boolean }} load
+ * @param {() => Promise<unknown>} [write] replaces the counter's `write`
  */
-export async function drive(node, load) {
+export async function drive(node, load, write) {
   const { term, isLeader } = node;
   const isUndisturbed = () => node.term === term && node.isLeader === isLeader;
   const command = Buffer.alloc(load.bytes, 7);
-  const operation = operations[load.operation];
+  const operation = (load.operation === 'write' && write) || operations[load.operation];
   let turn = 0;
   const window = await runLoad(load, () => operation(node, command, turn++));
   const settles = isLeader && load.settles !== false;

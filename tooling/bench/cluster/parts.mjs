@@ -14,6 +14,9 @@ export const loadCore = (root) => load(root, 'core');
 /** @param {string} root @returns {Promise<typeof import('@raft/observability')>} */
 export const loadObservability = (root) => load(root, 'observability');
 
+/** @param {string} root @returns {Promise<typeof import('@raft/kv')>} */
+export const loadKv = (root) => load(root, 'kv');
+
 /**
  * Every transport that can be measured.
  * @type {Record<string, (root: string, port: number) => Promise<import('@raft/core').Transport>>}
@@ -45,9 +48,11 @@ export const transports = {
  */
 export const storages = {
   sqlite: (root, place) => sqlite(root, place),
-  'sqlite/better-sqlite3': (root, place) => sqlite(root, place, 'better-sqlite3'),
-  'sqlite/sqlite3': (root, place) => sqlite(root, place, 'sqlite3'),
-  ...(isBuiltin('node:sqlite') && { 'sqlite/node': (root, place) => sqlite(root, place, 'node:sqlite') }),
+  'sqlite/better-sqlite3': (root, place) => sqlite(root, place, { driver: 'better-sqlite3' }),
+  'sqlite/sqlite3': (root, place) => sqlite(root, place, { driver: 'sqlite3' }),
+  'sqlite/thread': (root, place) => sqlite(root, place, { workerThread: 'always' }),
+  'sqlite/no-thread': (root, place) => sqlite(root, place, { workerThread: 'never' }),
+  ...(isBuiltin('node:sqlite') && { 'sqlite/node': (root, place) => sqlite(root, place, { driver: 'node:sqlite' }) }),
   level: (root, place) => level(root, place, 'leveldb'),
   rocksdb: (root, place) => level(root, place, 'rocksdb'),
   async lmdb(root, { folder }) {
@@ -65,12 +70,12 @@ export const storages = {
 /**
  * @param {string} root
  * @param {Place} place
- * @param {'better-sqlite3' | 'sqlite3' | 'node:sqlite'} [driver] by default the fastest there is
+ * @param {Partial<import('@raft/storage-sqlite').SqliteStorageOptions>} [options]
  */
-async function sqlite(root, { folder }, driver) {
+async function sqlite(root, { folder }, options) {
   /** @type {typeof import('@raft/storage-sqlite')} */
   const { sqliteStorage } = await load(root, 'storage-sqlite');
-  return sqliteStorage({ path: join(folder, 'raft.db'), ...(driver !== undefined && { driver }) });
+  return sqliteStorage({ path: join(folder, 'raft.db'), ...options });
 }
 
 /**

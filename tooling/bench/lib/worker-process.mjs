@@ -23,11 +23,11 @@ export class WorkerProcess {
   /**
    * @param {string} name for messages
    * @param {URL} program
-   * @param {{ execArgv?: string[] }} options
+   * @param {{ execArgv?: string[], env?: Record<string, string> }} options `env` is added to this process's
    */
-  constructor(name, program, { execArgv = [] } = {}) {
+  constructor(name, program, { execArgv = [], env = {} } = {}) {
     this.#name = name;
-    this.#child = fork(fileURLToPath(program), { execArgv });
+    this.#child = fork(fileURLToPath(program), { execArgv, env: { ...process.env, ...env } });
     this.#child.on('message', (answer) => this.#settle(/** @type {Answer} */ (answer)));
     this.#exited = new Promise((resolve) => this.#child.once('exit', resolve));
     this.#child.once('exit', (code, signal) => this.#fail(`it ended with ${signal ?? `code ${code}`}`));

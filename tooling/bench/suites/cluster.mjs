@@ -26,10 +26,12 @@ export async function compareParts(context, defaults) {
     for (const storage of storages) {
       const place = join(folder, `${transport}-${storage}`.replaceAll('/', '-'));
       const group = await measureSubjects(context, points, async function* () {
-        yield await startProbe(join(place, 'probe'));
+        // The probe has three nodes on this disk and loopback.
+        if (Object.keys(context.conditions).length === 0) yield await startProbe(join(place, 'probe'));
         for (const { suffix, root } of checkouts) {
           const name = `${transport} + ${storage}${suffix}`;
           const cluster = await Cluster.start({
+            ...context.conditions,
             name,
             root,
             transport,

@@ -33,6 +33,7 @@ export const processTests = {
   'tooling/test/bench/run.test.ts': all,
   'tooling/test/deploy/rolling-deploy.test.ts': all,
   'tooling/test/services.test.ts': all,
+  'tooling/test/slow-disk/stores.test.ts': all,
 };
 
 /** @param {{ file: string, name: string }} test */
