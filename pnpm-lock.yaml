@@ -260,6 +260,9 @@ importers:
       '@raft/config':
         specifier: workspace:^
         version: link:../config
+      '@raft/coordination':
+        specifier: workspace:^
+        version: link:../coordination
       '@raft/kv':
         specifier: workspace:^
         version: link:../kv

@@ -11,6 +11,7 @@ import { addContextCommands } from './commands/context.js';
 import { addDevCommand } from './commands/dev.js';
 import { addKvCommands } from './commands/kv.js';
 import { addLeaseCommands } from './commands/lease.js';
+import { addLockCommand } from './commands/lock.js';
 import { addLogCommands } from './commands/log.js';
 import { addMemberCommands } from './commands/members.js';
 import { addRecoveryCommands } from './commands/recovery.js';
@@ -50,6 +51,7 @@ export function makeProgram(shell: Shell): Command {
   addStateCommands(program, shell);
   addKvCommands(program, shell);
   addLeaseCommands(program, shell);
+  addLockCommand(program, shell);
   addStartCommand(program, shell);
   addDevCommand(program, shell);
   addConfigCommands(program, shell);

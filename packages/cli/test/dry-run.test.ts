@@ -30,6 +30,7 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['lease grant', '1h', asReader, /role/],
   ['lease keep-alive', '$lease', '999999', /no lease/],
   ['lease revoke', '$lease', asReader, /role/],
+  ['lock', 'job touch @/ran', asReader, /role/],
   ['snapshot', '', asReader, /role/],
   ['check perf', '', asReader, /role/],
   ['check disk', '@', '@/missing', /missing/],

@@ -86,7 +86,15 @@ it('every command prints JSON with -o json', async () => {
   const [a, b] = cluster.nodes.map(({ port }) => `127.0.0.1:${port}`);
   const lease = (await run('lease', 'grant', '1h')).out.trim();
   await printsJson(
-    ...['kv put | k 1', 'kv get | k', 'kv list', 'kv del | k', 'lease grant | 1h', 'lease list'],
+    ...[
+      'kv put | k 1',
+      'kv get | k',
+      'kv list',
+      'kv del | k',
+      'lease grant | 1h',
+      'lease list',
+      'lock | job true --dry-run',
+    ],
     ...[`lease ttl | ${lease}`, `lease keep-alive | ${lease} --once`, `lease revoke | ${lease}`],
     ...['status', 'members', 'health', 'why', 'events', 'metrics', 'snapshot', 'leader show', 'config reload'],
     ...['check network', 'check clock', 'check perf', 'check disk | @', 'completion | bash', 'config schema'],

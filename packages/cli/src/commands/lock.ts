@@ -1,0 +1,77 @@
+import { type Held, lock } from '@raft/coordination';
+import { RaftError } from '@raft/core';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { wholeMilliseconds } from '../arguments.js';
+import { ExitCode } from '../exit-codes.js';
+import { runGuarded } from '../guarded-process.js';
+import { type MapUse, withMap } from '../map.js';
+import type { Shell } from '../shell.js';
+
+interface LockFlags {
+  readonly ttl: number;
+  readonly wait?: number;
+  readonly killAfter: number;
+}
+
+const noteAfterMs = 1_000;
+
+function ttlOf(text: string): number {
+  const ms = wholeMilliseconds(text);
+  if (ms >= 100) return ms;
+  throw new InvalidArgumentError('It must be at least 100ms, and should be longer than an election.');
+}
+
+async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, flags: LockFlags): Promise<Held> {
+  const timer = setTimeout(() => io.noteLine(`waiting for the lock '${name}'`), noteAfterMs);
+  try {
+    return await lock(kv, name, {
+      ...call,
+      ttlMs: flags.ttl,
+      ...(flags.wait !== undefined && { timeoutMs: flags.wait }),
+    });
+  } catch (cause) {
+    if (!call.signal.aborted) throw cause;
+    throw new RaftError('RAFT_STOPPED', `interrupted while waiting for the lock '${name}'`, { cause });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+async function runLocked(use: MapUse, name: string, words: readonly string[], flags: LockFlags): Promise<ExitCode> {
+  const { io } = use.invocation;
+  if (await use.isDryWrite(`take the lock '${name}', and run ${words.join(' ')}`)) return ExitCode.healthy;
+  await using held = await acquire(use, name, flags);
+  const { signal, token } = held;
+  signal.throwIfAborted();
+  io.signal.throwIfAborted();
+  const onLost = (): void => io.noteLine(`the lock '${name}' is lost; ending the command`);
+  signal.addEventListener('abort', onLost);
+  const env = { RAFT_LOCK_NAME: name, RAFT_LOCK_TOKEN: String(token) };
+  const code = await runGuarded(words, io, { env, signal, killAfterMs: flags.killAfter });
+  signal.removeEventListener('abort', onLost);
+  // The command's exit code is passed on, although it is none of the CLI's own.
+  return signal.aborted ? ExitCode.error : (code as ExitCode);
+}
+
+/** Runs a command on one machine at a time. */
+export function addLockCommand(program: Command, { io, act }: Shell): void {
+  const duration = (flag: string, what: string): Option =>
+    new Option(`${flag} <duration>`, what).argParser(wholeMilliseconds);
+  program
+    .command('lock')
+    .usage('[options] <name> -- <command...>')
+    .argument('<name>')
+    .argument('<command...>', 'a program and its arguments; it gets the fencing token as RAFT_LOCK_TOKEN')
+    .addOption(duration('--ttl', 'how long others wait if this process dies').argParser(ttlOf).default(10_000, '10s'))
+    .addOption(duration('--wait', 'give up if the lock is not free by then (default: never)'))
+    .addOption(duration('--kill-after', 'from SIGTERM to SIGKILL when the lock is lost').default(2_000, '2s'))
+    .description('run a command while holding a lock, and exit with its code')
+    .action(
+      act((name: string, words: string[], flags: LockFlags, command: Command) => {
+        if (name === '' || words[0] === '') {
+          throw new RaftError('RAFT_VALIDATION', 'the name of the lock and the command must not be empty');
+        }
+        return withMap(command, io, (use) => runLocked(use, name, words, flags));
+      }),
+    );
+}

@@ -1,0 +1,60 @@
+import { spawn } from 'node:child_process';
+import { constants } from 'node:os';
+import type { Terminal } from './output/terminal.js';
+
+export interface Guard {
+  /** Variables for the command, in addition to those of this process. */
+  readonly env: Readonly<Record<string, string>>;
+  /** Ends the command with SIGTERM, and after `killAfterMs` with SIGKILL. */
+  readonly signal: AbortSignal;
+  readonly killAfterMs: number;
+}
+
+const hasGroups = process.platform !== 'win32';
+const forwarded: readonly NodeJS.Signals[] = hasGroups
+  ? ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH']
+  : ['SIGINT', 'SIGTERM'];
+
+/**
+ * Runs a command on this process's standard streams, and resolves with its exit code as a shell reports it. It gets a
+ * process group of its own, so that signals also reach the processes that it starts.
+ */
+export function runGuarded([file = '', ...args]: readonly string[], io: Terminal, guard: Guard): Promise<number> {
+  const child = spawn(file, args, { stdio: 'inherit', detached: hasGroups, env: { ...io.env, ...guard.env } });
+  let isSignalled = false;
+  let timer: NodeJS.Timeout | undefined;
+  const send = (signal: NodeJS.Signals): void => {
+    isSignalled ||= signal === 'SIGINT' || signal === 'SIGTERM';
+    try {
+      if (child.pid !== undefined) process.kill(hasGroups ? -child.pid : child.pid, signal);
+    } catch {
+      // The group has ended.
+    }
+  };
+  const end = (): void => {
+    send('SIGTERM');
+    timer = setTimeout(() => send('SIGKILL'), guard.killAfterMs);
+  };
+  // A signal of this process aborts `io.signal` too, and must be forwarded only once.
+  const interrupt = (): void => void setImmediate(() => isSignalled || send('SIGTERM'));
+  // Ctrl-Z would stop the renewals, but not the command.
+  const ignore = (): void => {};
+  for (const name of forwarded) process.on(name, send);
+  if (hasGroups) process.on('SIGTSTP', ignore);
+  guard.signal.addEventListener('abort', end);
+  io.signal.addEventListener('abort', interrupt);
+  return new Promise<number>((resolve) => {
+    child.on('exit', (code, signal) => resolve(code ?? 128 + constants.signals[signal ?? 'SIGKILL']));
+    child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      io.noteLine(`cannot run '${file}': ${code === 'ENOENT' ? 'there is no such command' : message}`);
+      resolve(code === 'ENOENT' ? 127 : 126);
+    });
+  }).finally(() => {
+    if (guard.signal.aborted) send('SIGKILL');
+    clearTimeout(timer);
+    for (const name of forwarded) process.off(name, send);
+    process.off('SIGTSTP', ignore);
+    guard.signal.removeEventListener('abort', end);
+    io.signal.removeEventListener('abort', interrupt);
+  });
+}
