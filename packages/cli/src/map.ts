@@ -37,7 +37,7 @@ export async function withMap(
     const code = await work({ kv: new KvClient<Value>(remote), invocation, call: { signal: io.signal }, isDryWrite });
     return code ?? ExitCode.healthy;
   } finally {
-    await remote.close();
+    await remote.close({ timeoutMs: 1_000 });
   }
 }
 

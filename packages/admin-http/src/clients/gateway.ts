@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { RaftError } from '@raft/core';
 import { clientProtocol } from '@raft/wire/client';
-import { type WebSocket, WebSocketServer } from 'ws';
+import type { WebSocket, WebSocketServer } from 'ws';
 import { basePathOf, defaultBodyBytes, reworded } from '../api.js';
 import { rejectForeignPages } from '../http/browsers.js';
 import { callerOf, credentialsOf } from '../http/caller.js';
@@ -23,7 +23,7 @@ const closeGraceMs = 500;
 /** Accepts the WebSocket connections of `@raft/client`. */
 export class ClientGateway {
   private readonly connections = new Map<WebSocket, ClientConnection>();
-  private readonly server: WebSocketServer;
+  private server: WebSocketServer | undefined;
   private readonly host: Host;
   private timer: NodeJS.Timeout | undefined;
   private isClosed = false;
@@ -35,8 +35,6 @@ export class ClientGateway {
     private readonly checkName: (request: Request) => void,
   ) {
     const { maxBodyBytes: maxPayload = defaultBodyBytes, maxClientWatches = 100_000 } = options;
-    const handleProtocols = (): string => clientProtocol;
-    this.server = new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, handleProtocols });
     this.host = {
       node,
       codec: codecOf(node),
@@ -52,9 +50,10 @@ export class ClientGateway {
       const request = handshakeOf(message);
       this.checkName(request);
       await rejectForeignPages(request, this.options.corsOrigins ?? []);
+      const server = this.server ?? (await this.createServer());
       const permit = this.admit(request, message);
       const usesCodec = new URL(request.url).searchParams.get('results') === 'codec';
-      this.server.handleUpgrade(message, socket, head, (ws) => {
+      server.handleUpgrade(message, socket, head, (ws) => {
         this.add(ws, new ClientConnection(this.host, ws, socket, permit, usesCodec ? this.host.codec : undefined));
       });
     } catch (error) {
@@ -69,6 +68,15 @@ export class ClientGateway {
     setTimeout(() => {
       for (const ws of this.connections.keys()) ws.terminate();
     }, closeGraceMs).unref();
+  }
+
+  /** `ws` is loaded on demand: the CLI imports this package at every start, and many nodes have no remote clients. */
+  private async createServer(): Promise<WebSocketServer> {
+    const { WebSocketServer } = await import('ws');
+    const { maxBodyBytes: maxPayload = defaultBodyBytes } = this.options;
+    const handleProtocols = (): string => clientProtocol;
+    this.server = new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, handleProtocols });
+    return this.server;
   }
 
   private admit({ url, headers }: Request, message: IncomingMessage): Permit {

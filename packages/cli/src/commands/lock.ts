@@ -1,10 +1,12 @@
-import { type Held, lock } from '@raft/coordination';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Held } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
 import { runGuarded } from '../guarded-process.js';
 import { type MapUse, withMap } from '../map.js';
+import type { Terminal } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 
 interface LockFlags {
@@ -22,6 +24,8 @@ function ttlOf(text: string): number {
 }
 
 async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, flags: LockFlags): Promise<Held> {
+  // Loaded on demand, so that other commands start sooner.
+  const { lock } = await import('@raft/coordination');
   const timer = setTimeout(() => io.noteLine(`waiting for the lock '${name}'`), noteAfterMs);
   try {
     return await lock(kv, name, {
@@ -40,8 +44,25 @@ async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, f
 async function runLocked(use: MapUse, name: string, words: readonly string[], flags: LockFlags): Promise<ExitCode> {
   const { io } = use.invocation;
   if (await use.isDryWrite(`take the lock '${name}', and run ${words.join(' ')}`)) return ExitCode.healthy;
-  await using held = await acquire(use, name, flags);
-  const { signal, token } = held;
+  const held = await acquire(use, name, flags);
+  try {
+    return await runWith(held, io, name, words, flags);
+  } finally {
+    // The lock ends by itself after its TTL, so a longer wait for the cluster gains nothing.
+    const patience = delay(held.signal.aborted ? 0 : Math.min(flags.ttl, 2 ** 31 - 1), undefined, { ref: false });
+    await Promise.race([held.release(), patience]).catch((error: unknown) => {
+      io.noteLine(`the lock '${name}' was not released, and ends by itself: ${RaftError.from(error).message}`);
+    });
+  }
+}
+
+async function runWith(
+  { signal, token }: Held,
+  io: Terminal,
+  name: string,
+  words: readonly string[],
+  flags: LockFlags,
+): Promise<ExitCode> {
   signal.throwIfAborted();
   io.signal.throwIfAborted();
   const onLost = (): void => io.noteLine(`the lock '${name}' is lost; ending the command`);

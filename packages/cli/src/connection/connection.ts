@@ -1,5 +1,5 @@
 import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
-import { connect, type RemoteNode } from '@raft/client';
+import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Terminal } from '../output/terminal.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
@@ -35,6 +35,8 @@ export class Connection {
     const { io, target } = this;
     const endpoints = [url, ...target.endpoint];
     const timeoutMs = Math.min(Math.ceil(this.timeoutMs), 2 ** 31 - 1);
+    // Loaded on demand, so that other commands start sooner.
+    const { connect } = await import('@raft/client');
     return connect({
       endpoints,
       token: target.token || undefined,
