@@ -1,10 +1,15 @@
 /** The clients of an etcd cluster, in a process of their own, as a Node service would call it. */
-import { Etcd3 } from 'etcd3';
+import { once } from 'node:events';
+import { Etcd3, EtcdLockFailedError } from 'etcd3';
 import { runLoad } from '../lib/load.mjs';
 import { serve } from '../lib/worker.mjs';
+import { runWatchLoad } from '../service/operations.mjs';
+
+/** @typedef {import('../service/operations.mjs').ServiceLoad} ServiceLoad */
 
 /** @type {Etcd3 | undefined} */
 let leader;
+let leaderUrl = '';
 
 const methods = {
   /**
@@ -17,21 +22,46 @@ const methods = {
       const status = await client.maintenance.status();
       if (status.leader === status.header.member_id) {
         leader = client;
+        leaderUrl = url;
         return;
       }
       client.close();
     }
     throw new Error('the etcd cluster has no leader');
   },
-  /** @param {import('../lib/load.mjs').Load & { bytes: number }} load */
-  load(load) {
+  /** @param {Omit<ServiceLoad, 'operation'> & { operation?: ServiceLoad['operation'] | 'election' }} load */
+  async load({ operation, ...load }) {
     const client = /** @type {Etcd3} */ (leader);
     const value = Buffer.alloc(load.bytes, 7);
-    return runLoad(load, async (number) => {
-      await client.put(`client-${number}`).value(value);
-    });
+    const put = (/** @type {string} */ key) => client.put(key).value(value).exec();
+    if (operation === 'lock') return runLoad(load, () => lockOnce(client));
+    if (operation === 'election') {
+      return runLoad(load, async () => (await client.election('contended').campaign('value').wait()).resign());
+    }
+    if (operation !== 'watch') return runLoad(load, (number) => put(`client-${number}`));
+    const other = new Etcd3({ hosts: leaderUrl });
+    const watcher = await other.watch().key('watched').create();
+    const window = await runWatchLoad(
+      load,
+      () => put('watched'),
+      () => once(watcher, 'put'),
+    );
+    await watcher.cancel();
+    other.close();
+    return window;
   },
 };
+
+/** The lock of `etcd3` fails instead of waiting, so a contender tries again at once. @param {Etcd3} client */
+async function lockOnce(client) {
+  for (;;) {
+    try {
+      return await (await client.lock('lock').acquire()).release();
+    } catch (error) {
+      if (!(error instanceof EtcdLockFailedError)) throw error;
+    }
+  }
+}
 
 /** @typedef {typeof methods} EtcdClientMethods */
 

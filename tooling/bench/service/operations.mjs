@@ -1,0 +1,40 @@
+import { lock } from '@raft/coordination';
+import { runLoad } from '../lib/load.mjs';
+
+/**
+ * `watch` writes a key and waits until a watcher has seen it, with one client.
+ * @typedef {import('../lib/load.mjs').Load & { bytes: number, operation?: 'put' | 'lock' | 'watch' }} ServiceLoad
+ */
+
+/**
+ * Times from the call of a write to its event, and not to its response.
+ * @param {ServiceLoad} load
+ * @param {() => Promise<unknown>} write
+ * @param {() => Promise<unknown>} nextEvent
+ */
+export async function runWatchLoad(load, write, nextEvent) {
+  /** @type {Promise<unknown>} */
+  let written = Promise.resolve();
+  const window = await runLoad({ ...load, clients: 1 }, () => {
+    const event = nextEvent();
+    written = write();
+    return event;
+  });
+  await written;
+  return window;
+}
+
+/** @param {ServiceLoad} load @param {import('@raft/kv').KvClient} kv @param {import('@raft/kv').KvClient} watcher */
+export async function runOnMap(load, kv, watcher = kv) {
+  const value = 'x'.repeat(load.bytes);
+  if (load.operation === 'lock') return runLoad(load, async () => (await lock(kv, 'contended')).release());
+  if (load.operation !== 'watch') return runLoad(load, (client) => kv.set(`client-${client}`, value));
+  const events = watcher.watch({ key: 'watched', from: (await kv.revision()) + 1 });
+  const window = await runWatchLoad(
+    load,
+    () => kv.set('watched', value),
+    () => events.next(),
+  );
+  await events.return();
+  return window;
+}
