@@ -6,11 +6,11 @@ import { Cluster, range, until } from './support/cluster.js';
 it('applies concurrent commands in call order, beyond its window', async () => {
   await using cluster = await Cluster.start(1);
   const remote = await cluster.connect();
-  const results = await Promise.all(range(4_500).map((n) => remote.apply(n)));
-  expect(results.map(({ value }) => value)).toEqual(range(4_500, 1));
-  expect(cluster.leader.journal.commands).toEqual(range(4_500));
+  const results = await Promise.all(range(1_500).map((n) => remote.apply(n)));
+  expect(results.map(({ value }) => value)).toEqual(range(1_500, 1));
+  expect(cluster.leader.journal.commands).toEqual(range(1_500));
   const reads = await Promise.all(range(1_100).map(() => remote.read('count')));
-  expect(reads.at(-1)).toEqual({ value: 4_500, index: results.at(-1)!.index });
+  expect(reads.at(-1)).toEqual({ value: 1_500, index: results.at(-1)!.index });
 });
 
 it('gives the errors that a node gives, and goes on', async () => {

@@ -50,6 +50,9 @@ export class Cluster {
         heartbeatIntervalMs: 30,
         electionTimeoutMinMs: 250,
         electionTimeoutMaxMs: 500,
+        // A busy machine must not make a leader step down.
+        loopStallTimeoutMs: 60_000,
+        diskStallTimeoutMs: 60_000,
         ...options,
       });
       const member = { node, journal, server: adminServer(node, { ...admin, port: 0 }), proxy, isIsolated: false };

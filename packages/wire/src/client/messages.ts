@@ -6,7 +6,7 @@ import type { WireValue } from './values.js';
 export const clientProtocol = 'raft-client.v1';
 
 /** The most that a client has outstanding on a connection: commands, queries, and unread batches of each watch. */
-export const clientWindows = Object.freeze({ applies: 4_096, reads: 1_024, batches: 16 });
+export const clientWindows = Object.freeze({ applies: 1_024, reads: 1_024, batches: 16 });
 
 export type ApplyFields = Pick<ApplyOptions, 'forward' | 'term' | 'trace' | 'requestId'>;
 export type ReadFields = Pick<ReadOptions, 'consistency' | 'maxStalenessMs' | 'minIndex'>;
