@@ -16,6 +16,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/util/chunks.ts': ['snapshot()', 'from()'],
   'core/src/memory/storage.ts': ['open()'],
   'core/src/node/loop/pending-calls.ts': ['timeoutMs'],
+  'core/src/node/reads/watch.ts': ['openWatch', 'changes()'],
   'core/src/node/writes/commands.ts': ['encode()', 'validate()'],
   'core/src/node/apply/machine-runner.ts': ['onWake'],
   'core/src/node/config/options.ts': ['nextWakeTime', 'onWake'],

@@ -8,6 +8,7 @@ import {
   formatKey,
   inspectFormat,
   type KeyRange,
+  Pace,
   type PointOp,
   rangesOf,
   SideFiles,
@@ -26,7 +27,6 @@ import { LogTracker } from './log-tracker.js';
 import { makeDatabase } from './make-database.js';
 import { readManifest } from './manifest.js';
 import type { LevelPlace, LevelSettings } from './options.js';
-import { Pace } from './pace.js';
 
 /** User-supplied databases in use. They have no lock of their own. */
 const userDatabases = new WeakSet<LevelDatabase>();

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
+import { Pace } from '@raft/core/storage';
 import { levelStorage } from '@raft/storage-level';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { logsIn } from '../src/log-tracker.js';
-import { Pace } from '../src/pace.js';
 
 vi.mock('node:fs/promises', async (original) => {
   const fs = await original<typeof import('node:fs/promises')>();

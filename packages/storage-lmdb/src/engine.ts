@@ -7,6 +7,7 @@ import {
   type KeyRange,
   type MaybePromise,
   otherStoreType,
+  Pace,
   rangesOf,
   SideFiles,
   type StorageEngine,
@@ -34,7 +35,6 @@ import { fullCode } from './errors.js';
 import { inspectFile } from './inspect-file.js';
 import type { LmdbSettings } from './options.js';
 import { lockFile, ownFile } from './owned-file.js';
-import { Pace } from './pace.js';
 
 function lmdbRange(range: KeyRange, { limit, reverse = false }: RangeOptions = {}): LmdbRange {
   const { start, end } = shortRange(range);

@@ -1,6 +1,6 @@
+import { Pace } from '@raft/core/storage';
 import { storageConformance } from '@raft/testing/storage';
 import { beforeEach, describe, it, vi } from 'vitest';
-import { Pace } from '../src/pace.js';
 import { lmdbSubject } from './support/subject.js';
 
 beforeEach(() => void vi.spyOn(Pace.prototype, 'isQuick', 'get').mockReturnValue(false));

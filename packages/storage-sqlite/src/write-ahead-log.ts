@@ -1,7 +1,7 @@
 import { closeSync, constants, fdatasync, fdatasyncSync, openSync } from 'node:fs';
 import { promisify } from 'node:util';
 import type { MaybePromise } from '@raft/core/storage';
-import { Pace } from './pace.js';
+import { Pace } from '@raft/core/storage';
 
 /** Read-write, because Windows syncs only such files. Without access times: each read after a write would update the inode. */
 function openLog(path: string): number {

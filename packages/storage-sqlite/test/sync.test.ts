@@ -1,8 +1,8 @@
 import { fdatasync, fdatasyncSync, fstatSync, statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Logger, silentLogger } from '@raft/core';
+import { Pace } from '@raft/core/storage';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { Pace } from '../src/pace.js';
 import { openStore, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 

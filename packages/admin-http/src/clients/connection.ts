@@ -146,7 +146,9 @@ export class ClientConnection {
     [, id, acknowledged, term]: Message<'session'>,
     [, , sequence, timeoutMs, command, fields]: Message<'apply'>,
   ): Promise<ApplyResult<unknown>> {
-    const options = { term, ...fields, session: { id, sequence, acknowledged }, timeoutMs, signal: this.closed.signal };
+    const own = { session: { id, sequence, acknowledged }, timeoutMs, signal: this.closed.signal };
+    // Most commands have no fields, and a spread is slow.
+    const options = fields === undefined ? Object.assign(own, { term }) : { term, ...fields, ...own };
     return this.host.node.apply(decodeValue(command, this.host.codec) as never, options);
   }
 

@@ -12,7 +12,7 @@ import type { AdminServerOptions } from '../options.js';
 import { ClientConnection, type Host, notRunning } from './connection.js';
 import { Pacer } from './pacer.js';
 import { Permit } from './permit.js';
-import { codecOf, statusOf } from './status.js';
+import { statusOf } from './status.js';
 import { handshakeOf, rejectHandshake } from './upgrade.js';
 
 /** The events after which clients may have to move. They also learn of it from their pings. */
@@ -37,7 +37,7 @@ export class ClientGateway {
     const { maxBodyBytes: maxPayload = defaultBodyBytes, maxClientWatches = 100_000 } = options;
     this.host = {
       node,
-      codec: codecOf(node),
+      codec: node.codec,
       watches: { limit: maxClientWatches, open: 0, starts: new Pacer() },
       status: () => statusOf(node, maxPayload),
       describe: (error) => this.describe(error),

@@ -1,4 +1,3 @@
-import type { Codec } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
 import type { AnyNode } from '../node.js';
 
@@ -16,9 +15,4 @@ export function statusOf(node: AnyNode, maxFrameBytes: number): NodeStatus {
     urls: nodes.flatMap(({ adminUrl }) => adminUrl || []),
     maxFrameBytes,
   };
-}
-
-/** The node's `codec` option, for which it has no accessor. */
-export function codecOf(node: AnyNode): Codec<unknown> {
-  return (Reflect.get(node, 'options') as { readonly codec: Codec<unknown> }).codec;
 }

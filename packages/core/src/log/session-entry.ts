@@ -62,18 +62,18 @@ export function checkRequestVersion(data: Uint8Array): void {
 }
 
 export function decodeRequest(data: Uint8Array): SessionRequest {
-  const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+  const bytes = Buffer.isBuffer(data) ? data : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   checkRequestVersion(bytes);
   const end = headerBytes + bytes[25]!;
-  return {
+  const request = {
     id: bytes.toString('latin1', headerBytes, end),
     ttlMs: bytes.readUIntLE(1, 6),
     holder: bytes.readUIntLE(7, 6),
     sequence: bytes.readUIntLE(13, 6),
     acknowledged: bytes.readUIntLE(19, 6),
     command: bytes.subarray(end),
-    ...(bytes[0] === keepsEvictedVersion && { keepsEvicted: true }),
   };
+  return bytes[0] === keepsEvictedVersion ? Object.assign(request, { keepsEvicted: true }) : request;
 }
 
 /** The size of the command in a session entry. */

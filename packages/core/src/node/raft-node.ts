@@ -10,6 +10,7 @@ import type {
 } from '../api/types.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
+import type { Codec } from '../contracts/state-machine.js';
 import type { Storage } from '../contracts/storage.js';
 import { encodeBackup } from '../offline/backup-format.js';
 import { type BootstrapOptions, bootstrap } from '../offline/bootstrap.js';
@@ -127,6 +128,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       running: () => this.lifecycle.running(),
       knowsLeader: this.knowsLeader,
     });
+  }
+
+  /** The codec of commands. */
+  get codec(): Codec<unknown> {
+    return this.options.codec as Codec<unknown>;
   }
 
   /**

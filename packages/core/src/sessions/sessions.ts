@@ -7,6 +7,7 @@ import { decodeRequest, type SessionRequest } from '../log/session-entry.js';
 import { isPromiseLike } from '../util/promise-like.js';
 import type { OutcomeJournal } from './outcome-journal.js';
 import { commandRejected, Rejection } from './rejection.js';
+import { resultToText } from './result-text.js';
 import type { Outcome } from './session.js';
 import { type DeduplicationResult, SessionTable } from './session-table.js';
 
@@ -93,7 +94,7 @@ export class Sessions<R> {
       if (!(error instanceof CommandRejected)) throw error;
       return this.outcomeOf(position, new Rejection(commandRejected(position.index, error)));
     }
-    return { ...position, kind: 'lost', data: '' };
+    return outcomeAt(position, 'lost', '');
   }
 
   /** The log up to `index` is compacted, and a snapshot has its responses. */
@@ -115,12 +116,12 @@ export class Sessions<R> {
   }
 
   private outcomeOf(done: Position, result: R | Rejection): Outcome {
-    if (result === undefined) return { ...done, kind: 'nothing', data: '' };
+    if (result === undefined) return outcomeAt(done, 'nothing', '');
     try {
-      if (result instanceof Rejection) return { ...done, kind: 'rejected', data: JSON.stringify(result.error) };
-      return { ...done, kind: 'value', data: Buffer.from(this.codec.encode(result)).toString('latin1') };
+      if (result instanceof Rejection) return outcomeAt(done, 'rejected', JSON.stringify(result.error));
+      return outcomeAt(done, 'value', resultToText(result, this.codec));
     } catch {
-      return { ...done, kind: 'unwritable', data: '' };
+      return outcomeAt(done, 'unwritable', '');
     }
   }
 }
@@ -129,4 +130,9 @@ type Position = Omit<Outcome, 'kind' | 'data'>;
 
 function positionOf({ index, term }: LogEntry, { holder, command }: SessionRequest): Position {
   return { index, term, holder, fingerprint: crc32(command) };
+}
+
+/** Field by field: a spread with further fields is many times slower, and this runs for every command on every node. */
+function outcomeAt({ index, term, holder, fingerprint }: Position, kind: Outcome['kind'], data: string): Outcome {
+  return { index, term, holder, fingerprint, kind, data };
 }

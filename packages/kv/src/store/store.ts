@@ -45,7 +45,7 @@ export class Store {
     const record = this.isUpgraded
       ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
       : plainRecord(key, text, version);
-    this.tree.set(key, record);
+    this.tree.put(key, record);
     this.#pending.push({ key, version, number, record, previous });
     return previous;
   }

@@ -44,12 +44,17 @@ export class Tree<V> {
   /** Sets `key` and returns its previous value. */
   set(key: string, value: V): V | undefined {
     const previous = this.get(key);
+    this.put(key, value);
+    return previous;
+  }
+
+  /** Like `set`, without the search for the previous value. */
+  put(key: string, value: V): void {
     const root = ownedBy(this.#epoch, this.#root);
     const overflow = insert(root, key, value);
     this.#replaceRoot(
       overflow === undefined ? root : branchOf(this.#epoch, [overflow.separator], [root, overflow.right]),
     );
-    return previous;
   }
 
   /** Removes `key` and returns its previous value. */

@@ -1,8 +1,7 @@
 import { MessageChannel, Worker } from 'node:worker_threads';
 import type { LoggerLike } from '@raft/core';
-import type { MaybePromise } from '@raft/core/storage';
+import type { MaybePromise, Pace } from '@raft/core/storage';
 import { workerScript } from '../generated/worker-script.js';
-import type { Pace } from '../pace.js';
 import { Channel, channelMemory, type Note, turns, words } from './channel.js';
 import { fromSent } from './sent-error.js';
 

@@ -1,7 +1,13 @@
 import type { BatchOp, LoggerLike, RangeOptions } from '@raft/core';
-import { type BatchSize, chainResult, type KeyRange, type MaybePromise, type StoredRecord } from '@raft/core/storage';
+import {
+  type BatchSize,
+  chainResult,
+  type KeyRange,
+  type MaybePromise,
+  Pace,
+  type StoredRecord,
+} from '@raft/core/storage';
 import type { SqliteFile } from '../open-file.js';
-import { Pace } from '../pace.js';
 import type { Note } from './channel.js';
 import { type Command, type OpenRequest, putCommand, putGet, putRange, putWrite, takeRecords } from './messages.js';
 import { Thread } from './thread.js';

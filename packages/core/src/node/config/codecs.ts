@@ -1,6 +1,7 @@
 import { isUint8Array } from 'node:util/types';
 import { RaftError } from '../../contracts/errors.js';
 import type { Codec } from '../../contracts/state-machine.js';
+import type { ResultCodec } from '../../sessions/result-text.js';
 import { findJsonLoss, type JsonLoss } from './json-loss.js';
 
 function encodeJson(value: unknown): Uint8Array {
@@ -33,7 +34,8 @@ function lossy(loss: JsonLoss, options?: ErrorOptions): RaftError {
 }
 
 function decodeJson<T>(bytes: Uint8Array): T {
-  return JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8')) as T;
+  const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return JSON.parse(buffer.toString()) as T;
 }
 
 /**
@@ -72,9 +74,10 @@ const byCommandCodec = Uint8Array.of(0);
  * The codec for the cached results of session commands. They are replicated state: every release must encode a result
  * to the same bytes. So JSON results are not checked for loss, which would also come too late to reject the command.
  */
-export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefined): Codec<R> {
+export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefined): ResultCodec<R> {
   if (given !== undefined) return given?.encode === encodeJson ? { ...given, encode: encodeUnchecked } : given;
   return {
+    isJson: codec.encodesAnyValue !== true,
     encode: (result) =>
       codec.encodesAnyValue === true ? Buffer.concat([byCommandCodec, codec.encode(result)]) : encodeUnchecked(result),
     // The bytes say how they were encoded, because they may be older than the codec's declaration.

@@ -116,7 +116,11 @@ export class SessionCalls<C, R> {
     );
     // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
     const mayBeDone = uncertain || numbered.holder === 0;
-    return responseOf(decision, { ...numbered, mayBeDone }, this.parts.options.resultCodec);
+    return responseOf(
+      decision,
+      { id: numbered.id, sequence: numbered.sequence, mayBeDone },
+      this.parts.options.resultCodec,
+    );
   }
 
   /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
@@ -140,7 +144,8 @@ export class SessionCalls<C, R> {
     const { term, forward = true } = options;
     // Only when needed, so that a cluster with few sessions can still be downgraded to the previous release.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
-    const data = encodeRequest({ ...numbered, ttlMs, command, keepsEvicted });
+    const { id, holder, sequence, acknowledged } = numbered;
+    const data = encodeRequest({ id, holder, sequence, acknowledged, ttlMs, command, keepsEvicted });
     let call: ApplyCall<DeduplicationResult>;
     const { value: decision } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);

@@ -1,4 +1,4 @@
-import type { MaybePromise } from '@raft/core/storage';
+import type { MaybePromise } from './maybe-promise.js';
 
 /** Passing an operation to another thread adds little to one that takes this long. */
 const quickMs = 1;
@@ -16,6 +16,8 @@ const trialShare = 0.005;
 
 /** Whether one kind of operation has been quick enough lately to block the event loop for it. */
 export class Pace {
+  /** The longest time that counts as quick. */
+  static readonly quickMs: number = quickMs;
   #averageMs = 0;
   #distrustedUntil = 0;
   /** Background times include the event loop's delay, so only a blocking trial shows that a busy node's disk is fast again. */

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { Pace } from '../src/pace.js';
+import { Pace } from '../../src/storage/pace.js';
 
 afterEach(() => void vi.useRealTimers());
 
