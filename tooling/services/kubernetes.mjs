@@ -8,12 +8,12 @@ export const whyNoKubernetes = async () => (await whyNoService('etcd')) ?? (awai
 
 /**
  * Starts a Kubernetes API server with its etcd, and no controllers.
- * @param {string[]} [args] further arguments of the API server
+ * @param {{ args?: string[], files?: Record<string, string> }} [options] for the API server
  */
-export async function startKubernetes(args = []) {
+export async function startKubernetes({ args = [], files = {} } = {}) {
   const etcd = await startService('etcd');
   try {
-    const server = await startService('kube-apiserver', { args: () => [`--etcd-servers=${etcd.url}`, ...args] });
+    const server = await startService('kube-apiserver', { files, args: () => [`--etcd-servers=${etcd.url}`, ...args] });
     return new Kubernetes(server, etcd);
   } catch (error) {
     await etcd.stop();

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { KubeConfig, loadYaml } from '@kubernetes/client-node';
+import { findHomeDir, KubeConfig, loadYaml } from '@kubernetes/client-node';
 
 interface KubeconfigFile {
   readonly users?: readonly { readonly name: string; readonly user?: { readonly tokenFile?: string } | null }[] | null;
@@ -31,7 +30,9 @@ export class Credentials {
 
 /** The files that `loadFromDefault` reads. */
 function defaultFiles(): string[] {
-  const files = process.env.KUBECONFIG ? process.env.KUBECONFIG.split(delimiter) : [join(homedir(), '.kube', 'config')];
+  const home = findHomeDir();
+  const inHome = home === null ? [] : [join(home, '.kube', 'config')];
+  const files = process.env.KUBECONFIG ? process.env.KUBECONFIG.split(delimiter) : inHome;
   return files.filter((file) => existsSync(file));
 }
 

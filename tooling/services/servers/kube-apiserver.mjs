@@ -18,7 +18,12 @@ export const caFileIn = (folder) => join(folder, 'certs', 'apiserver.crt');
  */
 export function adminRequest({ folder, ports: [port] }, method, path, body) {
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
-  const headers = { authorization: `Bearer ${adminToken}`, 'content-type': type };
+  const json = body === undefined ? '' : JSON.stringify(body);
+  const headers = {
+    authorization: `Bearer ${adminToken}`,
+    'content-type': type,
+    'content-length': Buffer.byteLength(json),
+  };
   return new Promise((resolve, reject) => {
     const options = { host: '127.0.0.1', port, method, path, headers, ca: readFileSync(caFileIn(folder)) };
     const sent = request({ ...options, signal: AbortSignal.timeout(30_000) }, (response) => {
@@ -29,7 +34,7 @@ export function adminRequest({ folder, ports: [port] }, method, path, body) {
         else reject(Object.assign(new Error(`${method} ${path}: ${status} ${text}`), { status }));
       }, reject);
     });
-    sent.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
+    sent.on('error', reject).end(json);
   });
 }
 
@@ -63,6 +68,8 @@ export const kubeApiserver = {
     ...['--token-auth-file=tokens.csv', '--authorization-mode=RBAC', '--enable-priority-and-fairness=false'],
     ...[`--service-account-issuer=${kubeApiserver.url(place)}`, '--service-account-key-file=accounts.key'],
     ...['--service-account-signing-key-file=accounts.key', '--service-cluster-ip-range=10.96.0.0/24,fd00:96::/112'],
+    // It needs progress notifications, which etcd 3.4.23 lacks.
+    '--feature-gates=SizeBasedListCostEstimate=false',
   ],
   async isReady(place) {
     if (!existsSync(caFileIn(place.folder))) return false;

@@ -1,0 +1,18 @@
+# The example service. From the repository's root:
+#
+#   docker build -f deploy/Dockerfile -t raft-example:0.1.0 .
+
+FROM node:22-bookworm AS build
+WORKDIR /src
+COPY . .
+RUN deploy/build.sh /app
+
+FROM node:22-bookworm-slim
+COPY --from=build /app /app
+RUN ln -s /app/node_modules/@raft/cli/dist/cli.js /usr/local/bin/raft && install -d -o 1000 -g 1000 /var/lib/raft
+ENV NODE_ENV=production
+WORKDIR /var/lib/raft
+USER 1000:1000
+EXPOSE 7000 8000 8080
+ENTRYPOINT ["node", "/app/dist/node.js"]
+CMD ["/etc/raft/node.yaml"]

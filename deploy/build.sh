@@ -1,0 +1,23 @@
+#!/bin/sh
+# Builds the example service into a new directory that needs only Node.js 22.13 or newer:
+#
+#   deploy/build.sh DIRECTORY
+#
+# The service is DIRECTORY/dist/node.js, and the `raft` command DIRECTORY/node_modules/@raft/cli/dist/cli.js.
+set -eu
+target=$(realpath -m "${1:?usage: deploy/build.sh DIRECTORY}")
+if [ -e "$target" ]; then
+  echo "$target exists already: choose a new directory" >&2
+  exit 1
+fi
+cd "$(dirname "$0")/.."
+
+npm run --silent build
+npm run --silent pnpm -- --filter @raft/cluster --config.inject-workspace-packages=true deploy --prod "$target"
+
+# Not needed at run time. The native SQLite driver is for Node 20, and was not compiled.
+cd "$target"
+rm -rf src test node_modules/better-sqlite3 node_modules/.pnpm/better-sqlite3@*
+find . -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' -o -name '*.tsbuildinfo' \) -delete
+find . -xtype l -delete
+chmod +x node_modules/@raft/cli/dist/cli.js

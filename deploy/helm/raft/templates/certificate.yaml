@@ -1,0 +1,14 @@
+{{- if and .Values.tls.enabled (not .Values.tls.existingSecret) }}
+{{- $_ := required "tls.enabled needs tls.issuerRef.name or tls.existingSecret" .Values.tls.issuerRef.name }}
+apiVersion: cert-manager.io/v1
+kind: Certificate
+{{ include "raft.metadata" (list . "") }}
+spec:
+  secretName: {{ include "raft.tlsSecret" . }}
+  issuerRef: {{ toJson .Values.tls.issuerRef }}
+  dnsNames:
+    - '*.{{ include "raft.domain" . }}'
+    - {{ .Release.Name }}.{{ .Release.Namespace }}.svc
+  usages: [digital signature, server auth, client auth]
+  privateKey: { algorithm: ECDSA, size: 256, rotationPolicy: Always }
+{{- end }}

@@ -1,0 +1,26 @@
+{{- if .Values.serviceMonitor.enabled }}
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+{{ include "raft.metadata" (list . "") }}
+    {{- range $name, $value := .Values.serviceMonitor.labels }}
+    {{ $name }}: {{ $value | quote }}
+    {{- end }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "raft.selector" . | nindent 6 }}
+      app.kubernetes.io/component: peers
+  endpoints:
+    - port: admin
+      path: {{ include "raft.adminPath" . }}/metrics
+      interval: {{ .Values.serviceMonitor.interval }}
+      authorization:
+        credentials: { name: {{ include "raft.secret" . | quote }}, key: metrics-token }
+      {{- if .Values.tls.enabled }}
+      scheme: https
+      tlsConfig:
+        serverName: any.{{ include "raft.domain" . }}
+        ca:
+          secret: { name: {{ include "raft.tlsSecret" . | quote }}, key: ca.crt }
+      {{- end }}
+{{- end }}

@@ -1,0 +1,147 @@
+apiVersion: apps/v1
+kind: StatefulSet
+{{ include "raft.metadata" (list . "") }}
+spec:
+  replicas: {{ include "raft.replicas" . }}
+  serviceName: {{ .Release.Name }}-peers
+  # No pod becomes ready alone, so they must not wait for each other.
+  podManagementPolicy: Parallel
+  minReadySeconds: {{ .Values.minReadySeconds }}
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: {{ .Values.persistence.whenScaled }}
+  selector:
+    matchLabels:
+      {{- include "raft.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "raft.labels" . | nindent 8 }}
+      annotations:
+        checksum/config: {{ include "raft.config" . | sha256sum | quote }}
+        {{- range $name, $value := .Values.podAnnotations }}
+        {{ $name }}: {{ $value | quote }}
+        {{- end }}
+    spec:
+      serviceAccountName: {{ .Release.Name | quote }}
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{ toJson . }}
+      {{- end }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: {{ int .Values.runAsUser }}
+        runAsGroup: {{ int .Values.runAsUser }}
+        fsGroup: {{ int .Values.runAsUser }}
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      {{- $term := dict "topologyKey" .Values.topologyKey "labelSelector" (dict "matchLabels" (include "raft.selector" . | fromYaml)) }}
+      affinity:
+        podAntiAffinity:
+          {{- if eq .Values.antiAffinity "required" }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {{ toJson $term }}
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm: {{ toJson $term }}
+          {{- end }}
+      containers:
+        - name: node
+          image: {{ required "set image.repository to an image that you have built: see docs/kubernetes.md" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- with .Values.command }}
+          command: {{ toJson . }}
+          {{- end }}
+          {{- with .Values.args }}
+          args: {{ toJson . }}
+          {{- end }}
+          env:
+            - name: POD_NAME
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            - name: POD_IP
+              valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            - name: LISTEN_ADDRESS
+              value: {{ .Values.listenAddress | default (ternary "0.0.0.0" "::" (eq .Values.ipFamilyPolicy "SingleStack")) | quote }}
+            - name: APP_PORT
+              value: {{ .Values.appPort | quote }}
+            # For `kubectl exec POD -- raft …`.
+            - name: RAFT_TOKEN
+              valueFrom: { secretKeyRef: { name: {{ include "raft.secret" . | quote }}, key: admin-token } }
+            {{- if .Values.tls.enabled }}
+            - name: RAFT_ENDPOINT
+              value: $(POD_NAME).{{ include "raft.domain" . }}:8080
+            - name: RAFT_CACERT
+              value: /run/raft/tls/ca.crt
+            {{- end }}
+            {{- range .Values.env }}
+            - {{ toJson . }}
+            {{- end }}
+          ports:
+            - { name: raft, containerPort: 7000 }
+            - { name: admin, containerPort: 8080 }
+            - { name: app, containerPort: {{ .Values.appPort }} }
+          # livez does not depend on the quorum, which a restart cannot repair.
+          startupProbe:
+            {{- include "raft.probe" (list . "livez") | nindent 12 }}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: {{ div .Values.startupSeconds 2 }}
+          livenessProbe:
+            {{- include "raft.probe" (list . "livez") | nindent 12 }}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            {{- include "raft.probe" (list . "readyz") | nindent 12 }}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            # Longer than an election.
+            failureThreshold: 3
+          lifecycle:
+            preStop:
+              sleep: { seconds: {{ .Values.preStopSeconds }} }
+          resources: {{ toJson .Values.resources }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/raft }
+            - { name: config, mountPath: /etc/raft, readOnly: true }
+            - { name: secrets, mountPath: /run/raft/secrets, readOnly: true }
+            {{- if .Values.tls.enabled }}
+            - { name: tls, mountPath: /run/raft/tls, readOnly: true }
+            {{- end }}
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: config
+          configMap: { name: {{ .Release.Name | quote }} }
+        - name: secrets
+          secret: { secretName: {{ include "raft.secret" . | quote }}, defaultMode: 288 } # 0440
+        {{- if .Values.tls.enabled }}
+        - name: tls
+          secret: { secretName: {{ include "raft.tlsSecret" . | quote }}, defaultMode: 288 }
+        {{- end }}
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ . | quote }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.persistence.size }}

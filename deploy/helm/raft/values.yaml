@@ -1,0 +1,87 @@
+# The manual is docs/kubernetes.md.
+
+# null: 3 at the installation, and later whatever `kubectl scale` has set.
+replicas: null
+
+image:
+  # Required. Build it with deploy/Dockerfile.
+  repository: ""
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+# Default: the image's entry point.
+command: []
+args: [/etc/raft/node.yaml]
+env: []
+
+# The port of the application, behind the Service that has the release's name.
+appPort: 8000
+
+# Merged over the chart's configuration file. The keys of `consensus` are in docs/configuration.md.
+config:
+  # The example's own section. Set it to null for another image.
+  http:
+    host: ${LISTEN_ADDRESS}
+    port: ${APP_PORT}
+  consensus:
+    discovery:
+      auto_rejoin: true
+      remove_unlisted_after: 15s
+
+# SingleStack, PreferDualStack or RequireDualStack.
+ipFamilyPolicy: SingleStack
+# Default: 0.0.0.0 for SingleStack, otherwise '::'. An IPv6-only cluster needs '::'.
+listenAddress: ""
+
+persistence:
+  size: 8Gi
+  # Default: the cluster's default class.
+  storageClass: ""
+  # What happens to a pod's volume after scaling down: Retain or Delete. With Delete, scaling too far loses data.
+  whenScaled: Retain
+
+# A Secret with the keys cluster-secret, admin-token and metrics-token. Default: the chart generates one.
+# Required with tools that run `helm template`, which would generate new values each time.
+existingSecret: ""
+
+# Mutual TLS between the nodes, and HTTPS for the admin API. Choose it at the installation: it cannot be turned on pod by pod.
+tls:
+  enabled: false
+  # A cert-manager issuer that provides ca.crt, such as { name: my-ca, kind: ClusterIssuer }.
+  issuerRef: {}
+  # Instead of an issuer: a Secret with tls.crt, tls.key and ca.crt, for *.RELEASE-peers.NAMESPACE.svc.
+  existingSecret: ""
+
+# `required`: never two pods on one machine. `preferred`: also runs on fewer machines than pods.
+antiAffinity: preferred
+topologyKey: kubernetes.io/hostname
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+
+resources:
+  requests: { cpu: 250m, memory: 512Mi }
+runAsUser: 1000
+
+# Longer than `autopilot.stabilization_time`, so that a pod that returned as a learner votes before an update stops the next.
+minReadySeconds: 15
+# A pod keeps serving this long after its deletion, until the Service no longer routes to it.
+preStopSeconds: 5
+terminationGracePeriodSeconds: 30
+# How long a node may take to load its data.
+startupSeconds: 600
+
+serviceMonitor:
+  enabled: false
+  interval: 15s
+  labels: {}
+
+# Only the cluster's own pods may then connect to the Raft port.
+networkPolicy:
+  enabled: false
+  # NetworkPolicy peers that may reach the application, and the admin API. Default: the pods of this namespace.
+  appFrom:
+    - podSelector: {}
+  adminFrom:
+    - podSelector: {}

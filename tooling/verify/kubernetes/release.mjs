@@ -1,0 +1,151 @@
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { runProgram } from '../../services/index.mjs';
+import { ask } from './http.mjs';
+import { core } from './pod.mjs';
+
+/** Shorter waits than the chart's defaults. Everything else is as a user gets it. */
+const quick = [
+  'image.repository=raft-example',
+  'minReadySeconds=1',
+  'preStopSeconds=1',
+  'config.consensus.discovery.remove_unlisted_after=5s',
+  'config.consensus.autopilot.stabilization_time=1s',
+];
+
+/** One installation of the chart, with clients that write to it all the time. */
+export class Release {
+  /** The keys whose writes were acknowledged. @type {string[]} */
+  acknowledged = [];
+  /** The longest time without an acknowledged write, until it is reset. */
+  longestGapMs = 0;
+  isSecure = false;
+  #lastWriteAt = 0;
+  #isWriting = false;
+  #uuid = '';
+
+  /** @param {import('./kubelet.mjs').Kubelet} kubelet @param {string} name */
+  constructor(kubelet, name) {
+    this.kubelet = kubelet;
+    this.name = name;
+  }
+
+  get pods() {
+    return this.kubelet.podsOf(this.name);
+  }
+
+  /** @param {string[]} args */
+  kubectl(...args) {
+    const { api, folder } = this.kubelet;
+    return runProgram('kubectl', [`--kubeconfig=${api.kubeconfig}`, `--cache-dir=${folder}/cache`, ...args]);
+  }
+
+  /** @param {'install' | 'upgrade'} verb @param {string[]} values */
+  helm(verb, ...values) {
+    const { api, root } = this.kubelet;
+    const sets = [...quick, ...values].map((value) => `--set=${value}`);
+    return runProgram('helm', [
+      `--kubeconfig=${api.kubeconfig}`,
+      verb,
+      this.name,
+      join(root, 'deploy/helm/raft'),
+      ...sets,
+    ]);
+  }
+
+  /** @param {string} what @param {() => Promise<boolean> | boolean} holds */
+  async until(what, holds) {
+    for (const deadline = Date.now() + 120_000; !(await holds()); await sleep(250)) {
+      if (this.kubelet.problems.length > 0) throw new Error(this.kubelet.problems.join('; '));
+      if (Date.now() > deadline) throw new Error(`timed out waiting until ${what}`);
+    }
+  }
+
+  /** A response of a pod's admin API. @param {import('./pod.mjs').Pod} pod @param {string} route */
+  async admin({ ip }, route) {
+    const token = (await this.kubelet.secret(this.name))['metrics-token'] ?? '';
+    const { status, text } = await ask({
+      host: ip,
+      port: 8_080,
+      path: `/consensus/${route}`,
+      token,
+      isSecure: this.isSecure,
+    });
+    return status === 200 ? JSON.parse(text) : undefined;
+  }
+
+  /** Runs `change`, and waits until these pods have been replaced. @param {() => Promise<unknown>} change */
+  async replacing(change, old = this.pods) {
+    await change();
+    await this.until('the old pods are gone', () => !this.pods.some((pod) => old.includes(pod)));
+  }
+
+  /**
+   * Waits until this many pods are ready and are the only members, all voters at their present addresses. Then checks
+   * that they are the cluster that was first formed, take writes, and each have every acknowledged one.
+   * @param {number} size
+   */
+  async settles(size) {
+    await this.until(`${size} pods are the voters`, async () => {
+      const { pods } = this;
+      if (pods.length !== size || !pods.every(({ isReady }) => isReady)) return false;
+      const wanted = pods.map(({ name, ip }) => `${name} ${ip}`).join();
+      const seen = await Promise.all(pods.map((pod) => this.admin(pod, 'configuration')));
+      return seen.every((response) => {
+        const { members = [], voters = [], oldVoters, origin } = response?.configuration ?? {};
+        this.#uuid ||= origin ?? '';
+        if (origin !== undefined && origin !== this.#uuid) throw new Error(`a second cluster exists: ${origin}`);
+        const found = members.map((/** @type {any} */ { id, address }) => `${id} ${address}`).join();
+        return found === wanted && voters.length === size && oldVoters === null;
+      });
+    });
+    await this.until('the cluster is recorded', async () => {
+      const { data } = await this.kubelet.api.call('GET', `${core}/configmaps/${this.name}-bootstrap`);
+      return this.#uuid !== '' && data?.cluster === this.#uuid;
+    });
+    this.#startWriting();
+    const before = this.acknowledged.length;
+    await this.until('writes are acknowledged', () => this.acknowledged.length > before + 5);
+    for (const pod of this.pods) await this.#checkWrites(pod);
+    if (this.kubelet.problems.length > 0) throw new Error(this.kubelet.problems.join('; '));
+  }
+
+  #startWriting() {
+    if (this.#isWriting) return;
+    this.#isWriting = true;
+    this.#lastWriteAt = performance.now();
+    for (const client of ['a', 'b', 'c']) void this.#write(client);
+  }
+
+  /** Like a client of the Service: through any ready pod. @param {string} client */
+  async #write(client) {
+    for (let n = 0; ; n++) {
+      await sleep(100);
+      const ready = this.pods.filter(({ isReady }) => isReady);
+      const pod = ready[n % ready.length];
+      if (pod === undefined) continue;
+      const key = `${client}-${n}`;
+      const { status } = await ask({ host: pod.ip, port: 8_000, method: 'PUT', path: `/kv/${key}`, body: `"${key}"` });
+      if (status !== 200 && status !== 201) continue;
+      this.acknowledged.push(key);
+      this.longestGapMs = Math.max(this.longestGapMs, Math.round(performance.now() - this.#lastWriteAt));
+      this.#lastWriteAt = performance.now();
+    }
+  }
+
+  /** @param {import('./pod.mjs').Pod} pod */
+  async #checkWrites({ name, ip }) {
+    const missing = new Set(this.acknowledged);
+    let after = '';
+    await this.until(`${name} has listed its keys`, async () => {
+      const { status, text } = await ask({ host: ip, port: 8_000, path: `/kv?limit=1000${after}` });
+      if (status !== 200) return false;
+      const { entries, next } = JSON.parse(text);
+      for (const { key, value } of entries) if (key === value) missing.delete(key);
+      after = `&after=${next}`;
+      return !next;
+    });
+    if (missing.size > 0)
+      throw new Error(`${name} lacks ${missing.size} acknowledged writes, such as ${[...missing][0]}`);
+  }
+}
