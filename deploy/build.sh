@@ -13,7 +13,7 @@ fi
 cd "$(dirname "$0")/.."
 
 npm run --silent build
-npm run --silent pnpm -- --filter @raft/cluster --config.inject-workspace-packages=true deploy --prod "$target"
+npm run --silent pnpm -- --filter @raft/cluster deploy --legacy --prod "$target"
 
 # Not needed at run time. The native SQLite driver is for Node 20, and was not compiled.
 cd "$target"

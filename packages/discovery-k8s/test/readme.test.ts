@@ -1,5 +1,5 @@
-import { onTestFinished, vi } from 'vitest';
-import { startKubernetes } from '../../../tooling/services/kubernetes.mjs';
+import { describe, onTestFinished, vi } from 'vitest';
+import { startKubernetes, whyNoKubernetes } from '../../../tooling/services/kubernetes.mjs';
 import { discoveryOptionsTest } from '../../../tooling/vitest/discovery-readme.js';
 import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
 
@@ -16,6 +16,7 @@ async function quickStart(): Promise<void> {
   await node.stop();
 }
 
-quickStartTest(folder, quickStart, ['hello']);
+const missing = await whyNoKubernetes();
+describe.skipIf(missing !== undefined)('with a real API server', () => quickStartTest(folder, quickStart, ['hello']));
 
 discoveryOptionsTest(folder);

@@ -44,6 +44,7 @@ export class Release {
   helm(verb, ...values) {
     const { api, root } = this.kubelet;
     const sets = [...quick, ...values].map((value) => `--set=${value}`);
+    if (verb === 'upgrade') sets.push('--reuse-values');
     return runProgram('helm', [
       `--kubeconfig=${api.kubeconfig}`,
       verb,

@@ -65,6 +65,8 @@ export const scenarios = {
   /** 3 → 5 → 3 → 5. One pod returns with its old volume, and one with a new one. */
   async scaling(release) {
     await scale(release, 5);
+    await release.helm('upgrade');
+    assert.equal(await release.kubectl('get', 'statefulset', release.name, '-o=jsonpath={.spec.replicas}'), '5');
     await assert.rejects(release.helm('upgrade', 'replicas=2'), /from 5 to 2 pods would lose the quorum/);
     await scale(release, 3);
     await release.kubectl('delete', 'pvc', `data-${release.name}-4`);
