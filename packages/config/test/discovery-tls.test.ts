@@ -12,7 +12,7 @@ const missing = (await whyNoService('consul')) ?? (await whyNoService('etcd')) ?
 const authority = await createAuthority();
 
 async function filesFor(nodeId: string) {
-  const { cert, key } = await issueCertificate({ authority, nodeId, hosts: ['127.0.0.1'] });
+  const { cert, key } = await issueCertificate({ authority, nodeId, hosts: ['127.0.0.1', `${nodeId}.raft.test`] });
   return { ca_file: fileWith(authority.cert), cert_file: fileWith(cert), key_file: fileWith(key) };
 }
 
@@ -50,12 +50,12 @@ describe.skipIf(missing !== undefined)('with a real registry', () => {
   );
 
   it.each([
-    ['tcp', false],
-    ['tcp', true],
-    ['grpc', true],
+    ['tcp', undefined],
+    ['tcp', '{id}.raft.test'],
+    ['grpc', '{id}'],
   ] as const)(
-    'nodes that DNS knows only by address learn their ids from each other: %s, certificates %s',
-    async (transport, enable_mtls) => {
+    'nodes that DNS knows only by address learn their ids from each other: %s, certificates for %s',
+    async (transport, rule) => {
       await using dns = await startService('dns');
       await serveRecords(dns, ['all A 127.0.0.1', 'all A 127.0.0.2', 'all A 127.0.0.3']);
       const [bind_port = 0] = await freePorts(1);
@@ -69,7 +69,7 @@ describe.skipIf(missing !== undefined)('with a real registry', () => {
           raft: { heartbeat_interval: 50, election_timeout_min: 300, election_timeout_max: 600 },
           transport: { type: transport },
           storage: { type: 'memory' },
-          security: enable_mtls ? { enable_mtls, ...(await filesFor(node_id)) } : {},
+          security: rule ? { enable_mtls: true, peer_names: [rule], ...(await filesFor(node_id)) } : {},
           discovery: { type: 'dns', endpoints: [dns.url], service_name: 'all.raft.test', record_type: 'A' },
         };
         const node = await createNode(config, { env: besideOthers, stateMachine: new Sum() });
