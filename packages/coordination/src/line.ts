@@ -87,7 +87,11 @@ async function waitForTurn(
   let [ahead, revision] = [nearest, enteredAt];
   while (ahead.length >= permits) {
     const start = ahead.at(-1)!.key;
-    revision = await nextEvent(kv, { start, end, from: revision + 1, signal });
+    revision = await nextEvent(kv, { start, end, from: revision + 1, signal }).catch((error: unknown) => {
+      // A watch that resumes on another node may find its position compacted. That must not cost the place in the line.
+      if (RaftError.from(error).code !== 'RAFT_COMPACTED' || signal.aborted) throw error;
+      return kv.revision({ signal });
+    });
     const range = { prefix, end, reverse: true, limit: permits + 1 };
     const [own, ...others] = (await kv.range(range, { consistency: 'local', minIndex: revision, signal })).entries;
     if (own?.key !== key) throw removed(key);

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { elect, leaderOf, lock, semaphore, tryLock, watchLeader } from '../src/index.ts';
@@ -117,6 +117,23 @@ describe('a lock', () => {
     await after(100);
     await cluster.crash('b');
     await next;
+  });
+
+  it('keeps the place of a waiter whose watch is compacted', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const kv = cluster.kv();
+    const held = await lock(kv, 'job');
+    const unlucky = cluster.kv();
+    vi.spyOn(unlucky, 'watchBatches').mockImplementationOnce(async function* () {
+      await after(100);
+      await kv.compact(await kv.revision());
+      yield* kv.watchBatches({ prefix: '', from: 1 });
+    });
+    const waiters = [lock(unlucky, 'job').then(() => 'first'), lock(kv, 'job').then(() => 'second')];
+    await after(500);
+    await held.release();
+    expect(await Promise.race(waiters)).toBe('first');
+    await Promise.allSettled([cluster.crash('a'), ...waiters]);
   });
 
   it('is independent of names that extend its own', async () => {
