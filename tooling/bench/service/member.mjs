@@ -24,7 +24,9 @@ const methods = {
   async addLeases(count) {
     for (let first = 0; first < count; first += 1_000) {
       const keys = Array.from({ length: Math.min(1_000, count - first) }, (_, i) => `leased/${first + i}`);
-      await member.kv.txn({ then: keys.map((key, i) => ({ type: 'set', key, value: 1, ttlMs: 3_600_000 + i })) });
+      await member.kv.txn({
+        then: keys.map((key, i) => ({ type: /** @type {const} */ ('set'), key, value: 1, ttlMs: 3_600_000 + i })),
+      });
     }
   },
   /** The heap and buffers that are in use. Needs `--expose-gc`. */

@@ -59,10 +59,13 @@ function hasVersions({ applicationVersion = 1, nodes }: NodeStatus['cluster']): 
   return applicationVersion > 1 || nodes.some((member) => (member.applicationVersion ?? 1) > 1);
 }
 
-/** The application version is shown only for a state machine that has one. */
-function viewOf({ cluster }: NodeStatus): typeof memberView {
-  const columns = { ...memberView.columns, 'app version': ({ applicationVersion }: MemberRow) => applicationVersion };
-  return hasVersions(cluster) ? { ...memberView, columns } : memberView;
+/** Members' application versions get a column during a deploy. It comes last, so that the others keep their places. */
+function viewOf({ cluster }: NodeStatus, isWide: boolean): typeof memberView {
+  const column = { 'app version': ({ applicationVersion }: MemberRow) => applicationVersion };
+  if (isWide) return hasVersions(cluster) ? { ...memberView, wide: { ...memberView.wide, ...column } } : memberView;
+  const versions = cluster.nodes.map(({ applicationVersion }) => applicationVersion ?? cluster.applicationVersion);
+  const isDeploying = versions.some((version) => version !== cluster.applicationVersion);
+  return isDeploying ? { ...memberView, columns: { ...memberView.columns, ...column } } : memberView;
 }
 
 function summaryOf({ cluster }: NodeStatus): string {
@@ -92,7 +95,7 @@ export function addClusterCommands(program: Command, { io, act }: Shell): void {
                 `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`,
               );
           }
-          invocation.print.rows('members', rows, viewOf(status));
+          invocation.print.rows('members', rows, viewOf(status, invocation.options.output === 'wide'));
           if (rows.some(({ own, status: reported }) => own === null && reported === null))
             io.noteLine(
               'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint',
