@@ -162,6 +162,9 @@ importers:
       '@raft/discovery-k8s':
         specifier: workspace:*
         version: link:../../packages/discovery-k8s
+      '@raft/etcd-api':
+        specifier: workspace:*
+        version: link:../../packages/etcd-api
       '@raft/kv':
         specifier: workspace:*
         version: link:../../packages/kv
@@ -263,6 +266,9 @@ importers:
       '@raft/coordination':
         specifier: workspace:^
         version: link:../coordination
+      '@raft/etcd-api':
+        specifier: workspace:^
+        version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:^
         version: link:../kv
@@ -284,6 +290,9 @@ importers:
       commander:
         specifier: ^14.0.3
         version: 14.0.3
+      etcd3:
+        specifier: ^1.1.2
+        version: 1.1.2
       undici:
         specifier: ^6.29.1
         version: 6.29.1
@@ -371,6 +380,9 @@ importers:
       '@raft/discovery-k8s':
         specifier: workspace:*
         version: link:../discovery-k8s
+      '@raft/etcd-api':
+        specifier: workspace:*
+        version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
@@ -410,6 +422,9 @@ importers:
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1
+      etcd3:
+        specifier: ^1.1.2
+        version: 1.1.2
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2
@@ -508,6 +523,25 @@ importers:
       '@raft/transport-tcp':
         specifier: workspace:*
         version: link:../transport-tcp
+
+  packages/etcd-api:
+    dependencies:
+      '@raft/security':
+        specifier: workspace:^
+        version: link:../security
+      protobufjs:
+        specifier: ^8.8.1
+        version: 8.8.1
+    devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
+      etcd3:
+        specifier: ^1.1.2
+        version: 1.1.2
 
   packages/kv:
     devDependencies:
@@ -892,6 +926,9 @@ importers:
       '@raft/discovery-k8s':
         specifier: workspace:*
         version: link:../packages/discovery-k8s
+      '@raft/etcd-api':
+        specifier: workspace:*
+        version: link:../packages/etcd-api
       '@raft/kv':
         specifier: workspace:*
         version: link:../packages/kv

@@ -41,6 +41,7 @@ import { prometheus } from './servers/prometheus.mjs';
  * @property {Server} [server]  Absent for a mere command.
  */
 
+const etcd35 = { packages: ['etcd-server', 'etcd-client'], suite: 'trixie' };
 const kubernetes = { packages: ['kubernetes-server=1.34', 'kubernetes-client=1.34'], suite: 'conda-forge' };
 
 /** Everything that can be installed. */
@@ -54,6 +55,9 @@ export const catalog = Object.freeze({
   // The first suite whose PgBouncer passes prepared statements on in transaction mode.
   pgbouncer: { packages: ['pgbouncer', 'libc6'], suite: 'trixie', executable: 'usr/sbin/pgbouncer', server: pgbouncer },
   etcd: { packages: ['etcd-server'], suite: 'bookworm', executable: 'usr/bin/etcd', server: etcd },
+  // The reference for @raft/etcd-api, and its command-line client.
+  'etcd-3.5': { ...etcd35, executable: 'usr/bin/etcd', server: etcd },
+  etcdctl: { ...etcd35, executable: 'usr/bin/etcdctl' },
   // The last suite that has it.
   consul: { packages: ['consul'], suite: 'bullseye', executable: 'usr/bin/consul', server: consul },
   dns: { packages: ['bind9'], suite: 'bookworm', executable: 'usr/sbin/named', server: dns },
@@ -72,7 +76,7 @@ export const catalog = Object.freeze({
 });
 
 /** @typedef {keyof typeof catalog} ProgramName */
-/** @typedef {Exclude<ProgramName, 'chromium' | 'helm' | 'kube-controller-manager' | 'kubectl' | 'promtool'>} ServiceName */
+/** @typedef {Exclude<ProgramName, 'chromium' | 'etcdctl' | 'helm' | 'kube-controller-manager' | 'kubectl' | 'promtool'>} ServiceName */
 
 export const programNames = /** @type {ProgramName[]} */ (Object.keys(catalog));
 export const serviceNames = /** @type {ServiceName[]} */ (programNames.filter((name) => 'server' in catalog[name]));

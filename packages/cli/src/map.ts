@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { type JsonValue, KvClient } from '@raft/kv';
+import { type JsonValue, KvClient, type KvNode } from '@raft/kv';
 import type { Command } from 'commander';
 import { checkAcceptsWrites } from './dry-run.js';
 import { ExitCode } from './exit-codes.js';
@@ -11,6 +11,7 @@ export type Value = JsonValue | Uint8Array;
 /** One run of a command on the replicated map. */
 export interface MapUse {
   readonly kv: KvClient<Value>;
+  readonly node: KvNode;
   readonly invocation: Invocation;
   /** Options that end a call at Ctrl-C. */
   readonly call: { readonly signal: AbortSignal };
@@ -34,7 +35,8 @@ export async function withMap(
     return invocation.isDry(what);
   };
   try {
-    const code = await work({ kv: new KvClient<Value>(remote), invocation, call: { signal: io.signal }, isDryWrite });
+    const kv = new KvClient<Value>(remote);
+    const code = await work({ kv, node: remote, invocation, call: { signal: io.signal }, isDryWrite });
     return code ?? ExitCode.healthy;
   } finally {
     await remote.close({ timeoutMs: 1_000 });

@@ -141,7 +141,8 @@ it.each(table)(
 it('the table has every command that changes something', async () => {
   const commands = allCommands();
   expect(commands.length).toBeGreaterThan(table.length);
-  const known = [...table.map(([command]) => command), ...readOnly];
+  // `kv import` needs an etcd: see etcd.test.ts.
+  const known = [...table.map(([command]) => command), ...readOnly, 'kv import'];
   expect(commands.filter((command) => !known.includes(command) && !command.startsWith('log '))).toEqual([]);
 });
 

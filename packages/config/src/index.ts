@@ -5,6 +5,7 @@ export type { AutopilotConfig } from './groups/autopilot.js';
 export type { BackupConfig } from './groups/backup.js';
 export type { DiscoveryConfig } from './groups/discovery.js';
 export type { ElectionConfig } from './groups/election.js';
+export type { EtcdAPIConfig } from './groups/etcd-api.js';
 export type { EventsConfig } from './groups/events.js';
 export type { HealthConfig } from './groups/health.js';
 export type { LoggingConfig, MetricsConfig, ObservabilityConfig, TracingConfig } from './groups/observability.js';

@@ -7,6 +7,7 @@ import { level, lmdb, postgres, rocksdb } from './keys/backends.js';
 import { backup } from './keys/backup.js';
 import { discovery } from './keys/discovery.js';
 import { election } from './keys/election.js';
+import { etcdApi, etcdTls } from './keys/etcd-api.js';
 import { events } from './keys/events.js';
 import { health } from './keys/health.js';
 import { node } from './keys/node.js';
@@ -40,6 +41,8 @@ const observations: Readonly<Record<string, Readonly<Record<string, Observation>
   advanced,
   admin_api: adminApi,
   'admin_api.tls': adminTls,
+  etcd_api: etcdApi,
+  'etcd_api.tls': etcdTls,
   'observability.metrics': metrics,
   'observability.tracing': tracing,
   'observability.logging': logging,

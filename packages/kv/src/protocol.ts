@@ -1,4 +1,5 @@
 /** What `KvClient` and `KvStateMachine` exchange beyond `KvCommand` and `KvQuery`. All of it is JSON. */
+import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvEntry, KvEvent, KvQuery } from './types.js';
@@ -29,16 +30,22 @@ export interface TxnOutcome {
 /** The commands of application version 2. */
 export type Version2Command =
   | TxnCommand
+  | { readonly type: 'etcd'; readonly request: EtcdWrite }
   | { readonly type: 'grant'; readonly ttlMs: number }
   | { readonly type: 'keepAlive'; readonly lease: string }
   | { readonly type: 'revoke'; readonly lease: string }
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'limitHistory'; readonly maxChanges?: number; readonly maxBytes?: number };
 
-export type WireQuery = KvQuery | { readonly type: 'leases'; readonly after?: string } | { readonly type: 'history' };
+export type WireQuery =
+  | KvQuery
+  | { readonly type: 'leases'; readonly after?: string }
+  | { readonly type: 'history' }
+  | { readonly type: 'etcd'; readonly request: EtcdRead };
 
 const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
   'txn',
+  'etcd',
   'grant',
   'keepAlive',
   'revoke',

@@ -1,3 +1,4 @@
+import { answerEtcd } from './etcd/queries.js';
 import type { WireEntry, WireQuery } from './protocol.js';
 import { compacted } from './store/history.js';
 import { endingAt, type KeyRange, keyAfter, rangeOf } from './store/key-range.js';
@@ -35,6 +36,8 @@ export function answer(store: Store, query: WireQuery, meter: ReadMeter = { leng
     }
     case 'leases':
       return leasesAfter(store, query.after);
+    case 'etcd':
+      return answerEtcd(store, query.request);
     case 'history':
       return { oldestRevision: store.history.start.watch, changes: store.history.length, ...store.history.limits };
   }

@@ -10,12 +10,13 @@ import {
   type Watcher,
 } from '@raft/core';
 import { commandProblem } from './checks/commands.js';
-import type { Problem } from './checks/fields.js';
+import { isObject, type Problem } from './checks/fields.js';
 import { queryProblem, watchProblem } from './checks/queries.js';
 import { expireLeases } from './commands/leases.js';
 import { invalid } from './commands/rejections.js';
 import { applySingleKey } from './commands/single-key.js';
 import { applyVersion2 } from './commands/version-2.js';
+import { watchEtcd } from './etcd/queries.js';
 import { isVersion2 } from './protocol.js';
 import { answer } from './queries.js';
 import { decodeSnapshot } from './snapshot/decode.js';
@@ -77,6 +78,7 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   }
 
   openWatch(query: unknown, context: WatchContext): Watcher {
+    if (isObject(query) && query.type === 'etcd') return watchEtcd(this.#watches, context);
     check('watch', watchProblem(query));
     return watchKeys(this.#watches, query as KeySelector, context);
   }

@@ -29,11 +29,15 @@ const methods = {
     }
     throw new Error('the etcd cluster has no leader');
   },
-  /** @param {Omit<ServiceLoad, 'operation'> & { operation?: ServiceLoad['operation'] | 'election' }} load */
+  /** @param {Omit<ServiceLoad, 'operation'> & { operation?: ServiceLoad['operation'] | 'election' | 'get' }} load */
   async load({ operation, ...load }) {
     const client = /** @type {Etcd3} */ (leader);
     const value = Buffer.alloc(load.bytes, 7);
     const put = (/** @type {string} */ key) => client.put(key).value(value).exec();
+    if (operation === 'get') {
+      await put('read');
+      return runLoad(load, () => client.get('read').buffer());
+    }
     if (operation === 'lock') return runLoad(load, () => lockOnce(client));
     if (operation === 'election') {
       return runLoad(load, async () => (await client.election('contended').campaign('value').wait()).resign());

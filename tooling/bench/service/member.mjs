@@ -7,9 +7,10 @@ import { runOnMap } from './operations.mjs';
 let member;
 
 const methods = {
-  /** @param {{ id: string, peers: string[], dir: string, adminPort: number }} options */
-  async start(options) {
-    member = await startNode({ ...options, config: { observability: { logging: { level: 'error' } } } });
+  /** @param {{ id: string, peers: string[], dir: string, adminPort: number, etcdPort?: number | undefined }} options */
+  async start({ etcdPort, ...options }) {
+    const etcd_api = etcdPort === undefined ? {} : { enabled: true, bind_port: etcdPort };
+    member = await startNode({ ...options, config: { etcd_api, observability: { logging: { level: 'error' } } } });
   },
   isLeader: () => member.node.isLeader,
   /** @param {import('./operations.mjs').ServiceLoad} load */

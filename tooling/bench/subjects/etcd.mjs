@@ -7,14 +7,15 @@ import { WorkerProcess } from '../lib/worker-process.mjs';
 /**
  * Three members of etcd with its defaults, called from Node through `etcd3`.
  * @param {string} folder
+ * @param {'etcd' | 'etcd-3.5'} [release]
  * @returns {Promise<import('../lib/measure.mjs').Subject>}
  */
-export async function startEtcd(folder) {
+export async function startEtcd(folder, release = 'etcd') {
   const peers = (await freePorts(3)).map((port, index) => ({ name: `e${index + 1}`, url: `http://127.0.0.1:${port}` }));
   const cluster = peers.map(({ name, url }) => `${name}=${url}`).join(',');
   const services = await Promise.all(
     peers.map(({ name, url }) =>
-      startService('etcd', {
+      startService(release, {
         args: () => [
           ...[`--name=${name}`, `--data-dir=${join(folder, name)}`, `--initial-cluster=${cluster}`],
           ...[`--listen-peer-urls=${url}`, `--initial-advertise-peer-urls=${url}`],

@@ -7,26 +7,29 @@ import { WorkerProcess } from '../lib/worker-process.mjs';
 /**
  * Three members as `@raft/node` starts them, with the admin API and metrics, and a process of remote clients.
  * @param {string} folder
+ * @param {{ throughEtcd3?: boolean }} [options] whether the clients use etcd's protocol instead of `@raft/client`
  */
-export async function startMapService(folder) {
-  const ports = await freePorts(6);
+export async function startMapService(folder, { throughEtcd3 = false } = {}) {
+  const ports = await freePorts(9);
   const peers = ports.slice(0, 3).map((port, i) => `n${i}=127.0.0.1:${port}`);
-  const adminPorts = ports.slice(3);
+  const adminPorts = ports.slice(3, 6);
+  const etcdPorts = throughEtcd3 ? ports.slice(6) : [];
   const members = await Promise.all(
     adminPorts.map(async (adminPort, i) => {
       /** @type {WorkerProcess<import('../service/member.mjs').MemberMethods>} */
       const member = new WorkerProcess(`n${i}`, new URL('../service/member.mjs', import.meta.url), {
         execArgv: ['--expose-gc'],
       });
-      await member.call('start', { id: `n${i}`, peers, dir: join(folder, `n${i}`), adminPort });
+      await member.call('start', { id: `n${i}`, peers, dir: join(folder, `n${i}`), adminPort, etcdPort: etcdPorts[i] });
       return member;
     }),
   );
+  const program = throughEtcd3 ? '../etcd/clients.mjs' : '../service/clients.mjs';
   /** @type {WorkerProcess<import('../service/clients.mjs').ClientMethods>} */
-  const clients = new WorkerProcess('clients', new URL('../service/clients.mjs', import.meta.url));
+  const clients = new WorkerProcess('clients', new URL(program, import.meta.url));
   await clients.call(
     'start',
-    adminPorts.map((port) => `127.0.0.1:${port}`),
+    (throughEtcd3 ? etcdPorts : adminPorts).map((port) => `127.0.0.1:${port}`),
   );
   const leader = async () => {
     for (const member of members) if (await member.call('isLeader')) return member;
@@ -43,7 +46,11 @@ export async function startMapService(folder) {
   return {
     leader,
     /** @type {Subject} */
-    remote: { ...common, name: 'through @raft/client', load: (load) => clients.call('load', load) },
+    remote: {
+      ...common,
+      name: `through ${throughEtcd3 ? 'etcd3' : '@raft/client'}`,
+      load: (load) => clients.call('load', load),
+    },
     /** @type {Subject} */
     local: { ...common, name: "in the leader's process", load: async (load) => (await leader()).call('load', load) },
   };

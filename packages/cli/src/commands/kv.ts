@@ -6,6 +6,7 @@ import { jsonArgument } from '../json-argument.js';
 import { checkLease, keys, type MapUse, untilInterrupted, type Value, withMap } from '../map.js';
 import { printable } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
+import { addImportCommand } from './kv-import.js';
 
 interface PutFlags {
   readonly ttl?: number;
@@ -169,4 +170,5 @@ export function addKvCommands(program: Command, { io, act }: Shell): void {
     .action(
       act((key: string, flags: WatchFlags, command: Command) => withMap(command, io, (use) => watch(use, key, flags))),
     );
+  addImportCommand(kv, { io, act });
 }

@@ -8,12 +8,16 @@ import { isObject } from '../launcher/members.js';
 import { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from '../launcher/process-cluster.js';
 
 export const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
+export const etcdUrlOf = ({ member }: MemberProcess, port: number): string => `http://${member.host}:${port}`;
 const clientOf = (member: MemberProcess): AdminClient => adminClient({ url: endpointOf(member), timeoutMs: 15_000 });
 
 class DevCluster extends ProcessCluster {
   readonly #options: ProcessClusterOptions;
 
-  constructor(options: ProcessClusterOptions) {
+  constructor(
+    options: ProcessClusterOptions,
+    private readonly etcdBase?: number,
+  ) {
     super(fileURLToPath(new URL('./node.js', import.meta.url)), options);
     this.#options = options;
   }
@@ -29,6 +33,11 @@ class DevCluster extends ProcessCluster {
         transport: { type: 'tcp' },
         // LevelDB comes prebuilt for every Node version; SQLite on Node 20 needs a driver that may have to be compiled.
         storage: { type: 'level', path: files.folder },
+        ...(this.etcdBase !== undefined && {
+          etcd_api: { enabled: true, bind_port: this.etcdBase + this.#options.members.indexOf(member) },
+          // etcd's largest request, in base64.
+          raft: { max_command_bytes: '3MiB' },
+        }),
       },
     };
   }
@@ -56,7 +65,25 @@ export const devCluster: ClusterKind<DevCluster> = {
   describe,
 };
 
-function describe({ cluster: { members }, leader, existed, checked }: Running<DevCluster>): string {
+/** The same cluster, whose nodes also serve etcd's protocol from the port `base` on. */
+export function withEtcd(base: number): ClusterKind<DevCluster> {
+  return {
+    ...devCluster,
+    create(options) {
+      const own = options.members.flatMap(({ adminPort, raftPort }) => [adminPort, raftPort]);
+      const taken = own.find((port) => port >= base && port < base + options.members.length);
+      if (taken !== undefined)
+        throw new Error(`the cluster needs port ${taken} for itself. Choose another --etcd PORT`);
+      return new DevCluster(options, base);
+    },
+    describe(running) {
+      const endpoints = running.cluster.members.map((member, i) => etcdUrlOf(member, base + i));
+      return describe(running, `\n  etcdctl --endpoints ${endpoints.join(',')} get greeting`);
+    },
+  };
+}
+
+function describe({ cluster: { members }, leader, existed, checked }: Running<DevCluster>, more = ''): string {
   const rows = members.map((member) => {
     const role = (member === leader ? 'leader' : 'follower').padEnd('follower'.length);
     return `  ${member.id}  ${role}  ${endpointOf(member)}  pid ${member.pid}  log ${member.files.log}`;
@@ -75,7 +102,7 @@ Any node takes any request. In another terminal (with npx in front, unless raft 
   ${raft(0)} kv put greeting hello
   ${raft(1)} kv get greeting
   ${raft(0)} status
-  curl ${endpointOf(members[0]!)}/why
+  curl ${endpointOf(members[0]!)}/why${more}
 
 Ctrl-C stops all nodes.
 `;

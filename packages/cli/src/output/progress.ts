@@ -27,7 +27,11 @@ export async function* withProgress(
 function lineOf(bytes: number, total: number | undefined): string {
   const size = `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
   if (total === undefined || total === 0) return size;
-  const done = Math.min(1, bytes / total);
+  return `${barOf(bytes / total)}  ${size}`;
+}
+
+export function barOf(fraction: number): string {
+  const done = Math.min(1, fraction);
   const bar = '#'.repeat(Math.round(done * barWidth)).padEnd(barWidth, '.');
-  return `[${bar}] ${Math.floor(done * 100)} %  ${size}`;
+  return `[${bar}] ${Math.floor(done * 100)} %`;
 }

@@ -3,6 +3,7 @@ import type { ResolvedConfig } from '../schema/config.js';
 import { adminOf, adminUrlOf } from './admin.js';
 import type { Companion } from './companion.js';
 import { discoveryOf } from './discovery.js';
+import { etcdApiOf } from './etcd-api.js';
 import type { Part } from './packages.js';
 import { silentEvents } from './silent-events.js';
 import { compactionOf, encrypted, storageOf } from './storage.js';
@@ -34,6 +35,7 @@ export async function nodeOptions<C, R, Q, A>(
   const store = given.storage ?? (await storageOf(config, logger));
   const transport = given.transport ?? (await transportOf(config, { tls, network }));
   companions.push(...compactionOf(store, config), ...adjusting(transport), ...(await adminOf(config, logger)));
+  companions.push(...(await etcdApiOf(config, given.stateMachine, logger)));
   const discovery = given.discovery ?? (await discoveryOf(config, given, companions));
   return {
     ...given,

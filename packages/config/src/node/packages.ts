@@ -89,12 +89,18 @@ const packages = {
     isNamed: ({ admin_api }) => admin_api.enabled,
     by: 'admin_api.enabled: true',
   },
+  '@raft/etcd-api': {
+    load: () => import('@raft/etcd-api').catch(rethrow),
+    isNamed: ({ etcd_api }) => etcd_api.enabled,
+    by: 'etcd_api.enabled: true',
+  },
   '@raft/security': {
     load: () => import('@raft/security').catch(rethrow),
-    isNamed: ({ security, admin_api: { enabled, enable_auth, tls } }) =>
+    isNamed: ({ security, etcd_api, admin_api: { enabled, enable_auth, tls } }) =>
       security.enable_tls ||
       security.enable_mtls ||
       security.enable_encryption ||
+      (etcd_api.enabled && etcd_api.tls.cert_file !== undefined) ||
       (enabled && (enable_auth || tls.cert_file !== undefined)),
     by: 'security.enable_…: true or admin_api.enable_auth: true',
   },

@@ -11,6 +11,7 @@ export async function unreadableFiles(config: ResolvedConfig, given: Layer): Pro
   const keys = [
     ...(config.security.enable_tls || config.security.enable_mtls ? tlsKeys('security') : []),
     ...(config.admin_api.enabled ? tlsKeys('admin_api.tls') : []),
+    ...(config.etcd_api.enabled ? tlsKeys('etcd_api.tls') : []),
     ...tlsKeys('discovery'),
     'discovery.kubeconfig',
   ];

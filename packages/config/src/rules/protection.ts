@@ -60,13 +60,31 @@ export const protectionRules: readonly Rule[] = [
       !enabled || enable_auth || isLoopback(bind_addr) || allow_unauthenticated,
   },
   {
-    key: 'admin_api.tls.key_file',
-    must: 'be set together with `admin_api.tls.cert_file`',
-    holds: ({ admin_api: { tls } }) => (tls.cert_file === undefined) === (tls.key_file === undefined),
+    key: 'etcd_api.allow_unauthenticated',
+    must: 'be true to listen on `etcd_api.bind_addr`, which is not loopback, without `etcd_api.tls.ca_file`',
+    holds: ({ etcd_api: { enabled, tls, bind_addr, allow_unauthenticated } }) =>
+      !enabled || tls.ca_file !== undefined || isLoopback(bind_addr) || allow_unauthenticated,
   },
   {
-    key: 'admin_api.tls.ca_file',
-    must: 'be left out unless there is an `admin_api.tls.cert_file`',
-    holds: ({ admin_api: { tls } }) => tls.ca_file === undefined || tls.cert_file !== undefined,
+    key: 'etcd_api.default_role',
+    must: 'be left out unless there is an `etcd_api.tls.ca_file`',
+    holds: ({ etcd_api: { default_role, tls } }) => default_role === undefined || tls.ca_file !== undefined,
   },
+  ...tlsRules('admin_api'),
+  ...tlsRules('etcd_api'),
 ];
+
+function tlsRules(api: 'admin_api' | 'etcd_api'): Rule[] {
+  return [
+    {
+      key: `${api}.tls.key_file`,
+      must: `be set together with \`${api}.tls.cert_file\``,
+      holds: ({ [api]: { tls } }) => (tls.cert_file === undefined) === (tls.key_file === undefined),
+    },
+    {
+      key: `${api}.tls.ca_file`,
+      must: `be left out unless there is an \`${api}.tls.cert_file\``,
+      holds: ({ [api]: { tls } }) => tls.ca_file === undefined || tls.cert_file !== undefined,
+    },
+  ];
+}

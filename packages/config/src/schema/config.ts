@@ -5,6 +5,7 @@ import { autopilot } from '../groups/autopilot.js';
 import { backup } from '../groups/backup.js';
 import { discovery } from '../groups/discovery.js';
 import { election } from '../groups/election.js';
+import { etcdApi } from '../groups/etcd-api.js';
 import { events } from '../groups/events.js';
 import { health } from '../groups/health.js';
 import { nodeKeys } from '../groups/node.js';
@@ -31,6 +32,7 @@ export const configSchema = z.strictObject(
     security,
     resilience,
     admin_api: adminApi,
+    etcd_api: etcdApi,
     events,
     advanced,
   },

@@ -7,6 +7,7 @@ import type { Finding, Layer, Report } from './layer.js';
 const portKeys: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '': { bind_addr: 'bind_port', advertise_addr: 'advertise_port' },
   admin_api: { bind_addr: 'bind_port' },
+  etcd_api: { bind_addr: 'bind_port' },
   peers: { address: 'port' },
 };
 

@@ -31,7 +31,7 @@ export function reportNearMisses(environment: Environment, used: ReadonlySet<str
       .toLowerCase()
       .replace(/^consensus_/, '');
     const nearest = meantBy(rest);
-    if (nearest === undefined && !/^(security|admin_api)(_|$)/.test(rest)) continue;
+    if (nearest === undefined && !/^(security|admin_api|etcd_api)(_|$)/.test(rest)) continue;
     const must = `be named ${nearest === undefined ? 'RAFT_<GROUP>__<KEY>' : variableOf(nearest.split('.'))}`;
     const place = { path: [], source: name, line: null, ...(nearest !== undefined && { nearest }) };
     report({ ...place, subject: 'the variable', found: 'is ignored', must, severity: 'warning' });

@@ -1,3 +1,4 @@
+import { etcdWriteProblem } from '../etcd/checks.js';
 import {
   type Fields,
   integerProblem,
@@ -38,6 +39,8 @@ export function commandProblem(command: unknown): Problem {
         listProblem('then', command.then, operationProblem) ??
         listProblem('else', command.else, operationProblem)
       );
+    case 'etcd':
+      return only(command, 'request') ?? etcdWriteProblem(command.request);
     case 'grant':
       return only(command, 'ttlMs') ?? ttlProblem(command.ttlMs);
     case 'keepAlive':

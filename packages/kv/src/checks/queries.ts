@@ -1,3 +1,4 @@
+import { etcdReadProblem } from '../etcd/checks.js';
 import {
   isObject,
   keyProblem,
@@ -26,6 +27,8 @@ export function queryProblem(query: unknown): Problem {
       );
     case 'leases':
       return optionalTextProblem('after', query.after);
+    case 'etcd':
+      return etcdReadProblem(query.request);
     case 'history':
       return undefined;
     default:

@@ -1,3 +1,4 @@
+import { applyEtcd } from '../etcd/commands.js';
 import type { Version2Command } from '../protocol.js';
 import type { Store } from '../store/store.js';
 import { grant, keepAlive, type Moment } from './leases.js';
@@ -9,6 +10,8 @@ export function applyVersion2(store: Store, command: Version2Command, moment: Mo
   switch (command.type) {
     case 'txn':
       return applyTxn(store, command, moment);
+    case 'etcd':
+      return applyEtcd(store, command.request, moment);
     case 'grant':
       return { ok: true, id: grant(store, command.ttlMs, moment) };
     case 'keepAlive':

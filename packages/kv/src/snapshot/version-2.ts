@@ -5,6 +5,7 @@
  *     1 lease    id, TTL, deadline, 1 if implicit                          ascending by id
  *     2 key      key, value                                                ascending by key
  *     3 change   key, version, change number, 0 or 1 and previous value    oldest first
+ *     4 etcd     compacted change number, count, and that many member ids with their client URLs; only if there are any
  *
  * A key is 0 and UTF-8, or 1 and UTF-16 if it is not well-formed. A value is text, version, lease, modified, created, writes. A
  * change's new value is not written: it is the previous value of the key's next change, or its current one.
@@ -18,10 +19,12 @@ import type { BlockReader, RecordDecoder } from './block-reader.js';
 import { corrupt } from './format.js';
 import { SnapshotWriter, section } from './writer.js';
 
-const Kind = { header: 0, lease: 1, key: 2, change: 3 } as const;
+const Kind = { header: 0, lease: 1, key: 2, change: 3, etcd: 4 } as const;
 
 /** Captures the state at the call, and encodes it lazily. */
-export function encodeVersion2({ tree, leases, history, changeNumber, sequence }: Store): Generator<Uint8Array> {
+export function encodeVersion2(store: Store): Generator<Uint8Array> {
+  const { tree, leases, history, changeNumber, sequence, compactedNumber } = store;
+  const urls = [...store.clientUrls];
   const { start, limits } = history;
   const header = [changeNumber, sequence, start.read, start.watch, start.number, limits.maxChanges, limits.maxBytes];
   const [keyView, leaseView, changes] = [tree.view(), leases.view(), history.all()];
@@ -36,6 +39,11 @@ export function encodeVersion2({ tree, leases, history, changeNumber, sequence }
     for (const change of changes) {
       writeChange(writer, change);
       if (writer.endRecord()) yield writer.take();
+    }
+    if (compactedNumber > 0 || urls.length > 0) {
+      for (const number of [Kind.etcd, compactedNumber, urls.length]) writer.number(number);
+      for (const text of urls.flat()) writeKey(writer, text);
+      writer.endRecord();
     }
     yield* writer.finish();
   }
@@ -103,6 +111,8 @@ export class Version2Decoder implements RecordDecoder {
   readonly #changes: Omit<Change, 'record'>[] = [];
   #header: (Pick<History, 'start' | 'limits'> & Pick<Store, 'changeNumber' | 'sequence'>) | undefined;
   #fingerprint = 0;
+  #compactedNumber = 0;
+  readonly #clientUrls = new Map<string, string>();
 
   read(reader: BlockReader): void {
     const kind = reader.number();
@@ -118,6 +128,9 @@ export class Version2Decoder implements RecordDecoder {
     } else if (kind === Kind.lease) {
       const [id, ttlMs, deadline] = [reader.text(), reader.number(), reader.number()];
       this.#leases.set({ id, ttlMs, deadline, isImplicit: reader.number() === 1 });
+    } else if (kind === Kind.etcd) {
+      this.#compactedNumber = reader.number();
+      for (let left = reader.number(); left > 0; left--) this.#clientUrls.set(readKey(reader), readKey(reader));
     } else if (kind === Kind.header) {
       this.#header = {
         changeNumber: reader.number(),
@@ -141,6 +154,8 @@ export class Version2Decoder implements RecordDecoder {
     const store = new Store(tree, this.#leases, new History(changes.reverse(), start, limits));
     store.changeNumber = changeNumber;
     store.sequence = sequence;
+    store.compactedNumber = this.#compactedNumber;
+    for (const [member, url] of this.#clientUrls) store.clientUrls.set(member, url);
     store.fingerprint = this.#fingerprint;
     return store;
   }

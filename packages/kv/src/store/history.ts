@@ -109,6 +109,14 @@ export class History {
     this.raiseStart(revision, revision, 0);
   }
 
+  /** Forgets the changes below a change number. That can split an entry, whose revision can then be read but not watched. */
+  compactNumber(number: number): void {
+    const count = this.find('number', number);
+    const last = count === 0 ? undefined : this.at(count - 1);
+    this.dropFirst(count);
+    this.raiseStart(last?.version ?? 0, last === undefined ? 0 : last.version + 1, number);
+  }
+
   raiseStart(read: number, watch: number, number: number): void {
     const start = this.#start;
     start.read = Math.max(start.read, read);
@@ -117,7 +125,13 @@ export class History {
   }
 
   private dropBefore(revision: number): void {
-    while (this.length > 0 && this.at(0).version < revision) {
+    let count = 0;
+    while (count < this.length && this.at(count).version < revision) count++;
+    this.dropFirst(count);
+  }
+
+  private dropFirst(count: number): void {
+    for (let left = count; left > 0; left--) {
       const change = this.at(0);
       this.#bytes -= sizeOf(change);
       if (change.number > 0) this.raiseStart(0, 0, change.number + 1);

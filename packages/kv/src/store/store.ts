@@ -13,6 +13,10 @@ export class Store {
    * cluster has application version 2, under which alone leases and byte values exist.
    */
   changeNumber = 0;
+  /** The revision of the last compaction through etcd's protocol. */
+  compactedNumber = 0;
+  /** Where each member serves etcd's protocol, by its id. */
+  readonly clientUrls = new Map<string, string>();
   /** The number in the last appended key. */
   sequence = 0;
   /** The sum of the records' checksums, modulo 2³². */
@@ -64,9 +68,8 @@ export class Store {
     this.#pendingLeases.push(lease);
   }
 
-  /** Removes a lease and its keys, and commits. Returns the number of keys. */
-  revoke(id: string, version: number): number {
-    const keys = this.leases.keysOf(id);
+  /** Removes a lease and its keys, in the given order, and commits. Returns the number of keys. */
+  revoke(id: string, version: number, keys = this.leases.keysOf(id)): number {
     for (const key of keys) this.delete(key, version);
     this.leases.delete(id);
     this.commit();

@@ -12,14 +12,7 @@ export function watchKeys(watches: Watches, selector: KeySelector, context: Watc
     isOneKey: selector.key !== undefined,
     has: (key: string) => contains(range, key),
   };
-  const watcher = watches.open(scope, context);
-  return {
-    take() {
-      const taken = watcher.take();
-      return { ...taken, events: taken.events.map(eventOf) };
-    },
-    close: () => watcher.close(),
-  };
+  return watches.open(scope, context, eventOf);
 }
 
 function eventOf({ key, record, version }: Change): WireEvent {

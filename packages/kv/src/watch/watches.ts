@@ -14,8 +14,15 @@ export class Watches {
 
   constructor(private readonly history: () => History) {}
 
-  open(scope: WatchScope, context: WatchContext): Watcher<Change> {
-    return new Watch(scope, context, this.#live, this.history);
+  open<E>(scope: WatchScope, context: WatchContext, eventOf: (change: Change) => E): Watcher<E> {
+    const watch = new Watch(scope, context, this.#live, this.history);
+    return {
+      take() {
+        const taken = watch.take();
+        return { ...taken, events: taken.events.map(eventOf) };
+      },
+      close: () => watch.close(),
+    };
   }
 
   changed(change: Change): void {

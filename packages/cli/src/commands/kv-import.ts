@@ -1,0 +1,125 @@
+import { RaftError } from '@raft/core';
+import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
+import type { Command } from 'commander';
+import type { IKeyValue } from 'etcd3';
+import { EtcdSource, type SourceFlags } from '../etcd-source.js';
+import { keys, type MapUse, withMap } from '../map.js';
+import { barOf } from '../output/progress.js';
+import type { Shell } from '../shell.js';
+
+/** A transaction holds this many keys, or about this many characters, unless one key is larger. */
+const batchKeys = 500;
+const batchLength = 128 * 1024;
+
+class Copy {
+  copied = 0;
+  /** Keys whose lease ended in etcd during the copy. */
+  expired = 0;
+  /** Whether each lease was still alive in etcd. */
+  readonly leases = new Map<string, boolean>();
+  readonly #batch: EtcdPut[] = [];
+  #length = 0;
+
+  constructor(
+    private readonly source: EtcdSource,
+    private readonly use: MapUse,
+  ) {}
+
+  async add({ key, value, lease }: IKeyValue): Promise<void> {
+    if (lease !== '0' && !this.leases.has(lease)) this.leases.set(lease, await this.#copyLease(lease));
+    if (this.leases.get(lease) === false) {
+      this.expired++;
+      return;
+    }
+    const text = textOfBytes(value);
+    const length = key.length + text.length;
+    if (this.#batch.length === batchKeys || this.#length + length > batchLength) await this.flush();
+    this.#length += length;
+    this.#batch.push({
+      op: 'put',
+      key: key.toString('latin1'),
+      text,
+      lease: lease === '0' ? '' : lease,
+      previous: false,
+    });
+  }
+
+  async flush(): Promise<void> {
+    this.#length = 0;
+    await this.#write(this.#batch.splice(0));
+  }
+
+  async #write(success: readonly EtcdPut[]): Promise<void> {
+    if (success.length === 0) return;
+    const { node, call } = this.use;
+    const result = await writeEtcd(node, { op: 'txn', compare: [], success, failure: [] }, call).catch((error) => {
+      if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_TOO_LARGE') throw error;
+      const message = `the key '${success[0]?.key}' does not fit into a command. Raise raft.max_command_bytes on every member, and import again`;
+      throw new RaftError(error.code, message, { cause: error });
+    });
+    if (!isFailed(result)) this.copied += success.length;
+    // Only a lease that has ended since it was copied can fail a put.
+    else if (success.length === 1) this.expired++;
+    else for (const put of success) await this.#write([put]);
+  }
+
+  /** With its id, so that its holder can go on renewing it here. One from an earlier import is renewed. */
+  async #copyLease(lease: string): Promise<boolean> {
+    const ttlMs = await this.source.ttlMsOf(lease);
+    if (ttlMs === null) return false;
+    const { node, call } = this.use;
+    const granted = await writeEtcd(node, { op: 'grant', lease, ttlMs }, call);
+    if (isFailed(granted)) await writeEtcd(node, { op: 'keepAlive', lease }, call);
+    return true;
+  }
+}
+
+const isFailed = (result: object): result is EtcdFailed => 'failure' in result;
+
+async function importKeys(use: MapUse, source: EtcdSource, flags: SourceFlags): Promise<undefined> {
+  const { kv, call, invocation } = use;
+  const { revision, count } = await source.count();
+  const what = `copy ${keys(count)} from ${flags.fromEtcd}`;
+  if (await use.isDryWrite(what)) return;
+  const existing = await kv.count(flags.prefix, call);
+  const overwrite = `${what} into a map that has ${keys(existing)} there, and replace those of the same name`;
+  if (existing > 0 && !(await invocation.confirms(overwrite))) return;
+  const copy = new Copy(source, use);
+  try {
+    for await (const page of source.pages(revision)) {
+      for (const pair of page) await copy.add(pair);
+      await copy.flush();
+      invocation.io.progress(`${barOf((copy.copied + copy.expired) / count)}  ${copy.copied} of ${keys(count)}`);
+    }
+    invocation.io.progress('');
+  } catch (error) {
+    invocation.io.progress('');
+    invocation.io.noteLine(`${copy.copied} of ${keys(count)} were copied; the import can be repeated`);
+    throw error;
+  }
+  const { copied, expired } = copy;
+  const leases = [...copy.leases.values()].filter(Boolean).length;
+  const skipped = expired === 0 ? '' : `; skipped ${keys(expired)} whose lease had ended`;
+  const text = `copied ${keys(copied)} as of etcd's revision ${revision}${skipped}`;
+  invocation.print.one('imported', { copied, leases, expired, revision }, text);
+}
+
+export function addImportCommand(kv: Command, { io, act }: Shell): void {
+  kv.command('import')
+    .requiredOption('--from-etcd <url>', 'such as http://127.0.0.1:2379; ETCDCTL_USER=name:password logs in')
+    .option('--prefix <prefix>', 'only the keys that begin with it (default: all keys)')
+    .option('--etcd-cacert <file>', "the authority of etcd's certificate")
+    .option('--etcd-cert <file>', 'a client certificate for etcd')
+    .option('--etcd-key <file>', 'its private key')
+    .description('copy the keys and leases of an etcd cluster, as of one revision')
+    .action(
+      act(async (flags: SourceFlags, command: Command) => {
+        const source = await EtcdSource.open(flags, io.env);
+        try {
+          return await withMap(command, io, (use) => importKeys(use, source, flags));
+        } finally {
+          source.close();
+        }
+      }),
+    );
+}

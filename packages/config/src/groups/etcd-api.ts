@@ -1,0 +1,40 @@
+import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
+import { address, choice, count, duration, flag, listeningPort, path, size, word } from '../schema/value-type.js';
+
+export const etcdApi = group("etcd's v3 protocol, for a node whose state machine is the map of `@raft/kv`.", {
+  enabled: key("Serve etcd's protocol.", flag(), false),
+  bind_addr: key('The address to listen on.', address(), '127.0.0.1'),
+  bind_port: key('The port to listen on; 0 is any free one.', listeningPort(), 2_379),
+  advertise_url: optionalKey(
+    "This member's client URL in etcd's member list.",
+    word('a URL such as https://node-1.example:2379', /^https?:\/\/[^\s?#]+$/),
+    { otherwise: '`bind_addr` and `bind_port`' },
+  ),
+  tls: group("Serve etcd's protocol over TLS.", {
+    cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
+    key_file: optionalKey('Its private key, as PEM.', path()),
+    ca_file: optionalKey('Require client certificates from these authorities, as PEM. They give the role.', path()),
+  }),
+  default_role: optionalKey(
+    'The role of a client certificate that names none. Without it, such a client is denied.',
+    choice(['read', 'write', 'admin']),
+  ),
+  allow_unauthenticated: key('Required to listen on a non-loopback address without `tls.ca_file`.', flag(), false),
+  max_request_size: key(
+    'The largest write. `raft.max_command_bytes` limits it too.',
+    size({ min: 1, max: 256 * 1024 * 1024 }),
+    1_536 * 1024,
+  ),
+  max_txn_ops: key(
+    'The most comparisons of a transaction, and operations of each branch.',
+    count({ min: 1, max: 10_000 }),
+    128,
+  ),
+  progress_notify_interval: key(
+    'How often an idle watch that asks for it is told the revision.',
+    duration({ min: 1 }),
+    600_000,
+  ),
+});
+
+export type EtcdAPIConfig = GroupConfig<typeof etcdApi>;

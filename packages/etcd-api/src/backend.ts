@@ -1,0 +1,72 @@
+import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RaftError, type RaftNode, type ReadResult } from '@raft/core';
+import type { KvNode } from '@raft/kv';
+import { type EtcdFailed, type EtcdRead, type EtcdResult, type EtcdWrite, readEtcd, writeEtcd } from '@raft/kv/etcd';
+import { etcdError } from './protocol/errors.js';
+
+/** A node whose state machine is the map of `@raft/kv`, or wraps it. */
+export type MapNode = RaftNode<never, unknown, never, unknown>;
+
+const local = { consistency: 'local' } as const;
+/** How long a read waits for a node that is starting, or that has lost its leader. */
+const patienceMs = 5_000;
+const retryMs = 50;
+
+/** etcd's ids are 64-bit numbers. */
+export const idOf = (name: string): string => String(createHash('sha256').update(name).digest().readBigUInt64BE());
+
+/** The map, as the services use it. Failures are thrown as etcd's errors. */
+export class Backend {
+  readonly #map: KvNode;
+  readonly #clusterId: string;
+  readonly #memberId: string;
+
+  constructor(readonly node: MapNode) {
+    // The state machine checks every request, so another one only rejects them.
+    this.#map = node as KvNode;
+    this.#clusterId = idOf(node.clusterId);
+    this.#memberId = idOf(node.nodeId);
+  }
+
+  header(revision: number): object {
+    return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
+  }
+
+  async write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
+    return succeeded(await writeEtcd(this.#map, request));
+  }
+
+  async read<R extends EtcdRead>(request: R, consistency: 'linearizable' | 'local'): Promise<EtcdResult<R['op']>> {
+    return succeeded((await this.#query(request, consistency)).value);
+  }
+
+  /** This node's revision, and the log index at which it has it. */
+  async position(): Promise<{ readonly revision: number; readonly index: number }> {
+    const { value, index } = await this.#query({ op: 'status' }, 'local');
+    return { revision: succeeded(value).revision, index };
+  }
+
+  async #query<R extends EtcdRead>(
+    request: R,
+    consistency: 'linearizable' | 'local',
+  ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
+    for (const deadline = performance.now() + patienceMs; ; await sleep(retryMs)) {
+      try {
+        return await readEtcd(this.#map, request, consistency === 'local' ? local : undefined);
+      } catch (error) {
+        if (!mayPass(error) || performance.now() > deadline) throw error;
+      }
+    }
+  }
+}
+
+function mayPass(error: unknown): boolean {
+  if (!(error instanceof RaftError) || error.code === 'RAFT_OVERLOADED') return false;
+  return error.retryable || error.code === 'RAFT_NOT_STARTED' || error.code === 'RAFT_UNSUPPORTED_VERSION';
+}
+
+function succeeded<T extends object>(result: T | EtcdFailed): T {
+  if ('failure' in result) throw etcdError(result.failure);
+  return result;
+}

@@ -1,0 +1,55 @@
+import { type LoggerLike, RaftError, type TlsCredentials, type TlsSource } from '@raft/core';
+import { maxTxnLength } from '@raft/kv/etcd';
+import { type Role, roles } from '@raft/security';
+
+export interface EtcdServerOptions {
+  /** Default `127.0.0.1`. */
+  readonly host?: string;
+  /** 0 is any free one. Default 2379. */
+  readonly port?: number;
+  /** This member's URL in the member list. Default: `url`, unless `host` is a wildcard. */
+  readonly advertiseUrl?: string;
+  /** Serves over TLS. With a `ca`, every client needs a certificate from it, which gives its role. Default: plain text. */
+  readonly tls?: TlsCredentials | TlsSource;
+  /** The role of a client certificate that names none. Default: its requests are denied. */
+  readonly defaultRole?: Role;
+  /** Required to listen on a non-loopback address without client certificates. Default false. */
+  readonly allowUnauthenticated?: boolean;
+  /** The largest write. The node's `maxCommandBytes` limits it too. Default 1.5 MiB. */
+  readonly maxRequestBytes?: number;
+  /** The most comparisons of a transaction, and operations of each branch: 1 to 10,000. Default 128. */
+  readonly maxTxnOperations?: number;
+  /** How often an idle watch with `progress_notify` is told the revision, in milliseconds. Default 600,000. */
+  readonly progressIntervalMs?: number;
+  /** Receives denied requests and unexpected errors. Default: silent. */
+  readonly logger?: LoggerLike;
+}
+
+type Defaulted = 'host' | 'port' | 'maxRequestBytes' | 'maxTxnOperations' | 'progressIntervalMs';
+export type Settings = EtcdServerOptions & Required<Pick<EtcdServerOptions, Defaulted>>;
+
+export const currentOf = (tls: TlsCredentials | TlsSource): TlsCredentials => ('current' in tls ? tls.current : tls);
+
+/** Fills in the defaults. Throws `RAFT_INVALID_CONFIG`, listing all problems. */
+export function settingsOf(options: EtcdServerOptions): Settings {
+  const { host = '127.0.0.1', port = 2_379, maxRequestBytes = 1_572_864, maxTxnOperations = 128 } = options;
+  const { progressIntervalMs = 600_000, tls, defaultRole, advertiseUrl } = options;
+  const within = (name: string, value: number, min: number, max: number): string | false =>
+    !(Number.isInteger(value) && value >= min && value <= max) && `${name} must be an integer from ${min} to ${max}`;
+  const authenticates = tls !== undefined && currentOf(tls).ca !== undefined;
+  const isOpen = !authenticates && !/^(?:localhost|::1|127\.[\d.]+)$/i.test(host);
+  const problems = [
+    within('port', port, 0, 65_535),
+    within('maxRequestBytes', maxRequestBytes, 1, 2 ** 28),
+    within('maxTxnOperations', maxTxnOperations, 1, maxTxnLength),
+    within('progressIntervalMs', progressIntervalMs, 1, 2 ** 31 - 1),
+    advertiseUrl !== undefined && !/^https?:\/\/\S{1,2000}$/.test(advertiseUrl) && 'advertiseUrl must be an HTTP URL',
+    defaultRole !== undefined && !roles.includes(defaultRole) && `defaultRole must be one of ${roles.join(', ')}`,
+    defaultRole !== undefined && !authenticates && 'defaultRole needs client certificates: give tls a ca',
+    isOpen &&
+      options.allowUnauthenticated !== true &&
+      `anyone who reaches ${host} could change the map: give tls a ca for client certificates, or set allowUnauthenticated`,
+  ].filter((problem) => problem !== false);
+  if (problems.length === 0) return { ...options, host, port, maxRequestBytes, maxTxnOperations, progressIntervalMs };
+  throw new RaftError('RAFT_INVALID_CONFIG', `etcdServer: ${problems.join('; ')}`, { details: { problems } });
+}

@@ -1,0 +1,67 @@
+import { RaftError } from '@raft/core';
+import { GrpcError, Status } from '../grpc/status.js';
+
+/** etcd's clients recognize an error by its code and its exact text. */
+const errors = {
+  emptyKey: [Status.invalidArgument, 'key is not provided'],
+  keyNotFound: [Status.invalidArgument, 'key not found'],
+  valueProvided: [Status.invalidArgument, 'value is provided'],
+  leaseProvided: [Status.invalidArgument, 'lease is provided'],
+  tooManyOperations: [Status.invalidArgument, 'too many operations in txn request'],
+  duplicateKey: [Status.invalidArgument, 'duplicate key given in txn request'],
+  invalidSort: [Status.invalidArgument, 'invalid sort option'],
+  requestTooLarge: [Status.invalidArgument, 'request is too large'],
+  compacted: [Status.outOfRange, 'mvcc: required revision has been compacted'],
+  futureRevision: [Status.outOfRange, 'mvcc: required revision is a future revision'],
+  leaseNotFound: [Status.notFound, 'requested lease not found'],
+  leaseExists: [Status.failedPrecondition, 'lease already exists'],
+  leaseTooLong: [Status.outOfRange, 'too large lease TTL'],
+  tooManyRequests: [Status.resourceExhausted, 'too many requests'],
+  permissionDenied: [Status.permissionDenied, 'permission denied'],
+  noLeader: [Status.unavailable, 'no leader'],
+  stopped: [Status.unavailable, 'server stopped'],
+  timeout: [Status.unavailable, 'request timed out'],
+  // Ours.
+  invalidCompare: [Status.invalidArgument, 'invalid compare result or target'],
+  resultTooLarge: [
+    Status.resourceExhausted,
+    'a write may return at most 8 MiB; nothing was changed. Read the keys separately',
+  ],
+  notUpgraded: [Status.unavailable, "some members do not support etcd's protocol: upgrade all members"],
+} as const;
+
+export function etcdError(name: keyof typeof errors): GrpcError {
+  const [status, text] = errors[name];
+  return new GrpcError(status, `etcdserver: ${text}`);
+}
+
+export function unimplemented(what: string): GrpcError {
+  return new GrpcError(Status.unimplemented, `${what} is not offered by this server: see docs/etcd.md`);
+}
+
+/** A write whose outcome is unknown is always `request timed out`, which is what etcd says then. */
+export function grpcErrorOf(error: unknown): GrpcError {
+  if (error instanceof GrpcError) return error;
+  if (!(error instanceof RaftError)) return new GrpcError(Status.unknown, String(error));
+  if (error.indeterminate) return etcdError('timeout');
+  switch (error.code) {
+    case 'RAFT_COMMAND_TOO_LARGE':
+      return etcdError('requestTooLarge');
+    case 'RAFT_OVERLOADED':
+      return etcdError('tooManyRequests');
+    case 'RAFT_UNAUTHENTICATED':
+    case 'RAFT_FORBIDDEN':
+      return etcdError('permissionDenied');
+    case 'RAFT_NO_LEADER':
+    case 'RAFT_NO_QUORUM':
+    case 'RAFT_ELECTION_TIMEOUT':
+    case 'RAFT_NOT_STARTED':
+      return etcdError('noLeader');
+    case 'RAFT_UNSUPPORTED_VERSION':
+      return etcdError('notUpgraded');
+    default:
+      if (error.code === 'RAFT_STOPPED' || error.fatal) return etcdError('stopped');
+      if (error.code === 'RAFT_TIMEOUT' || error.retryable) return etcdError('timeout');
+      return new GrpcError(Status.unknown, `${error.code}: ${error.message}`);
+  }
+}

@@ -1,0 +1,68 @@
+import { isIPv6 } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Backend, idOf } from '../backend.js';
+import { unimplemented } from '../protocol/errors.js';
+import { type Context, type Methods, unary } from './method.js';
+
+/** The release whose behaviour is followed. kube-apiserver sends progress requests from 3.5.13 on. */
+const version = '3.5.16';
+
+export const hostAndPort = (host: string, port: number): string => `${isIPv6(host) ? `[${host}]` : host}:${port}`;
+
+export function clusterMethods(context: Context): Methods {
+  const { backend } = context;
+  const { node } = backend;
+  return {
+    'Cluster/MemberList': unary(context, ['read', 'MemberListRequest', 'MemberListResponse'], async (request) => {
+      const { urls } = await backend.read({ op: 'clientUrls' }, request.linearizable ? 'linearizable' : 'local');
+      const members = node.clusterInfo().nodes.map(({ id, address, port, suffrage }) => ({
+        ID: idOf(id),
+        name: id,
+        peerURLs: [`raft://${hostAndPort(address, port)}`],
+        clientURLs: urls.filter(([member]) => member === id).map(([, url]) => url),
+        isLearner: suffrage === 'learner',
+      }));
+      return { header: backend.header(0), members };
+    }),
+    'Maintenance/Status': unary(context, ['read', 'Empty', 'StatusResponse'], async () => {
+      const { revision, index } = await backend.position();
+      const { leader, term, commitIndex, nodes } = node.clusterInfo();
+      const dbSize = node.latestSnapshot?.size ?? 0;
+      return {
+        header: backend.header(revision),
+        version,
+        dbSize,
+        dbSizeInUse: dbSize,
+        leader: leader === null ? 0 : idOf(leader),
+        raftIndex: commitIndex,
+        raftTerm: term,
+        raftAppliedIndex: index,
+        isLearner: nodes.some(({ id, suffrage }) => id === node.nodeId && suffrage === 'learner'),
+      };
+    }),
+    // `etcdctl endpoint health` lists the alarms. There is no quota, and a corrupt member stops, so there are none.
+    'Maintenance/Alarm': unary(context, ['read', 'AlarmRequest', 'HeaderResponse'], async ({ action }) => {
+      if (action !== 0) throw unimplemented('Raising or clearing an alarm');
+      return { header: backend.header((await backend.position()).revision) };
+    }),
+  };
+}
+
+/** Records this member's client URL in the cluster, for every member's list. Tries until it succeeds or `signal` aborts. */
+export async function advertise(backend: Backend, url: string, signal: AbortSignal): Promise<void> {
+  const { node } = backend;
+  const member = node.nodeId;
+  while (!signal.aborted) {
+    try {
+      if (node.state === 'running' && node.leader !== null) {
+        const { urls } = await backend.read({ op: 'clientUrls' }, 'linearizable');
+        if (new Map(urls).get(member) === url) return;
+        await backend.write({ op: 'advertise', member, url, members: node.clusterInfo().nodes.map(({ id }) => id) });
+        return;
+      }
+    } catch {
+      // Requests report the same problem to clients.
+    }
+    await sleep(100, undefined, { ref: false });
+  }
+}

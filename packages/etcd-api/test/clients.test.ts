@@ -1,0 +1,135 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { EtcdLockFailedError } from 'etcd3';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
+import { locate } from '../../../tooling/services/install.mjs';
+import { startCluster } from './cluster.ts';
+
+const noEtcdctl = await whyNoService('etcdctl');
+const cluster = await startCluster(3);
+const { members } = cluster;
+const [a, b, c] = members.map(({ client }) => client);
+const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000 });
+afterAll(cluster.stop);
+
+describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
+  let turn = 0;
+  const argsOf = (line: string) => [
+    `--endpoints=${members[turn++ % 3].url}`,
+    '--command-timeout=30s',
+    ...line.split(' '),
+  ];
+  const ctl = (line: string, input?: string) => runProgram('etcdctl', argsOf(line), input);
+  const json = async (line: string) => JSON.parse(await ctl(`${line} -w json`));
+
+  function background(line: string) {
+    const child = spawn(locate('etcdctl').file, argsOf(line));
+    const running = { output: '', interrupt: () => child.kill('SIGINT') };
+    child.stdout.on('data', (chunk) => (running.output += chunk));
+    onTestFinished(() => void child.kill('SIGKILL'));
+    return running;
+  }
+
+  it('puts, gets, deletes, runs transactions, watches and compacts', async () => {
+    const { revision } = (await json('put k/1 one')).header;
+    const watch = background(`watch k/ --prefix --rev ${revision}`);
+    expect(await ctl('txn', 'value("k/1") = "one"\n\nput k/2 two\n\nget k/1\n\n')).toBe('SUCCESS\n\nOK\n');
+    expect(await ctl('get k/ --prefix --order DESCEND')).toBe('k/2\ntwo\nk/1\none\n');
+    expect(await ctl('del k/1')).toBe('1\n');
+    expect(await ctl(`get k/1 --rev ${revision}`)).toBe('k/1\none\n');
+    await eventually(() => expect(watch.output).toBe('PUT\nk/1\none\nPUT\nk/2\ntwo\nDELETE\nk/1\n\n'));
+    expect(await ctl(`compaction ${revision + 1}`)).toBe(`compacted revision ${revision + 1}\n`);
+    await expect(ctl(`get k/1 --rev ${revision}`)).rejects.toThrow('required revision has been compacted');
+  });
+
+  it('grants, renews, lists and revokes leases', async () => {
+    const [, id] = (await ctl('lease grant 600')).split(' ');
+    await ctl(`put leased 1 --lease ${id}`);
+    expect(await ctl(`lease keep-alive --once ${id}`)).toBe(`lease ${id} keepalived with TTL(600)\n`);
+    expect(await ctl(`lease timetolive ${id} --keys`)).toMatch(
+      /TTL\(600s\), remaining\(5\d\ds\), attached keys\(\[leased\]\)/,
+    );
+    expect(await ctl('lease list')).toContain(id);
+    await ctl(`lease revoke ${id}`);
+    expect(await ctl('get leased')).toBe('');
+    expect(await ctl(`lease timetolive ${id}`)).toContain('already expired');
+  });
+
+  it.each([
+    ['lock', 'lock job', 'job/'],
+    ['elect', 'elect chair me', 'chair/'],
+  ])('%s admits one at a time', async (_, line, prefix) => {
+    const first = background(line);
+    await eventually(() => expect(first.output).toContain(prefix));
+    const second = background(line);
+    await eventually(async () => expect(await a.getAll().prefix(prefix).count()).toBe(2));
+    expect(second.output).toBe('');
+    first.interrupt();
+    await eventually(() => expect(second.output).toContain(prefix));
+  });
+
+  it('lists the members, and reports their status and health', async () => {
+    const listed = async () => (await json('member list')).members.map(({ name, clientURLs }) => [name, clientURLs]);
+    await eventually(async () => expect(await listed()).toEqual(members.map(({ node, url }) => [node.nodeId, [url]])));
+    const statuses = (await json('endpoint status --cluster')).map(({ Status }) => Status);
+    expect(statuses.filter(({ leader, header }) => leader === header.member_id)).toHaveLength(1);
+    expect((await json('endpoint health --cluster')).map(({ health }) => health)).toEqual([true, true, true]);
+    await expect(ctl('user list')).rejects.toThrow(/Unimplemented.*docs\/etcd.md/);
+  });
+});
+
+describe('etcd3', { timeout: 60_000 }, () => {
+  it('keeps namespaces apart, and watches them', async () => {
+    const [writer, reader] = [a.namespace('ns/'), b.namespace('ns/')];
+    const watcher = await reader.watch().prefix('').withPreviousKV().create();
+    const seen = [];
+    watcher.on('put', ({ key, value }, previous) => seen.push(`${key} ${value} ${previous?.value}`));
+    watcher.on('delete', ({ key }) => seen.push(`${key} gone`));
+    await writer.put('x').value('1');
+    await a.put('nt').value('outside');
+    await writer.put('x').value('2');
+    expect(await reader.getAll().strings()).toEqual({ x: '2' });
+    await writer.delete().all();
+    await eventually(() => expect(seen).toEqual(['x 1 undefined', 'x 2 1', 'x gone']));
+    await watcher.cancel();
+  });
+
+  it('a lease that is not renewed takes its keys with it', async () => {
+    const [kept, dropped] = [a.lease(600), a.lease(2, { autoKeepAlive: false })];
+    await Promise.all([kept.put('lease/kept').value('1'), dropped.put('lease/dropped').value('1')]);
+    expect((await kept.keepaliveOnce()).TTL).toBe('600');
+    await eventually(async () => expect(await b.getAll().prefix('lease/').keys()).toEqual(['lease/kept']));
+    await kept.revoke();
+    expect(await c.get('lease/kept')).toBeNull();
+  });
+
+  it('a lock has one holder', async () => {
+    const held = await a.lock('mutex').acquire();
+    await expect(b.lock('mutex').acquire()).rejects.toThrow(EtcdLockFailedError);
+    await held.release();
+    expect(await b.lock('mutex').do(() => 'mine')).toBe('mine');
+  });
+
+  it('an election passes to the next candidate', async () => {
+    const first = await a.election('boss').campaign('first').wait();
+    const second = b.election('boss').campaign('second');
+    const elected = once(second, 'elected');
+    const observer = await c.election('boss').observe();
+    await eventually(() => expect(observer.leader()).toBe('first'));
+    await first.resign();
+    await elected;
+    await eventually(() => expect(observer.leader()).toBe('second'));
+    await observer.cancel();
+    await second.resign();
+  });
+
+  it('software transactions lose no update', async () => {
+    const increment = (client) =>
+      client
+        .stm({ retries: 100 })
+        .transact(async (tx) => tx.put('counter').value((await tx.get('counter').number()) + 1));
+    await Promise.all([a, b, c, a, b, c, a, b, c].map(increment));
+    expect(await a.get('counter').number()).toBe(9);
+  });
+});

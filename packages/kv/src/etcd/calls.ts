@@ -1,0 +1,30 @@
+import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/core';
+import { applyOnce, type KvNode, query } from '../client/node.js';
+import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from './types.js';
+
+/** Applies a request once, also across a change of leader. */
+export async function writeEtcd<W extends EtcdWrite>(
+  node: KvNode,
+  request: W,
+  options?: ApplyOptions,
+): Promise<EtcdResult<W['op']> | EtcdFailed> {
+  return (await applyOnce<EtcdResult<W['op']> | EtcdFailed>(node, { type: 'etcd', request }, options)).value;
+}
+
+export function readEtcd<R extends EtcdRead>(
+  node: KvNode,
+  request: R,
+  options?: ReadOptions,
+): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
+  return query(node, { type: 'etcd', request }, options);
+}
+
+/** Whether a state machine is the map, or wraps it and passes on its versions and watches. */
+export function isMap(machine: Pick<StateMachine<never>, 'versionOf' | 'openWatch'>): boolean {
+  const versionOf = (type: string): number | undefined => machine.versionOf?.({ type } as never);
+  try {
+    return machine.openWatch !== undefined && versionOf('set') === 1 && (versionOf('etcd') ?? 0) >= 2;
+  } catch {
+    return false;
+  }
+}

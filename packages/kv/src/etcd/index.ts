@@ -1,0 +1,22 @@
+/** What `@raft/etcd-api` needs of the map. Not for applications: it may change with any release. */
+export { WatchIndex, type WatchScope } from '../watch/watch-index.js';
+export { bytesOfText, textOfBytes } from './bytes.js';
+export { isMap, readEtcd, writeEtcd } from './calls.js';
+export { isReadOnly, maxTxnDepth, maxTxnLength } from './checks.js';
+export { scopeOf } from './keys.js';
+export type {
+  EtcdCompare,
+  EtcdDelete,
+  EtcdEvent,
+  EtcdFailed,
+  EtcdKeys,
+  EtcdOperation,
+  EtcdOutcome,
+  EtcdPair,
+  EtcdPut,
+  EtcdRange,
+  EtcdRead,
+  EtcdResult,
+  EtcdTxn,
+  EtcdWrite,
+} from './types.js';

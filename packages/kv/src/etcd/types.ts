@@ -1,0 +1,132 @@
+/**
+ * The requests and results of etcd's protocol, as JSON. A key is a byte string: one character per byte, so that strings compare as
+ * bytes do. A value is in its stored form: see `textOfBytes`. A revision is a change number, and a lease id is '' for none.
+ */
+
+/** An `end` of '' means `key` alone, and '\0' every key from `key` on. */
+export interface EtcdKeys {
+  readonly key: string;
+  readonly end: string;
+}
+
+export interface EtcdPair {
+  readonly key: string;
+  readonly text: string;
+  readonly created: number;
+  readonly modified: number;
+  readonly writes: number;
+  readonly lease: string;
+}
+
+export type EtcdField = keyof EtcdPair;
+
+/** 0 turns a number off. */
+export interface EtcdRange extends EtcdKeys {
+  readonly op: 'range';
+  readonly limit: number;
+  readonly revision: number;
+  readonly order: 'none' | 'ascending' | 'descending';
+  readonly sortBy: Exclude<EtcdField, 'lease'>;
+  readonly keysOnly: boolean;
+  readonly countOnly: boolean;
+  readonly minModified: number;
+  readonly maxModified: number;
+  readonly minCreated: number;
+  readonly maxCreated: number;
+}
+
+/** Null keeps the key's value or lease. */
+export interface EtcdPut {
+  readonly op: 'put';
+  readonly key: string;
+  readonly text: string | null;
+  readonly lease: string | null;
+  readonly previous: boolean;
+}
+
+export interface EtcdDelete extends EtcdKeys {
+  readonly op: 'delete';
+  readonly previous: boolean;
+}
+
+export interface EtcdCompare extends EtcdKeys {
+  readonly field: Exclude<EtcdField, 'key'>;
+  readonly is: '=' | '!=' | '<' | '>';
+  /** A stored value for the field `text`, and otherwise a decimal integer. */
+  readonly operand: string;
+}
+
+export interface EtcdTxn {
+  readonly op: 'txn';
+  readonly compare: readonly EtcdCompare[];
+  readonly success: readonly EtcdOperation[];
+  readonly failure: readonly EtcdOperation[];
+}
+
+export type EtcdOperation = EtcdRange | EtcdPut | EtcdDelete | EtcdTxn;
+
+/** `pairs` are those of a range, or the previous ones of a write; `count` is the number of keys in the range, or deleted. */
+export type EtcdOutcome = { readonly revision: number } & (
+  | {
+      readonly op: 'range' | 'put' | 'delete';
+      readonly pairs: readonly EtcdPair[];
+      readonly count: number;
+      readonly more: boolean;
+    }
+  | { readonly op: 'txn'; readonly succeeded: boolean; readonly outcomes: readonly EtcdOutcome[] }
+);
+
+export type EtcdWrite =
+  | EtcdOperation
+  | { readonly op: 'compact'; readonly revision: number }
+  | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
+  | { readonly op: 'revoke' | 'keepAlive' | 'timeToLive'; readonly lease: string }
+  /** Records a member's client URL, and forgets those of all but `members`. */
+  | { readonly op: 'advertise'; readonly member: string; readonly url: string; readonly members: readonly string[] };
+
+export type EtcdRead =
+  | EtcdRange
+  | EtcdTxn
+  | { readonly op: 'status' | 'leases' | 'clientUrls' }
+  | { readonly op: 'leaseKeys'; readonly lease: string }
+  | ({ readonly op: 'events'; readonly from: number } & EtcdKeys);
+
+export interface EtcdEvent {
+  readonly key: string;
+  readonly revision: number;
+  /** Null for a deletion. */
+  readonly pair: EtcdPair | null;
+  readonly previous: EtcdPair | null;
+}
+
+/** The result of each request, besides the current `revision`. */
+export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
+  readonly compact: object;
+  readonly grant: { readonly lease: string };
+  readonly revoke: object;
+  /** 0 for a lease that has ended. */
+  readonly keepAlive: { readonly ttlMs: number };
+  readonly timeToLive: { readonly status: { readonly ttlMs: number; readonly remainingMs: number } | null };
+  readonly advertise: object;
+  readonly status: object;
+  readonly leases: { readonly leases: readonly string[] };
+  readonly clientUrls: { readonly urls: readonly (readonly [member: string, url: string])[] };
+  readonly leaseKeys: { readonly keys: readonly string[] };
+  /** Complete up to the revision `through`. None if `from` is below `oldest`. */
+  readonly events: { readonly events: readonly EtcdEvent[]; readonly through: number; readonly oldest: number };
+}
+
+export type EtcdResult<Op extends keyof EtcdResults> = EtcdResults[Op] & { readonly revision: number };
+
+export type EtcdFailure =
+  | 'compacted'
+  | 'futureRevision'
+  | 'keyNotFound'
+  | 'leaseNotFound'
+  | 'leaseExists'
+  | 'resultTooLarge';
+
+/** A failure is a result and not a rejection, so that a session repeats it exactly. Nothing was changed. */
+export interface EtcdFailed {
+  readonly failure: EtcdFailure;
+}
