@@ -44,6 +44,7 @@ export type {
   SpanEnd,
   TracedStep,
 } from './api/observer.js';
+export type { MemberLink, MemberReport, MemberReportOptions } from './api/report.js';
 export type { OptionChange, OptionChanges, RaftTuning } from './api/tuning.js';
 export type {
   ApplyOptions,

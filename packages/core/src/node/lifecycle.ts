@@ -20,6 +20,8 @@ const closeTimeoutMs = 30_000;
 /** Starts and stops a node: opens and closes its parts, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
   readonly ending = new NodeEnd();
+  /** Called once the runtime is assembled, before it receives messages. */
+  onLoaded: ((runtime: Runtime<C, R, Q, A>) => void) | null = null;
   private current: NodeState = 'created';
   private failureReason: RaftError | null = null;
   private loaded: Runtime<C, R, Q, A> | null = null;
@@ -151,6 +153,7 @@ export class Lifecycle<C, R, Q, A> {
       this.startedWall = clock.wallNow();
       this.startedNow = clock.now();
       for (const task of this.early) this.loaded.leaderService.tasks.add(task);
+      this.onLoaded?.(this.loaded);
       if (!syncWrites) logger.warn({}, 'syncWrites is off: a power cut can lose acknowledged writes');
       await this.loaded.start();
     } catch (error) {

@@ -1,6 +1,7 @@
 import type { RaftEvent, RaftEventType } from '../api/events.js';
 import type { HealthProbe, HealthStatus } from '../api/health.js';
 import type { Observer } from '../api/observer.js';
+import type { MemberReport, MemberReportOptions } from '../api/report.js';
 import type { OptionChanges, RaftTuning } from '../api/tuning.js';
 import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '../api/types.js';
 import type { Configuration, Role } from '../contracts/configuration.js';
@@ -14,10 +15,16 @@ import { clusterInfo } from './monitoring/cluster-info.js';
 import { type ReadLogOptions, readLog } from './monitoring/read-log.js';
 import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
+import { Reports } from './reports.js';
 
 /** The part of `RaftNode` that reports status, events and health, and changes options. */
 export abstract class ReportingNode {
-  constructor(private readonly parts: NodeParts) {}
+  private readonly reports: Reports;
+
+  constructor(private readonly parts: NodeParts) {
+    this.reports = new Reports(this, parts);
+    parts.lifecycle.onLoaded = (runtime) => this.reports.serve(runtime);
+  }
 
   get nodeId(): string {
     return this.parts.options.nodeId;
@@ -87,6 +94,28 @@ export abstract class ReportingNode {
     const { startedAt, uptimeMs } = this.parts.lifecycle;
     const { syncWrites } = this.parts.options;
     return statsOf({ nodeId, clusterId, state, syncWrites, startedAt, uptimeMs }, this.parts.lifecycle.runtime);
+  }
+
+  /**
+   * Requests a member's report on itself over the peer transport. It needs no leader. Rejects with
+   * `RAFT_CONNECTION_FAILED` if the member is known to be unreachable, `RAFT_TIMEOUT` after `timeoutMs` (default 1,000),
+   * `RAFT_UNSUPPORTED_VERSION` if its release makes no reports, and `RAFT_CLUSTER_MISMATCH` if this node is not in its
+   * configuration.
+   */
+  memberReport(id: string, options: MemberReportOptions = {}): Promise<MemberReport> {
+    return this.reports.of(id, options);
+  }
+
+  /**
+   * Offers a section of this node's report to members that request it by name. `provide` gets their argument and returns
+   * JSON. Replaces a section of the same name. Returns a function that removes it.
+   */
+  addReportSection(name: string, provide: (argument: unknown) => unknown): () => void {
+    const { sections } = this.reports;
+    sections.set(name, provide);
+    return () => {
+      if (sections.get(name) === provide) sections.delete(name);
+    };
   }
 
   /** The transport's metrics since its start; null if it collects none. */

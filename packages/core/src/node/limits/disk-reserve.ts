@@ -42,7 +42,8 @@ export function reserveOf({ totalBytes }: DiskSpace, diskReserveBytes: number): 
  */
 export class DiskReserve {
   isLow = false;
-  private space: DiskSpace | null = null;
+  /** The last measurement. */
+  space: DiskSpace | null = null;
   /** Free bytes above the reserve at the last poll, and what was written and admitted since. */
   private headroom = Number.POSITIVE_INFINITY;
   private written = 0;

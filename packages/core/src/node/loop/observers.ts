@@ -22,6 +22,8 @@ const notifications: readonly Notification[] = [
 export class Observers {
   /** Has only the methods that some observer implements; null without observers. */
   current: Observer | null = null;
+  /** Reads since the start. Counting costs a read far less than observing it. */
+  reads = 0;
   private all: readonly Observer[] = [];
 
   constructor(

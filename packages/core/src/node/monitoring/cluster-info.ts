@@ -61,12 +61,15 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
     : (nodeMonitor.peers.introductionOf(id) ?? unknownPeer);
   const progress = replica.leadership?.progress.get(id);
   const matchIndex = isSelf ? replica.writes.durableIndex : (progress?.match ?? null);
-  const known = replica.leadership !== null ? matchIndex : null;
+  const status = statusOf(replica, id, now);
+  // A new leader starts every member at 0. That is no measure of a member that has not responded since.
+  const isUnmeasured = !isSelf && matchIndex === 0 && (status !== 'active' || nodeMonitor.peers.lossOf(id) !== null);
+  const known = replica.leadership !== null && !isUnmeasured ? matchIndex : null;
   return {
     ...member,
     role: roleOf(member, replica),
     suffrage: replica.isVoter(id) ? 'voter' : 'learner',
-    status: statusOf(replica, id, now),
+    status,
     matchIndex,
     lag: known === null ? null : Math.max(0, replica.log.lastIndex - known),
     lagMs: known === null ? null : nodeMonitor.logTimes.since(known, now),

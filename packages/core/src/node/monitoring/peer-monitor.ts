@@ -69,9 +69,9 @@ export class Peers {
     return this.peers.get(id)?.lost ?? null;
   }
 
+  /** Null while the member is not reached: an earlier comparison says nothing about its clock today. */
   skewOf(id: string): ClockSkew | null {
-    const peer = this.peers.get(id);
-    return peer === undefined || peer.respondedAt === Number.NEGATIVE_INFINITY ? null : peer.skew;
+    return this.isReached(id) ? this.peers.get(id)!.skew : null;
   }
 
   reachable(id: string): void {

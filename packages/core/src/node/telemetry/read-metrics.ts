@@ -9,6 +9,7 @@ export function observedRead<A>(
   consistency: FinishedRead['consistency'],
   { observers, clock }: { readonly observers: Observers; readonly clock: Clock },
 ): Promise<A> {
+  observers.reads++;
   if (observers.current?.readFinished === undefined) return answer;
   const askedAt = clock.now();
   const finished = (error: FinishedRead['error']): void =>

@@ -129,6 +129,7 @@ describe('clusterInfo()', () => {
       expect(new Set(nodes.map(({ version }) => version)).size).toBe(1);
       expect(nodes[0]!.version).toMatch(/^\d+\.\d+\.\d+/);
     }
+    await until(() => leader.clusterInfo().nodes.every(({ lag }) => lag === 0));
     cluster.network.isolate(follower.nodeId);
     await leader.apply({ add: 1 });
     const lagging = () => leader.clusterInfo().nodes.find(({ id }) => id === follower.nodeId)!;

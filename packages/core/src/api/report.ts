@@ -1,0 +1,43 @@
+import type { Configuration } from '../contracts/configuration.js';
+import type { HealthStatus } from './health.js';
+import type { CallOptions, ClusterInfo, Stats } from './types.js';
+
+/** A node's connection to another member. */
+export interface MemberLink {
+  readonly id: string;
+  /** Why messages to the member are lost, and for how many milliseconds; null if no loss is known. */
+  readonly lost: { readonly reason: string; readonly forMs: number } | null;
+  /** As in `PeerTransportStats`; null if the transport collects no metrics. */
+  readonly reconnects: number | null;
+  readonly queuedBytes: number | null;
+}
+
+/** What a member reports about itself. */
+export interface MemberReport {
+  /** Wall-clock milliseconds, by the member's clock. */
+  readonly at: number;
+  readonly stats: Stats;
+  /** The cluster as this member sees it. */
+  readonly cluster: ClusterInfo;
+  /** Checks that involve other members are current. The rest are from the last round. */
+  readonly health: HealthStatus;
+  readonly why: string;
+  readonly links: readonly MemberLink[];
+  /** The latest 20 configurations in its log, newest first. A snapshot ends the history. */
+  readonly configurations: readonly (Pick<Configuration, 'voters' | 'oldVoters' | 'learners'> & {
+    readonly index: number;
+  })[];
+  /** Null if the storage cannot tell. */
+  readonly disk: { readonly freeBytes: number; readonly totalBytes: number } | null;
+  /** Reads requested on the member since its start. */
+  readonly reads: number;
+  /** Milliseconds since the last message from a leader, or since the start; 0 on the leader. */
+  readonly leaderSilenceMs: number;
+  /** The requested sections that the member has. */
+  readonly sections: Readonly<Record<string, unknown>>;
+}
+
+export interface MemberReportOptions extends CallOptions {
+  /** The sections to include, each with the JSON argument for its provider. See `addReportSection`. */
+  readonly sections?: Readonly<Record<string, unknown>>;
+}

@@ -1,0 +1,145 @@
+import type { HealthCheck, HealthStatus } from '../api/health.js';
+import type { MemberReport, MemberReportOptions } from '../api/report.js';
+import type { Replica } from '../consensus/replica.js';
+import { RaftError } from '../contracts/errors.js';
+import { builtInChecks } from './health/built-in.js';
+import { Call, timeoutOf } from './loop/pending-calls.js';
+import type { NodeParts } from './node-parts.js';
+import type { Runtime } from './runtime/runtime.js';
+
+type AnyRuntime = Runtime<unknown, unknown, unknown, unknown>;
+type Sections = MemberReport['sections'];
+
+interface Reported {
+  stats(): MemberReport['stats'];
+  clusterInfo(): MemberReport['cluster'];
+  health(): HealthStatus;
+  why(): string;
+}
+
+const defaultTimeoutMs = 1_000;
+const maxConfigurations = 20;
+/** These do no I/O, and their results change as soon as another member fails. */
+const peerChecks = ['raft-node', 'quorum', 'transport', 'replication-lag', 'clock'];
+
+class ReportCall extends Call<MemberReport> {
+  constructor(
+    private readonly id: string,
+    resolve: (report: MemberReport) => void,
+    reject: (error: unknown) => void,
+  ) {
+    super(resolve, reject);
+  }
+
+  override timeoutError(): RaftError {
+    return new RaftError('RAFT_TIMEOUT', `${this.id} did not respond in time`, { retryable: true });
+  }
+}
+
+/** Makes this node's report, and requests those of other members. Does nothing until it is asked. */
+export class Reports {
+  readonly sections = new Map<string, (argument: unknown) => unknown>();
+
+  constructor(
+    private readonly node: Reported,
+    private readonly parts: NodeParts,
+  ) {}
+
+  /** Responds to members from now on. Other peers get null. */
+  serve(runtime: AnyRuntime): void {
+    runtime.peerRpc.on('report', (from, sections: Sections) =>
+      runtime.replica.others().includes(from.id) ? this.own(runtime, sections) : null,
+    );
+  }
+
+  of(id: string, options: MemberReportOptions): Promise<MemberReport> {
+    return new Promise((resolve, reject) => {
+      const runtime = this.parts.lifecycle.running();
+      const { replica, calls, peerRpc, nodeMonitor } = runtime;
+      const { sections = {}, signal } = options;
+      if (id !== replica.id && !replica.others().includes(id))
+        throw new RaftError('RAFT_NODE_NOT_FOUND', `'${id}' is not a member`);
+      // The peer monitor keeps trying such a member, and notices its return.
+      const loss = id === replica.id ? null : nodeMonitor.peers.lossOf(id);
+      if (loss !== null) throw new RaftError('RAFT_CONNECTION_FAILED', `${id} is unreachable: ${loss.reason}`);
+      const call = new ReportCall(id, resolve, reject);
+      if (!calls.open(call, timeoutOf(options, defaultTimeoutMs), signal)) return;
+      const fail = (error: unknown): void => void calls.reject(call, error);
+      const done = (report: MemberReport | null): void => {
+        if (report !== null) calls.resolve(call, report);
+        else fail(new RaftError('RAFT_CLUSTER_MISMATCH', `${id} does not know ${replica.id} as a member`));
+      };
+      const unsupported = (): void =>
+        fail(new RaftError('RAFT_UNSUPPORTED_VERSION', `${id} runs a release that makes no reports: upgrade it`));
+      if (id === replica.id) this.own(runtime, sections).then(done, fail);
+      else peerRpc.ask(id, 'report', sections, done, unsupported);
+    });
+  }
+
+  private async own(runtime: AnyRuntime, requested: Sections): Promise<MemberReport> {
+    const { node } = this;
+    const { replica, nodeMonitor } = runtime;
+    const { clock, transport, observers } = this.parts.options;
+    const now = clock.now();
+    const connections = transport.stats?.().peers;
+    const links = replica.others().map((id) => {
+      const loss = nodeMonitor.peers.lossOf(id);
+      const { reconnects = null, queuedBytes = null } = connections?.find((peer) => peer.id === id) ?? {};
+      return { id, lost: loss && { reason: loss.reason, forMs: now - loss.since }, reconnects, queuedBytes };
+    });
+    return {
+      at: clock.wallNow(),
+      stats: node.stats(),
+      cluster: node.clusterInfo(),
+      why: node.why(),
+      links,
+      configurations: configurationsOf(replica),
+      disk: runtime.disk.space,
+      reads: observers.reads,
+      leaderSilenceMs: replica.leadership === null ? Math.max(0, now - replica.leaderHeardAt) : 0,
+      health: await this.health(runtime),
+      sections: await this.provide(requested),
+    };
+  }
+
+  private async health(runtime: AnyRuntime): Promise<HealthStatus> {
+    const { node } = this;
+    const { options } = this.parts;
+    const last = node.health();
+    const probes = builtInChecks({ options, runtime, clusterInfo: () => node.clusterInfo(), why: () => node.why() });
+    const { signal } = new AbortController();
+    const checkedAt = options.clock.wallNow();
+    const current = peerChecks.map(async (name): Promise<HealthCheck[]> => {
+      const found = await probes[name]!({ signal });
+      if (found === null) return [];
+      return [{ name, healthy: found.level !== 'unhealthy', nextStep: null, ...found, durationMs: 0, checkedAt }];
+    });
+    const others = last.checks.filter(({ name }) => !peerChecks.includes(name));
+    return { ...last, checks: [...(await Promise.all(current)).flat(), ...others] };
+  }
+
+  /** A section whose provider throws is left out. */
+  private async provide(requested: Sections): Promise<Sections> {
+    const provided: [string, unknown][] = [];
+    for (const [name, provider] of this.sections) {
+      try {
+        if (Object.hasOwn(requested, name)) provided.push([name, await provider(requested[name])]);
+      } catch (error) {
+        this.parts.options.logger.warn({ err: error, section: name }, 'a section of a report failed');
+      }
+    }
+    return Object.fromEntries(provided);
+  }
+}
+
+function configurationsOf({ log }: Replica): MemberReport['configurations'] {
+  const found: MemberReport['configurations'][number][] = [];
+  for (let upTo = log.configurationIndex; found.length < maxConfigurations; ) {
+    const { index, configuration } = log.configurationAt(upTo);
+    const { voters, oldVoters, learners } = configuration;
+    if (index > upTo || voters.length === 0) break;
+    found.push({ index, voters, oldVoters, learners });
+    upTo = index - 1;
+  }
+  return found;
+}
