@@ -67,7 +67,8 @@ describe.each(packages)('%s', (folder) => {
 
 describe.each([...packages, ...apps])('%s', (folder) => {
   test('is part of the build and of the type-check', () => {
-    expect(referencesOf('tsconfig.json')).toContain(folder);
+    // The dashboard is bundled into a file that is checked in, so users do not build it.
+    expect(referencesOf(folder === 'apps/dashboard' ? 'tsconfig.check.json' : 'tsconfig.json')).toContain(folder);
   });
 
   test('refers in its tsconfig.json to the packages that it depends on', () => {

@@ -87,6 +87,7 @@ async function describe({ cluster, leader, existed, checked }: Running<LocalClus
   const operators = `http://${host}:${adminPort}/consensus`;
   return `
 ${table(['id', 'role', 'raft', 'url', 'pid', 'data'], rows)}
+  console: ${operators}/dashboard
   checked: ${checked}
   data: ${existed ? 'of an earlier run' : 'new'}, ${keys} ${keys === 1 ? 'key' : 'keys'}
 

@@ -3,7 +3,8 @@ import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
 import { z } from 'zod';
-import { dashboardPage } from './dashboard.js';
+import { Collector } from './cluster/collector.js';
+import { dashboardPage, toDashboard } from './dashboard.js';
 import { rejectForeignPages } from './http/browsers.js';
 import { type Caller, credentialsOf } from './http/caller.js';
 import { timeoutQuery } from './http/durations.js';
@@ -24,7 +25,7 @@ const leastHistory = 100;
 export interface AdminApi {
   /** `caller` identifies the client in the audit log and in the limit on failed authentications. Default: unknown. */
   fetch(request: Request, caller?: Caller): Promise<Response>;
-  /** Ends the event streams. */
+  /** Ends the event streams, and stops recording the node's history. */
   close(): Promise<void>;
 }
 
@@ -35,7 +36,8 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     history: Math.max(leastHistory, eventHistory),
     streams: options.maxEventStreams ?? 1_024,
   });
-  const services = { node, options, events };
+  const collector = new Collector(node, options.reword ?? ((text) => text));
+  const services = { node, options, events, collector };
   const app = new Hono<{ Bindings: Caller }>();
   if (corsOrigins.length > 0) app.use(cors({ origin: [...corsOrigins], exposeHeaders: ['Retry-After'] }));
   app.use(async ({ req }, next) => {
@@ -44,7 +46,11 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
   });
   const base = basePathOf(options);
   app.get(`${base}/openapi.json`, () => Response.json(openApi(routes, base)));
-  if (dashboard) app.get(`${base}/dashboard`, dashboardPage);
+  if (dashboard) {
+    app.get(`${base}/dashboard`, dashboardPage);
+    for (const path of new Set(['/', base || '/', `${base}/`, `${base}/dashboard/`]))
+      app.get(path, async ({ req }, next) => toDashboard(req.raw, base) ?? (await next()));
+  }
   app.get(`${base}/client`, () => {
     const causes = 'a proxy must pass the Upgrade header on, and the admin API must have its own port';
     throw new RaftError(
@@ -74,7 +80,10 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
   app.onError((error) => errorResponse(node, reworded(error, options)));
   return {
     fetch: async (request, caller = { address: 'unknown' }) => app.fetch(request, caller),
-    close: () => events.close(),
+    close: () => {
+      collector.close();
+      return events.close();
+    },
   };
 }
 
@@ -118,11 +127,11 @@ async function serve(
   const { access, openMetrics = false } = services.options;
   const role = route.path === '/metrics' && openMetrics ? null : route.role;
   const perform = async (call: Call<never, never>): Promise<Response> => toResponse(route, await route.handle(call));
-  if (access === undefined || role === null) return perform(await callOf(route, request, params, services));
+  if (access === undefined || role === null) return perform(await callOf(route, request, params, caller, services));
   const action = `${route.method} ${route.path}`;
   const asked = { action, role, ...credentialsOf(request.headers, caller) };
   access.authorize(asked);
-  const call = await callOf(route, request, params, services);
+  const call = await callOf(route, request, params, caller, services);
   // Reads are audited only if they are rejected. A backup needs the admin role, so it is audited.
   if (role === 'read') return perform(call);
   return access.perform({ ...asked, action: [action, ...subjectOf(call.body)].join(' ') }, () => perform(call));
@@ -137,6 +146,7 @@ async function callOf(
   route: Route,
   request: Request,
   params: Readonly<Record<string, string>>,
+  caller: Caller,
   services: Services,
 ): Promise<Call<never, never>> {
   const { timeout, ...others } = Object.fromEntries(new URL(request.url).searchParams);
@@ -145,7 +155,7 @@ async function callOf(
   const body = await bodyOf(route, request, services.options);
   const limits = { signal: request.signal, ...(timeoutMs !== undefined && { timeoutMs }) };
   // The route's schemas have checked the types that its handler declares.
-  return { ...services, request, params, query: query as never, body: body as never, limits };
+  return { ...services, request, caller, params, query: query as never, body: body as never, limits };
 }
 
 async function bodyOf({ body, shorthand }: Route, request: Request, options: AdminApiOptions): Promise<unknown> {

@@ -15,6 +15,7 @@ import {
   type TransferResult,
 } from '@raft/core';
 import type { ProblemDocument } from '@raft/middleware';
+import type { ClusterView } from './cluster/types.js';
 import { readEvents } from './http/read-events.js';
 
 /** The client waits this much longer than the node, so that it gets the node's own timeout error. */
@@ -72,6 +73,10 @@ export class AdminClient {
 
   status(): Promise<NodeStatus> {
     return this.get('/status');
+  }
+  /** The whole cluster, from the reports of its members. Needs no leader. */
+  cluster(): Promise<ClusterView> {
+    return this.get('/cluster');
   }
   /** Resolves for an unhealthy node too. */
   health(): Promise<HealthStatus> {

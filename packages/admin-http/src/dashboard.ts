@@ -11,3 +11,11 @@ export function dashboardPage(): Response {
   };
   return new Response(page, { headers });
 }
+
+/** Sends a browser to the dashboard; undefined for other clients. The location is relative, for proxies that add a path. */
+export function toDashboard({ url, headers }: Request, base: string): Response | undefined {
+  if (!headers.get('accept')?.includes('text/html')) return undefined;
+  const depth = new URL(url).pathname.split('/').length - 2;
+  const location = `${'../'.repeat(depth) || './'}${`${base}/dashboard`.slice(1)}`;
+  return new Response(null, { status: 302, headers: { Location: location, Vary: 'Accept' } });
+}

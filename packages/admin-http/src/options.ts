@@ -32,7 +32,7 @@ export interface AdminApiOptions {
   readonly maxBodyBytes?: number;
   /** Origins whose pages may use the API. Default: none. */
   readonly corsOrigins?: readonly string[];
-  /** Serve the operators' page at `/dashboard`. Default true. */
+  /** Serve the operators' console at `/dashboard`, and send browsers there from `/` and the prefix. Default true. */
   readonly dashboard?: boolean;
   /** How many events are kept for `GET /events` clients that reconnect or fall behind: at least 100. Default 1,000. */
   readonly eventHistory?: number;

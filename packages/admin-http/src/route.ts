@@ -1,5 +1,7 @@
 import type { Role } from '@raft/security';
 import type { z } from 'zod';
+import type { Collector } from './cluster/collector.js';
+import type { Caller } from './http/caller.js';
 import type { EventStreams } from './http/event-streams.js';
 import type { AnyNode } from './node.js';
 import type { AdminApiOptions } from './options.js';
@@ -9,10 +11,12 @@ export interface Services {
   readonly node: AnyNode;
   readonly options: AdminApiOptions;
   readonly events: EventStreams;
+  readonly collector: Collector;
 }
 
 export interface Call<Q, B> extends Services {
   readonly request: Request;
+  readonly caller: Caller;
   /** Parts of the path, such as `id`. */
   readonly params: Readonly<Record<string, string>>;
   readonly query: Q;

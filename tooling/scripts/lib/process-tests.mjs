@@ -14,6 +14,7 @@ export const processTests = {
   'apps/cluster/test/kill.test.ts': all,
   'apps/cluster/test/observability/observability.test.ts': all,
   'apps/cluster/test/start.test.ts': all,
+  'apps/dashboard/test/console.test.ts': all,
   'packages/cli/test/dev.test.ts': all,
   'packages/cli/test/etcd.test.ts': all,
   'packages/cli/test/program.test.ts': all,

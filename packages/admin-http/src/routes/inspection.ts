@@ -1,15 +1,12 @@
-import { EntryType, type LogEntry, RaftError } from '@raft/core';
+import { type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
 import { z } from 'zod';
-
+import { summaryOfEntry } from '../cluster/collector.js';
 import { type Route, route } from '../route.js';
 import { worded } from './health.js';
 
-const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
-
-/** An entry without its data, because commands may be confidential. */
-function describeEntry({ index, term, type, data, clusterTime, wallTime, trace }: LogEntry): unknown {
-  return { index, term, type: typeNames.get(type), bytes: data.length, clusterTime, wallTime, trace };
+function describeEntry(entry: LogEntry): unknown {
+  return { ...summaryOfEntry(entry), clusterTime: entry.clusterTime, trace: entry.trace };
 }
 
 function missing(what: string, next: string): RaftError {

@@ -95,6 +95,7 @@ function describe({ cluster: { members }, leader, existed, checked }: Running<De
   return `
 ${rows.join('\n')}
 
+  console: ${endpointOf(members[0]!)}/dashboard
   checked: ${checked}
   data: ${existed ? 'of an earlier run' : 'new'}
 

@@ -8,7 +8,7 @@ const red = 31;
 const colours = new Map([
   ...['healthy', 'active', 'PASS'].map((word) => [word, green] as const),
   ...['degraded', 'inactive', 'suspected'].map((word) => [word, yellow] as const),
-  ...['unhealthy', 'failed', 'silent', 'FAIL'].map((word) => [word, red] as const),
+  ...['unhealthy', 'failed', 'silent', 'unreachable', 'FAIL'].map((word) => [word, red] as const),
 ]);
 
 /** Colours a status word on a terminal, unless `NO_COLOR` is set. */

@@ -1,0 +1,3 @@
+/** The text of src/generated/page.ts. */
+export function generate(): Promise<string>;
+export const target: URL;

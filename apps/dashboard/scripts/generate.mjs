@@ -1,0 +1,78 @@
+/**
+ * Makes the console one file: src/ becomes packages/admin-http/src/generated/page.ts.
+ *
+ *   node apps/dashboard/scripts/generate.mjs
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { argv } from 'node:process';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+const folder = new URL('../src/', import.meta.url);
+const libraries = ['preact', 'uplot'];
+
+export const target = new URL('../../../packages/admin-http/src/generated/page.ts', import.meta.url);
+
+/** @param {string} path relative to src/ */
+const read = (path) => readFileSync(new URL(path, folder), 'utf8');
+
+/** The module that holds the page, and what a browser may do with it: run just this script, and ask this server. */
+export async function generate() {
+  const style = read('../node_modules/uplot/dist/uPlot.min.css') + read('style.css');
+  const licences = libraries.map((name) => `${name}\n\n${read(`../node_modules/${name}/LICENSE`)}`).join('\n');
+  const script = await bundled('main.tsx');
+  const page = read('index.html')
+    .replace('licences', () => licences)
+    .replace('/* style */', () => style)
+    .replace('/* script */', () => script);
+  const policy = [
+    "default-src 'none'",
+    `script-src '${hashOf(script)}'`,
+    `style-src '${hashOf(style)}'`,
+    "connect-src 'self'",
+    'img-src data:',
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join('; ');
+  return [
+    '// Made of apps/dashboard by its scripts/generate.mjs.',
+    `export const page: string = ${JSON.stringify(page)};`,
+    `export const policy: string = ${JSON.stringify(policy)};`,
+    '',
+  ].join('\n');
+}
+
+/** @param {string} text */
+function hashOf(text) {
+  return `sha256-${createHash('sha256').update(text).digest('base64')}`;
+}
+
+/**
+ * The script with everything that it imports.
+ *
+ * @param {string} entry
+ * @returns {Promise<string>}
+ */
+async function bundled(entry) {
+  // vitest brings vite along.
+  const requireFromVitest = createRequire(createRequire(import.meta.url).resolve('vitest/package.json'));
+  const vite = await import(pathToFileURL(requireFromVitest.resolve('vite')).href);
+  const [{ output }] = await vite.build({
+    configFile: false,
+    root: fileURLToPath(folder),
+    logLevel: 'error',
+    oxc: { jsx: { runtime: 'automatic', importSource: 'preact', development: false } },
+    build: {
+      write: false,
+      target: 'es2022',
+      lib: { entry: fileURLToPath(new URL(entry, folder)), formats: ['iife'], name: 'dashboard' },
+    },
+  });
+  return output[0].code.trim();
+}
+
+if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
+  writeFileSync(target, await generate());
+}

@@ -1,0 +1,32 @@
+export type Values = Readonly<Record<string, string>>;
+
+export interface Field {
+  readonly name: string;
+  readonly label: string;
+  readonly initial: string;
+  /** With choices, the field is a list. */
+  readonly choices?: readonly string[];
+  readonly isPort?: boolean;
+}
+
+/** What an action would do. */
+export interface Plan {
+  readonly effect: string;
+  /** The voters afterwards. Default: the same. */
+  readonly voters?: readonly string[];
+  /** Has the leader check the change without making it. */
+  check?(): Promise<unknown>;
+  /** Returns the result in a sentence. */
+  run(): Promise<string>;
+}
+
+export interface Action {
+  readonly label: string;
+  readonly title: string;
+  /** Why it is disabled. */
+  readonly blocked: string | null;
+  readonly fields?: readonly Field[];
+  /** What must be typed, for a change that is hard to undo. */
+  readonly confirmWord?: string;
+  plan(values: Values): Plan;
+}

@@ -1,0 +1,43 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Action } from './action.js';
+import { ActionDialog } from './dialog.js';
+
+/** Buttons, and the reasons for those that are disabled. */
+export function ActionBar({ actions }: { readonly actions: readonly Action[] }): VNode {
+  // Kept as it was when it was opened, so that what the user confirms does not change under their eyes.
+  const [open, setOpen] = useState<Action | null>(null);
+  const reasons = [...new Set(actions.flatMap(({ blocked }) => blocked ?? []))];
+  const labelsFor = (reason: string): string =>
+    actions.flatMap(({ label, blocked }) => (blocked === reason ? label : [])).join(', ');
+  return (
+    <div class="actions">
+      <div class="buttons">
+        {actions.map((action) => (
+          <button
+            key={action.label}
+            type="button"
+            class={action.confirmWord && 'danger'}
+            disabled={action.blocked !== null}
+            title={action.blocked ?? undefined}
+            onClick={() => setOpen(action)}
+          >
+            {action.label}
+          </button>
+        ))}
+      </div>
+      {reasons.map((reason) => (
+        <small key={reason}>
+          {labelsFor(reason)}: {reason}.
+        </small>
+      ))}
+      {open && (
+        <ActionDialog
+          action={open}
+          blocked={actions.find(({ label }) => label === open.label)?.blocked ?? null}
+          onClose={() => setOpen(null)}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,180 @@
+import type { ClusterView, MemberView } from '@raft/admin-http';
+import { post, request } from '../api.js';
+import { type Console, whyNot } from '../context.js';
+import { bytes, number } from '../format.js';
+import type { Action, Field, Plan } from './action.js';
+
+export const votersOf = ({ members }: ClusterView): readonly string[] =>
+  members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
+
+const place = (address = '', port = ''): readonly Field[] => [
+  { name: 'address', label: 'Address', initial: address },
+  { name: 'port', label: 'Raft port', initial: port, isPort: true },
+];
+
+/** The change applies only to the configuration that the user has seen. */
+function change(view: ClusterView, verb: string, fields: object, done: string): Pick<Plan, 'check' | 'run'> {
+  const body = { ...fields, expected_index: view.configurationIndex };
+  return {
+    check: () => post(`nodes/${verb}`, { ...body, dry_run: true }),
+    run: async () => {
+      const { pending } = await post<{ pending?: boolean }>(`nodes/${verb}`, body);
+      return pending ? 'The member was reset. Start it with an empty data directory.' : done;
+    },
+  };
+}
+
+function transfer({ leader }: ClusterView, target: string | undefined): Plan {
+  const successor = target ?? 'the most up-to-date voter';
+  return {
+    effect: `${leader} transfers leadership to ${successor}. Writes wait for a moment, and none is lost.`,
+    run: async () => {
+      await (target ? post('leadership/transfer', { target_node_id: target }) : post('leadership/stepdown', {}));
+      return target ? `${target} is the leader.` : `${leader} has stepped down.`;
+    },
+  };
+}
+
+async function downloadBackup({ clusterId }: ClusterView): Promise<string> {
+  const backup = await (await request('backup')).blob();
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(backup);
+  link.download = `${clusterId}-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}.backup`;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  return `Downloaded ${link.download} (${bytes(backup.size)}).`;
+}
+
+function whyNoChange(context: Console): string | null {
+  return whyNot(context, 'admin') ?? (context.view.inJointConfiguration ? 'another change is under way' : null);
+}
+
+export function clusterActions(context: Console): readonly Action[] {
+  const { view } = context;
+  const { nodeId, leader, members } = view;
+  const targets = members.filter((one) => one.suffrage === 'voter' && one.isAvailable && one.id !== leader);
+  const noTransfer = whyNot(context, 'admin') ?? (targets.length === 0 ? 'no other voter is available' : null);
+  const choices = targets.map(({ id }) => id);
+  return [
+    {
+      label: 'Transfer leadership',
+      title: 'Transfer leadership',
+      blocked: noTransfer,
+      fields: [{ name: 'target', label: 'New leader', initial: choices[0] ?? '', choices }],
+      plan: ({ target }) => transfer(view, target),
+    },
+    {
+      label: 'Step down',
+      title: `Have ${leader} step down`,
+      blocked: noTransfer,
+      plan: () => transfer(view, undefined),
+    },
+    {
+      label: 'Add member',
+      title: 'Add a member',
+      blocked: whyNoChange(context),
+      fields: [
+        { name: 'id', label: 'Id', initial: '' },
+        ...place(),
+        { name: 'suffrage', label: 'Suffrage', initial: 'voter', choices: ['voter', 'learner'] },
+      ],
+      plan: ({ id = '', address, port, suffrage }) => {
+        const learner = suffrage === 'learner';
+        return {
+          effect: `${id} receives the log as a learner${learner ? '' : ', and votes once it has caught up'}. Start it first.`,
+          voters: [...new Set([...votersOf(view), ...(learner ? [] : [id])])],
+          ...change(view, 'add', { node_id: id, address, port: Number(port), learner }, `${id} was added.`),
+        };
+      },
+    },
+    {
+      label: 'Take snapshot',
+      title: `Take a snapshot on ${nodeId}`,
+      blocked: whyNot(context, 'admin', false),
+      plan: () => ({
+        effect: `${nodeId} writes its state to disk and compacts its log. Other members are not affected.`,
+        run: async () =>
+          `${nodeId} has a snapshot at ${number((await post<{ index: number }>('snapshot', {})).index)}.`,
+      }),
+    },
+    {
+      label: 'Download backup',
+      title: 'Download a backup',
+      blocked: whyNot(context, 'admin'),
+      plan: () => ({
+        effect: 'The file holds the whole state with every acknowledged write, and is not encrypted.',
+        run: () => downloadBackup(view),
+      }),
+    },
+  ];
+}
+
+export function memberActions(context: Console, member: MemberView): readonly Action[] {
+  const { view } = context;
+  const { id, suffrage, isAvailable, address, port } = member;
+  const voters = votersOf(view);
+  const others = voters.filter((one) => one !== id);
+  const when = (holds: boolean, reason: string): string | null => (holds ? reason : null);
+  const noChange = whyNoChange(context);
+  const absent = when(!isAvailable, `${id} is not available`);
+  const learner = when(suffrage === 'learner', `${id} is a learner`);
+  const left = view.members.filter((one) => one.isAvailable && others.includes(one.id)).length;
+  const needed = when(left <= others.length / 2, 'the remaining voters would have no quorum');
+  const election = id === view.leader ? ' Another voter becomes the leader.' : '';
+  return [
+    {
+      label: 'Make leader',
+      title: `Make ${id} the leader`,
+      blocked: whyNot(context, 'admin') ?? when(id === view.leader, `${id} is the leader`) ?? learner ?? absent,
+      plan: () => transfer(view, id),
+    },
+    {
+      label: 'Promote',
+      title: `Promote ${id} to voter`,
+      blocked: noChange ?? when(suffrage === 'voter', `${id} is a voter`) ?? absent,
+      plan: () => ({
+        effect: `${id} votes once it has caught up.`,
+        voters: [...voters, id],
+        ...change(view, 'promote', { node_id: id }, `${id} is a voter.`),
+      }),
+    },
+    {
+      label: 'Demote',
+      title: `Demote ${id} to learner`,
+      blocked: noChange ?? learner ?? needed,
+      plan: () => ({
+        effect: `${id} keeps receiving the log, and no longer votes.${election}`,
+        voters: others,
+        ...change(view, 'demote', { node_id: id }, `${id} is a learner.`),
+      }),
+    },
+    {
+      label: 'Replace',
+      title: `Replace the lost data of ${id}`,
+      blocked: noChange ?? needed,
+      confirmWord: id,
+      fields: place(address, String(port)),
+      plan: (values) => ({
+        effect: `${id} may start with an empty data directory, and does not vote until it has caught up.${election}`,
+        voters: others,
+        ...change(
+          view,
+          'replace',
+          { node_id: id, address: values.address, port: Number(values.port) },
+          `${id} was replaced.`,
+        ),
+      }),
+    },
+    {
+      label: 'Remove',
+      title: `Remove ${id}`,
+      blocked: noChange ?? needed,
+      confirmWord: id,
+      plan: () => ({
+        effect: `${id} leaves the cluster and stops. It can only come back as a new member.${election}`,
+        voters: others,
+        ...change(view, 'remove', { node_id: id }, `${id} was removed.`),
+      }),
+    },
+  ];
+}

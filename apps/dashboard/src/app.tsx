@@ -1,0 +1,130 @@
+import type { ClusterView } from '@raft/admin-http';
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { type Access, get, hasToken, messageOf, Rejection, setToken } from './api.js';
+import { ConsoleContext } from './context.js';
+import { DataPage } from './data/page.js';
+import { Headline, NoAnswer } from './headline.js';
+import { MemberPage } from './member/page.js';
+import { Overview } from './overview/page.js';
+import { Failure } from './parts.js';
+import { Runbook } from './runbook.js';
+import { SignIn } from './sign-in.js';
+import { ThemeButton } from './theme.js';
+import { usePoll } from './use-poll.js';
+
+/** The parts of the address after `#/`. */
+function useRoute(): readonly string[] {
+  const [hash, setHash] = useState(location.hash);
+  useEffect(() => {
+    const follow = (): void => {
+      setHash(location.hash);
+      scrollTo(0, 0);
+    };
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
+  }, []);
+  try {
+    return hash.slice(2).split('/').map(decodeURIComponent);
+  } catch {
+    return [];
+  }
+}
+
+export function App(): VNode {
+  const [access, setAccess] = useState<Access>();
+  const [failure, setFailure] = useState('');
+  const identify = (): void => {
+    get<Access>('access').then(setAccess, (error: unknown) => {
+      if (error instanceof Rejection) return setAccess({ name: null, role: null, reason: error.message });
+      setFailure('The node does not answer. Trying again.');
+      setTimeout(identify, 2_000);
+    });
+  };
+  const use = (token: string | null): void => {
+    setToken(token);
+    // Ends the requests of the pages, which would be rejected without a token.
+    if (token === null) setAccess(undefined);
+    identify();
+  };
+  useEffect(identify, []);
+  if (access === undefined) return <Waiting failure={failure} />;
+  if (access.role === null) return <SignIn problem={hasToken() ? access.reason : null} onToken={use} />;
+  return <Console access={access} onRejected={identify} onSignOut={() => use(null)} />;
+}
+
+function Waiting({ failure }: { readonly failure: string }): VNode {
+  return (
+    <main class="narrow">
+      <h1>Raft console</h1>
+      {failure === '' ? <p class="muted">Loading…</p> : <Failure>{failure}</Failure>}
+    </main>
+  );
+}
+
+interface ConsoleProps {
+  readonly access: Access;
+  onRejected(): void;
+  onSignOut(): void;
+}
+
+function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
+  const [page = '', part = ''] = useRoute();
+  const [notice, setNotice] = useState<{ readonly text: string } | null>(null);
+  const { value: view, error, receivedAt = 0 } = usePoll(() => get<ClusterView>('cluster'), 750, '', notice);
+  const hasMap = usePoll(() => get<{ available: boolean }>('map'), 60_000, '', view?.nodeId).value?.available;
+  const isStale = error !== undefined;
+  useEffect(() => {
+    if (error instanceof Rejection && [401, 429].includes(error.status)) onRejected();
+  }, [error]);
+  useEffect(() => {
+    const timer = setTimeout(() => setNotice(null), 8_000);
+    return () => clearTimeout(timer);
+  }, [notice]);
+  useEffect(() => {
+    if (view !== undefined) document.title = `${isStale ? 'No answer' : view.headline} · ${view.clusterId}`;
+  }, [view, isStale]);
+  if (view === undefined) return <Waiting failure={isStale ? `Cannot show the cluster: ${messageOf(error)}.` : ''} />;
+  const link = (to: string, label: string): VNode => (
+    <a href={`#/${to}`} aria-current={page === to ? 'page' : undefined}>
+      {label}
+    </a>
+  );
+  const pages = new Map([
+    ['members', <MemberPage key={part} id={part} />],
+    ['data', <DataPage key="data" hasMap={hasMap} />],
+    ['runbook', <Runbook key="runbook" section={part} />],
+  ]);
+  return (
+    <ConsoleContext.Provider value={{ view, role: access.role, isStale, announce: (text) => setNotice({ text }) }}>
+      <header>
+        <span class="brand">
+          Raft <span class="muted">{view.clusterId}</span>
+        </span>
+        <nav aria-label="Pages">
+          {link('', 'Overview')}
+          {hasMap && link('data', 'Data')}
+          {link('runbook', 'Runbook')}
+        </nav>
+        <span class="muted">
+          served by {view.nodeId}
+          {access.name !== null && ` · ${access.name} (${access.role})`}
+        </span>
+        <ThemeButton />
+        {hasToken() && (
+          <button type="button" onClick={onSignOut}>
+            Sign out
+          </button>
+        )}
+      </header>
+      <main>
+        <div class={`headline ${isStale ? 'critical' : view.level}`}>
+          <h1 aria-live="polite">{isStale ? `${view.nodeId} does not answer` : view.headline}</h1>
+          {isStale ? <NoAnswer error={error} since={receivedAt} /> : <Headline />}
+        </div>
+        <div class={isStale && page !== 'runbook' ? 'page stale' : 'page'}>{pages.get(page) ?? <Overview />}</div>
+        <div role="status">{notice && <p class="notice">{notice.text}</p>}</div>
+      </main>
+    </ConsoleContext.Provider>
+  );
+}

@@ -1,0 +1,26 @@
+import type { VNode } from 'preact';
+import { useConsole } from '../context.js';
+import { Card } from '../parts.js';
+import { CronJobs, Leases, Locks } from './coordination.js';
+import { Keys } from './keys.js';
+
+export function DataPage({ hasMap }: { readonly hasMap: boolean | undefined }): VNode | null {
+  const { hasQuorum, nodeId } = useConsole().view;
+  if (hasMap === undefined) return null;
+  if (!hasMap) return <Card title="No data to show">The state machine of this node is not the replicated map.</Card>;
+  return (
+    <>
+      {!hasQuorum && (
+        <p class="card">
+          Without a quorum, this is the local state of {nodeId}. It may be stale, and leases do not expire.
+        </p>
+      )}
+      <Keys />
+      <div class="split">
+        <Locks />
+        <Leases />
+      </div>
+      <CronJobs />
+    </>
+  );
+}

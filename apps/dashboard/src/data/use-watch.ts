@@ -1,0 +1,39 @@
+import { useEffect, useState } from 'preact/hooks';
+import { post } from '../api.js';
+import type { Entry } from './map.js';
+
+export type Change = Entry & { readonly type: 'put' | 'delete' };
+
+interface Watched {
+  /** Newest first. */
+  readonly changes: readonly Change[];
+  readonly isLive: boolean;
+}
+
+const maxChanges = 12;
+/** A page that is further behind than this skips to the present. */
+const maxBatch = 500;
+
+/** The latest changes under a prefix. */
+export function useWatch(prefix: string): Watched {
+  const [watched, setWatched] = useState<Watched>({ changes: [], isLive: true });
+  useEffect(() => {
+    const ending = new AbortController();
+    const follow = async (from?: number): Promise<void> => {
+      const batch = await post<{ events: Change[]; index: number }>(
+        'watch',
+        { query: { prefix }, from },
+        ending.signal,
+      ).catch(() => null);
+      if (ending.signal.aborted) return;
+      const added = batch?.events.slice(-maxChanges).reverse() ?? [];
+      setWatched(({ changes }) => ({ changes: [...added, ...changes].slice(0, maxChanges), isLive: batch !== null }));
+      const next = batch === null || batch.events.length > maxBatch ? undefined : batch.index + 1;
+      setTimeout(() => void follow(next), batch === null ? 2_000 : 500);
+    };
+    setWatched({ changes: [], isLive: true });
+    void follow();
+    return () => ending.abort();
+  }, [prefix]);
+  return watched;
+}

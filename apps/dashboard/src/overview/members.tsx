@@ -1,0 +1,54 @@
+import type { MemberView } from '@raft/admin-http';
+import type { VNode } from 'preact';
+import { useConsole } from '../context.js';
+import { duration, memberLink } from '../format.js';
+import { contactOf, lagOf, reportedBy, versionsOf } from '../member/measures.js';
+import { Badge, Table, toneOf } from '../parts.js';
+
+const known = ['Member', 'State', 'Role', 'Suffrage', 'Lag', 'Last contact', 'Versions'];
+const reported = ['Snapshot', 'Disk free', 'Sync p99', 'Loop p99'];
+
+export function Members(): VNode {
+  return (
+    <Table label="Table of members" head={[...known, ...reported]} empty="This node knows no members.">
+      {useConsole().view.members.map((member) => (
+        <Row key={member.id} member={member} />
+      ))}
+    </Table>
+  );
+}
+
+function Row({ member }: { readonly member: MemberView }): VNode {
+  const { id, state, role, suffrage, address, port, reportAgeMs, metadata = {} } = member;
+  const { isStale } = useConsole();
+  const values = reportedBy(member);
+  return (
+    <tr>
+      <th scope="row">
+        <a href={memberLink(id)}>{id}</a>
+        <small>
+          {address}:{port}
+        </small>
+        {Object.entries(metadata).map(([name, value]) => (
+          <small key={name} class="tag">
+            {name}={value}
+          </small>
+        ))}
+      </th>
+      <td>
+        <Badge tone={toneOf(member)}>{isStale ? `was ${state}` : state}</Badge>
+        {state !== 'up' && <small>{reportAgeMs === null ? 'no report' : `report ${duration(reportAgeMs)} old`}</small>}
+      </td>
+      <td>{role === 'leader' ? <strong>leader</strong> : (role ?? 'unknown')}</td>
+      <td>{suffrage}</td>
+      <td>{lagOf(member)}</td>
+      <td>{isStale ? 'unknown' : contactOf(member)}</td>
+      <td>{versionsOf(member)}</td>
+      {reported.map((name) => (
+        <td key={name} class={state === 'up' ? undefined : 'old'}>
+          {values[name]}
+        </td>
+      ))}
+    </tr>
+  );
+}

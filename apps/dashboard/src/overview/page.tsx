@@ -1,0 +1,77 @@
+import type { ClusterHistory } from '@raft/admin-http';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { ActionBar } from '../actions/bar.js';
+import { clusterActions } from '../actions/catalog.js';
+import { get } from '../api.js';
+import { useConsole } from '../context.js';
+import { number, time } from '../format.js';
+import { Card, Figures } from '../parts.js';
+import { usePoll } from '../use-poll.js';
+import { Charts } from './charts.js';
+import { Members } from './members.js';
+import { Topology } from './topology.js';
+
+const firstEvents = 8;
+
+export function Overview(): VNode {
+  const context = useConsole();
+  const { view, isStale } = context;
+  const { leader, term, voters, availableVoters, quorumSize, hasQuorum, members } = view;
+  const revision = `${leader} ${term} ${view.configurationIndex}`;
+  const { value: history } = usePoll(() => get<ClusterHistory>('cluster/history'), 2_500, '', revision);
+  const commits = members.map(({ report }) => report?.stats.commitIndex ?? 0);
+  const figures = {
+    Leader: leader ?? 'none',
+    'Voters available': `${availableVoters} of ${voters}`,
+    'May still fail': hasQuorum ? Math.max(0, availableVoters - quorumSize) : 'no quorum',
+    Term: term,
+    'Commit index': number(Math.max(0, ...commits)),
+  };
+  if (!hasQuorum && availableVoters >= quorumSize && voters > 0) figures['May still fail'] = 'no leader';
+  return (
+    <>
+      <div class="split">
+        <Card
+          title={isStale ? 'Cluster, as last seen' : 'Cluster'}
+          note={view.inJointConfiguration ? 'a membership change is under way' : ''}
+        >
+          <Figures values={figures} />
+          <Topology />
+        </Card>
+        <Card title="Events">
+          <Events timeline={history?.timeline ?? []} />
+        </Card>
+      </div>
+      <Card title={isStale ? 'Members, as last seen' : 'Members'}>
+        <Members />
+        <ActionBar actions={clusterActions(context)} />
+      </Card>
+      <Card title="Last 15 minutes" note="dashed lines mark elections">
+        {history && <Charts history={history} />}
+      </Card>
+    </>
+  );
+}
+
+function Events({ timeline }: Pick<ClusterHistory, 'timeline'>): VNode {
+  const [showsAll, setShowsAll] = useState(false);
+  if (timeline.length === 0) return <p class="muted">No events yet.</p>;
+  return (
+    <>
+      <ol class="events">
+        {timeline.slice(0, showsAll ? undefined : firstEvents).map(({ at, kind, text }) => (
+          <li key={`${at} ${text}`} class={kind}>
+            <time>{time(at)}</time>
+            <span>{text}</span>
+          </li>
+        ))}
+      </ol>
+      {timeline.length > firstEvents && (
+        <button type="button" onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? 'Show fewer' : `Show all ${timeline.length}`}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,108 @@
+import type { MemberView } from '@raft/admin-http';
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+
+export type Tone = 'good' | 'warn' | 'bad' | 'plain';
+
+interface Parent {
+  readonly children?: ComponentChildren;
+}
+
+export function Card({ title, note, children }: Parent & { readonly title: string; readonly note?: string }): VNode {
+  return (
+    <section class="card">
+      <div class="card-head">
+        <h2>{title}</h2>
+        {note && <span class="muted">{note}</span>}
+      </div>
+      {children}
+    </section>
+  );
+}
+
+export function Badge({ tone, children }: Parent & { readonly tone: Tone }): VNode {
+  return <span class={`badge ${tone}`}>{children}</span>;
+}
+
+export function toneOf({ state, isAvailable }: MemberView): Tone {
+  if (state === 'unreachable') return 'bad';
+  return state === 'up' && isAvailable ? 'good' : 'warn';
+}
+
+interface TableProps {
+  readonly label: string;
+  readonly head: readonly string[];
+  readonly empty?: string;
+  readonly children: readonly VNode[];
+}
+
+/** Scrolls sideways on a narrow screen, also by keyboard. */
+export function Table({ label, head, empty, children }: TableProps): VNode {
+  if (children.length === 0) return <p class="muted">{empty}</p>;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take the focus
+    <section class="scroll" aria-label={label} tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            {head.map((name) => (
+              <th key={name} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>{children}</tbody>
+      </table>
+    </section>
+  );
+}
+
+export function Figures({ values }: { readonly values: Readonly<Record<string, ComponentChildren>> }): VNode {
+  return (
+    <dl class="figures">
+      {Object.entries(values).map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+interface DialogProps extends Parent {
+  readonly title: string;
+  onSubmit(): Promise<void>;
+  onClose(): void;
+}
+
+/** A modal form. The browser keeps the focus in it, and closes it on Escape. */
+export function Dialog({ title, onSubmit, onClose, children }: DialogProps): VNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => {
+    const opener = document.activeElement as HTMLElement | null;
+    dialog.current?.showModal();
+    return () => void setTimeout(() => opener?.focus());
+  }, []);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    void onSubmit();
+  };
+  return (
+    <dialog ref={dialog} aria-labelledby="dialog-title" onClose={onClose}>
+      <form onSubmit={submit}>
+        <h2 id="dialog-title">{title}</h2>
+        {children}
+      </form>
+    </dialog>
+  );
+}
+
+export function Failure({ children }: Parent): VNode | null {
+  return children ? (
+    <p class="failure" role="alert">
+      {children}
+    </p>
+  ) : null;
+}

@@ -1,0 +1,56 @@
+/** The first steps of sections in docs/operations.md, by their anchors. The page must help without a network. */
+export const sections: ReadonlyMap<string, { readonly title: string; readonly steps: readonly string[] }> = new Map(
+  Object.entries({
+    'no-leader': {
+      title: 'No leader',
+      steps: [
+        'Start the voters that are unreachable. Writes resume by themselves once a majority runs.',
+        'If they are running, open the console of one of them: this node may be the one that is cut off.',
+        'If their addresses changed, correct `peers` on each node and restart it.',
+        'Only if a majority is lost for good: stop the survivors, and follow "Disaster recovery" in the manual.',
+      ],
+    },
+    'a-member-is-down-or-lags': {
+      title: 'A member is down or lags',
+      steps: [
+        'Start the member on its data. It catches up by itself.',
+        'If its data are lost, choose Replace on its page, then start it with an empty data directory.',
+        'If it runs and lags, read the health checks on its page. A full or slow disk is the usual cause.',
+        'Do not restart another voter until this one is back.',
+      ],
+    },
+    addresses: {
+      title: 'Addresses',
+      steps: [
+        "The connections on a member's page name the peers that it cannot reach, and why.",
+        'Check that each address and port is reachable from there, in both directions.',
+      ],
+    },
+    'frequent-elections': {
+      title: 'Frequent elections',
+      steps: [
+        'Compare loop delay and sync time in the table of members. A pause of a second causes an election.',
+        "`raft check network` measures the members' response times.",
+        'If the delays cannot be removed, raise `raft.election_timeout_min` and `raft.election_timeout_max`.',
+      ],
+    },
+    'disk-full': {
+      title: 'Disk full',
+      steps: [
+        "Free space on the disk, or enlarge it. Do not delete files in the node's data directory.",
+        'A node below its reserve rejects writes, and accepts them again by itself when there is room.',
+      ],
+    },
+    'slow-disk': {
+      title: 'Slow disk',
+      steps: [
+        'Run `raft check disk` on the node, in a directory on its data disk. A synced write should take at most 10 ms.',
+        'Move other load off the disk, or the node to a faster one.',
+      ],
+    },
+    'writes-are-not-synced': {
+      title: 'Writes are not synced',
+      steps: ['Set `storage.sync_writes: true`, and restart one node at a time.'],
+    },
+  }),
+);

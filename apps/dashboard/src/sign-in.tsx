@@ -1,0 +1,39 @@
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { Failure } from './parts.js';
+
+interface SignInProps {
+  readonly problem: string | null;
+  onToken(token: string): void;
+}
+
+export function SignIn({ problem, onToken }: SignInProps): VNode {
+  const [token, setToken] = useState('');
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    onToken(token.trim());
+  };
+  return (
+    <main class="narrow">
+      <form class="card" onSubmit={submit}>
+        <h1>Raft console</h1>
+        <p class="muted">This node needs a token. It is kept until you close the tab.</p>
+        <label>
+          Token
+          <input
+            type="password"
+            required
+            autocomplete="off"
+            pattern="[ -~]+"
+            title="A token has only ASCII characters."
+            onInput={({ currentTarget }) => setToken(currentTarget.value)}
+          />
+        </label>
+        <Failure>{problem}</Failure>
+        <button type="submit" class="primary">
+          Sign in
+        </button>
+      </form>
+    </main>
+  );
+}

@@ -1,0 +1,44 @@
+import { useEffect, useState } from 'preact/hooks';
+
+export interface Polled<T> {
+  /** The last result, also after a failure. */
+  readonly value?: T;
+  readonly receivedAt?: number;
+  /** Of the last attempt. */
+  readonly error?: unknown;
+}
+
+/**
+ * Loads at once, and again `pauseMs` after each result. Another `subject` discards the value; another `revision` only
+ * loads early. A hidden tab loads a tenth as often.
+ */
+export function usePoll<T>(load: () => Promise<T>, pauseMs: number, subject = '', revision: unknown = 0): Polled<T> {
+  const [state, setState] = useState<Polled<T> & { readonly subject: string }>({ subject });
+  useEffect(() => {
+    let isOver = false;
+    let timer: number | undefined;
+    const poll = async (): Promise<void> => {
+      timer = undefined;
+      const outcome = await load().then(
+        (value) => ({ value, receivedAt: Date.now(), error: undefined }),
+        (error: unknown) => ({ error }),
+      );
+      if (isOver) return;
+      setState((last) => ({ ...(last.subject === subject && last), ...outcome, subject }));
+      timer = window.setTimeout(() => void poll(), document.hidden ? 10 * pauseMs : pauseMs);
+    };
+    const wake = (): void => {
+      if (document.hidden || timer === undefined) return;
+      clearTimeout(timer);
+      void poll();
+    };
+    void poll();
+    document.addEventListener('visibilitychange', wake);
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', wake);
+    };
+  }, [subject, revision]);
+  return state.subject === subject ? state : {};
+}

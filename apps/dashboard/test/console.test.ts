@@ -1,0 +1,189 @@
+import { createReadStream, writeFileSync } from 'node:fs';
+import { adminClient } from '@raft/admin-http';
+import { RaftNode } from '@raft/core';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { whyNoService } from '../../../tooling/services/index.mjs';
+import { TestBrowser, violationsOn } from './support/browser.js';
+import { html, type Member, startProcesses } from './support/cluster.js';
+
+const patience = { timeout: 45_000 };
+
+// The tests are one story: each starts where the last one ended. The page is that of node-1.
+describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', { timeout: 120_000 }, () => {
+  let browser: TestBrowser;
+  let members: readonly Member[] = [];
+  let home: Member;
+  let page: Page;
+
+  beforeAll(async () => {
+    [browser, members] = await Promise.all([TestBrowser.start(), startProcesses()]);
+    home = members[0]!;
+    await home.client.apply({ type: 'set', key: html, value: html });
+    page = await browser.open(new URL('/', home.url).href);
+    page.setDefaultTimeout(patience.timeout);
+  }, 180_000);
+
+  afterAll(async () => {
+    for (const { process } of members) process.kill('SIGKILL');
+    await browser?.[Symbol.asyncDispose]();
+  });
+
+  const button = (name: string): Locator => page.locator('button').getByText(name, { exact: true });
+  const card = (title: string): Locator => page.locator(`.card:has(h2:text-is("${title}"))`);
+  const row = (id: string): Locator => page.locator(`tr:has(th > a:text-is("${id}"))`);
+  const shows = (where: Locator | string, text: string | RegExp): Promise<void> =>
+    (typeof where === 'string' ? page.locator(where) : where).filter({ hasText: text }).first().waitFor();
+  const go = (hash: string): Promise<unknown> => page.evaluate(`location.hash = '#/${hash}'`);
+  const enabledActions = (): Promise<string[]> => page.locator('.actions button:enabled').allTextContents();
+  const leader = async (): Promise<string | null> => (await home.client.cluster()).leader;
+  const entryOf = async (key: string): Promise<unknown> => (await home.client.read({ type: 'get', key })).value;
+
+  async function signIn(token: string): Promise<void> {
+    await page.getByLabel('Token').fill(token);
+    await page.keyboard.press('Enter');
+  }
+
+  it('the page asks for a token, and a read-only one can change nothing', async () => {
+    await signIn('wrong');
+    await shows('[role=alert]', 'not valid');
+    await signIn('read-token');
+    await shows('.actions', 'needs the role admin, and you have read');
+    expect(await enabledActions()).toEqual([]);
+    await go('members/node-2');
+    await shows(card('Log tail'), 'committed to');
+    expect(await enabledActions()).toEqual([]);
+    await go('data');
+    await button(html).click();
+    expect([await button('Save').isDisabled(), await button('New key').isDisabled()]).toEqual([true, true]);
+    await page.keyboard.press('Escape');
+    const reader = adminClient({ url: home.url, token: 'read-token' });
+    for (const change of [() => reader.stepDown(), () => reader.apply({ type: 'delete', key: html })])
+      await expect(change()).rejects.toMatchObject({ code: 'RAFT_FORBIDDEN' });
+    await button('Sign out').click();
+    await signIn('admin-token');
+  });
+
+  it('keys are text, change live, and are not overwritten after somebody else has changed them', async () => {
+    await shows(card('Locks'), /deploy\/eu.*lease.*lease/);
+    await shows(card('Leases'), '10 min');
+    await shows(card('Cron jobs'), /report.*(succeeded|running)/);
+    await page.getByLabel('Prefix').fill('<img');
+    await button(html).click();
+    await home.client.apply({ type: 'set', key: html, value: 'theirs' });
+    await page.getByLabel('Value, as JSON').fill('"mine"');
+    await button('Save').click();
+    await shows('[role=alert]', 'Nothing was written');
+    await button('Cancel').click();
+    await shows(card('Keys'), '"theirs"');
+    await button(html).click();
+    await page.getByLabel('Value, as JSON').fill('"mine"');
+    await button('Save').click();
+    await shows(card('Latest changes'), html);
+    await expect.poll(() => entryOf(html), patience).toMatchObject({ value: 'mine' });
+    expect(await page.locator('img').count()).toBe(0);
+    expect(await violationsOn(page)).toEqual([]);
+  });
+
+  it('tags are text, and leadership is transferred by click and by keyboard', async () => {
+    await go('');
+    await shows(row('node-3'), `zone=${html}`);
+    expect(await page.locator('img').count()).toBe(0);
+    const target = 'node-3';
+    if ((await leader()) !== 'node-2') await home.client.transferLeadership('node-2');
+    await shows(row('node-2'), 'leader');
+    expect(await violationsOn(page)).toEqual([]);
+    await button('Transfer leadership').click();
+    await page.getByLabel('New leader').selectOption(target);
+    await shows('dialog', 'Fault tolerance stays the same');
+    await button('Confirm').click();
+    await shows('.events', `${target} became leader by a transfer from node-2`);
+    expect(await leader()).toBe(target);
+    await go('members/node-2');
+    await page.locator('button:enabled', { hasText: 'Make leader' }).focus();
+    await page.keyboard.press('Enter');
+    await page.locator('dialog[open]').waitFor();
+    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+    await expect.poll(leader, patience).toBe('node-2');
+  });
+
+  it('a backup is downloaded, and is intact', async () => {
+    await go('');
+    await button('Download backup').click();
+    const [download] = await Promise.all([page.waitForEvent('download'), button('Confirm').click()]);
+    await expect(RaftNode.verifyBackup(createReadStream(await download.path()))).resolves.toBeDefined();
+  });
+
+  it('a member is added, promoted and removed by click, each after a dry run', async () => {
+    await button('Add member').click();
+    const fields = { Id: 'node-4', Address: '127.0.0.1', 'Raft port': String(members[3]!.port) };
+    for (const [label, value] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(value);
+    await page.getByLabel('Suffrage').selectOption('learner');
+    await button('Dry run').click();
+    await shows('dialog', 'the leader accepts it');
+    expect(await home.client.nodes()).toHaveLength(3);
+    await button('Confirm').click();
+    await shows('.notice', 'node-4 was added');
+    await row('node-4').locator('a').click();
+    await button('Promote').click();
+    await button('Confirm').click();
+    await shows('.notice', 'node-4 is a voter');
+    await shows(card('Configuration history'), 'node-3, node-4');
+    await page.emulateMedia({ colorScheme: 'dark' });
+    expect(await violationsOn(page)).toEqual([]);
+    await button('Remove').click();
+    await page.getByLabel('Type node-4 to confirm').fill('node-3');
+    expect(await button('Confirm').isDisabled()).toBe(true);
+    expect(await violationsOn(page)).toEqual([]);
+    await page.getByLabel('Type node-4 to confirm').fill('node-4');
+    await button('Confirm').click();
+    await shows('h2', 'node-4 is not a member');
+  });
+
+  it('a killed leader shows, and then its successor', async () => {
+    await go('');
+    await shows(row('node-2'), 'leader');
+    const killedAt = performance.now();
+    members[1]!.process.kill('SIGKILL');
+    await shows(row('node-2'), 'unreachable');
+    const file = process.env.RAFT_CONSOLE_FIGURES;
+    if (file) writeFileSync(file, JSON.stringify({ killedLeaderShownMs: Math.round(performance.now() - killedAt) }));
+    await shows('h1', 'if one more voter fails, nothing can be written');
+    await shows('.events', /became leader after node-2 stopped answering: [\d.]+ s without a leader/);
+    expect(await row('node-2').textContent()).toMatch(/unreachable.*old.*unknownvoterunknown/);
+  });
+
+  it('with the quorum lost, nothing claims otherwise', async () => {
+    members[2]!.process.kill('SIGKILL');
+    await shows('h1', 'No quorum: nothing can be written');
+    await shows(row('node-3'), 'unreachable');
+    expect(await page.locator('.figures').textContent()).toContain('LeadernoneVoters available1 of 3');
+    expect((await page.locator('tbody').textContent())!.replace(/node-1.*?voter/, '')).not.toMatch(/leader|follower/);
+    expect(await page.locator('line.connected, svg .leads').count()).toBe(0);
+    expect(await enabledActions()).toEqual(['Take snapshot']);
+    await page.setViewportSize({ width: 375, height: 700 });
+    await expect.poll(() => page.evaluate('document.documentElement.scrollWidth'), patience).toBe(375);
+    expect(await violationsOn(page)).toEqual([]);
+    await go('members/node-1');
+    await shows(card('Health checks'), 'quorum');
+    const healthy = await page.locator('tr:has(.badge.good) th').allTextContents();
+    expect(healthy.filter((name) => /raft-node|quorum|transport|clock|node-/.test(name))).toEqual([]);
+    expect(await page.locator('main').textContent()).not.toMatch(/ECONN|agrees/);
+    expect(await enabledActions()).toEqual([]);
+    await page.locator('.headline a').first().click();
+    await shows(card('No leader'), 'Start the voters');
+  });
+
+  it("the browser's console is empty, and nothing was requested from elsewhere", () => {
+    expect(browser.complaints).toEqual([]);
+  });
+
+  it('when its own node dies, the page says so, greys the rest and offers the others', async () => {
+    await go('');
+    home.process.kill('SIGKILL');
+    await shows('h1', 'node-1 does not answer');
+    await shows('.stale', 'as last seen');
+    expect(await page.locator('.headline a').first().getAttribute('href')).toBe(`${members[1]!.url}/dashboard`);
+    expect(await enabledActions()).toEqual([]);
+  });
+});

@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import { generate, target } from '../scripts/generate.mjs';
+import { sections } from '../src/runbook-sections.js';
+
+const served = readFileSync(target, 'utf8');
+
+it('the page that is served is made of src/ as it is (else: node apps/dashboard/scripts/generate.mjs)', async () => {
+  expect(served === (await generate())).toBe(true);
+});
+
+it('the page has at most 200 KiB when compressed', () => {
+  expect(gzipSync(served).length).toBeLessThanOrEqual(200 * 1024);
+});
+
+it('every section of the runbook is in the manual', () => {
+  const manual = readFileSync(new URL('../../../docs/operations.md', import.meta.url), 'utf8');
+  for (const [anchor, { title }] of sections) {
+    expect(manual).toContain(`# ${title}\n`);
+    expect(anchor).toBe(title.toLowerCase().replaceAll(' ', '-'));
+  }
+});

@@ -1,2 +1,0 @@
-/** The text of src/generated/page.ts. */
-export function generate(): Promise<string>;

@@ -1,0 +1,103 @@
+import type { ClusterProblem, ClusterView, MemberView } from './types.js';
+import { duration, listed } from './words.js';
+
+type Summary = Pick<ClusterView, 'level' | 'headline' | 'problems'>;
+type Facts = Omit<ClusterView, keyof Summary>;
+
+const memberDown = 'a-member-is-down-or-lags';
+const runbookOfCheck: Readonly<Record<string, string>> = {
+  'disk-space': 'disk-full',
+  storage: 'slow-disk',
+  'event-loop': 'frequent-elections',
+  'replication-lag': memberDown,
+  transport: 'addresses',
+};
+
+/** The headline, and the problems behind it. `why` is that of the node that makes the view. */
+export function summaryOf(facts: Facts, why: string): Summary {
+  const { members, nodeId, voters, availableVoters, quorumSize } = facts;
+  if (voters === 0) {
+    const problems = [{ message: why, nextStep: null, runbook: null }];
+    return { level: 'critical', headline: `${nodeId} belongs to no cluster yet`, problems };
+  }
+  const problems = [...members.flatMap((member) => absence(member, facts)), ...findings(facts)];
+  if (!facts.hasQuorum) {
+    const isElectable = availableVoters >= quorumSize;
+    const headline = `${isElectable ? 'No leader' : 'No quorum'}: nothing can be written`;
+    return { level: 'critical', headline, problems: [isElectable ? noLeader(facts) : noQuorum(facts), ...problems] };
+  }
+  const refusing = members.find(({ id, report }) => id === facts.leader && report?.why.includes('rejects writes'));
+  if (refusing !== undefined) return { level: 'critical', headline: 'The leader rejects writes', problems };
+  if (problems.length === 0) return { level: 'healthy', headline: 'All is well', problems };
+  const spare = availableVoters - quorumSize;
+  const tolerance = spare > 0 ? `only ${spare} more may fail` : 'if one more voter fails, nothing can be written';
+  return {
+    level: 'degraded',
+    headline: `Works, but ${availableVoters < voters ? tolerance : 'needs a look'}`,
+    problems,
+  };
+}
+
+function noLeader({ availableVoters, voters }: Facts): ClusterProblem {
+  return {
+    message: `${availableVoters} of ${voters} voters respond, enough to elect a leader`,
+    nextStep: 'wait a few seconds for the election; if none is elected, check the links between the members',
+    runbook: 'no-leader',
+  };
+}
+
+function noQuorum({ members, nodeId, availableVoters, voters, quorumSize }: Facts): ClusterProblem {
+  const missing = members.filter(({ suffrage, isAvailable }) => suffrage === 'voter' && !isAvailable);
+  const needed = quorumSize - availableVoters;
+  const which = `${needed < missing.length ? `${needed} of ` : ''}${listed(missing.map(({ id }) => id))}`;
+  return {
+    message: `${nodeId} reaches ${availableVoters} of ${voters} voters, and ${quorumSize} are needed`,
+    nextStep: `bring back ${which}. If they are running, ${nodeId} is cut off from them: ask one of them`,
+    runbook: 'no-leader',
+  };
+}
+
+function absence(member: MemberView, { leader }: Facts): ClusterProblem[] {
+  const { id, state, reason, lastContactMs, isAvailable } = member;
+  const problem = (message: string, nextStep: string, runbook = memberDown) => [{ message, nextStep, runbook }];
+  if (state === 'unreachable') {
+    const since = lastContactMs === null ? '' : ` for ${duration(lastContactMs)}`;
+    return problem(`${id} has been unreachable${since}: ${reason}`, 'start it, or replace it if its data are lost');
+  }
+  if (state === 'unknown') return problem(`the state of ${id} is unknown: ${reason}`, `run raft health against ${id}`);
+  if (isAvailable) return [];
+  return problem(`${id} runs, but the leader ${leader} has no contact with it`, `run raft why against ${id}`);
+}
+
+/** Failed checks, without those that only repeat a missing member or quorum. Members with one finding share a line. */
+function findings({ members, hasQuorum }: Facts): ClusterProblem[] {
+  const isAbsent = (id: string): boolean => members.some((member) => member.id === id && member.state !== 'up');
+  const found = new Map<string, ClusterProblem & { readonly ids: string[] }>();
+  const add = (id: string, problem: ClusterProblem): void => {
+    found.set(problem.message, { ...problem, ids: [...(found.get(problem.message)?.ids ?? []), id] });
+  };
+  for (const { id, checks, report, state } of members) {
+    if (report === null || state !== 'up') continue;
+    const repeats: Readonly<Record<string, boolean>> = {
+      quorum: true,
+      'raft-node': !hasQuorum,
+      transport: report.links.every((link) => link.lost === null || isAbsent(link.id)),
+      'replication-lag': report.cluster.nodes.some((one) => isAbsent(one.id) && (one.lag ?? 0) > 0),
+    };
+    for (const { name, level, message, nextStep } of checks) {
+      if (level !== 'healthy' && repeats[name] !== true)
+        add(id, { message: `${name}: ${message}`, nextStep, runbook: runbookOfCheck[name] ?? null });
+    }
+    if (!report.stats.syncWrites) add(id, unsynced);
+  }
+  return [...found.values()].map(({ ids, message, ...rest }) => ({
+    message: `on ${listed(ids)}, ${message}`,
+    ...rest,
+  }));
+}
+
+const unsynced: ClusterProblem = {
+  message: 'writes do not wait for the disk: a power cut can lose acknowledged ones',
+  nextStep: 'turn synced writes on',
+  runbook: 'writes-are-not-synced',
+};

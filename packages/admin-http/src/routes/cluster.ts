@@ -1,0 +1,83 @@
+import { RaftError } from '@raft/core';
+import { z } from 'zod';
+import { credentialsOf } from '../http/caller.js';
+import type { AnyNode } from '../node.js';
+import { type Route, route } from '../route.js';
+
+/** How long `POST /watch` waits for an event. */
+const watchWaitMs = 2_000;
+
+/** Whether each node runs the map. A state machine never changes, so it is asked once. */
+const runsMap = new WeakMap<AnyNode, boolean>();
+
+async function hasMap(node: AnyNode): Promise<boolean> {
+  if (!runsMap.has(node) && node.state === 'running') {
+    const result = await node.read({ type: 'history' } as never, { consistency: 'local' }).catch(() => null);
+    runsMap.set(node, typeof Object(result?.value).oldestRevision === 'number');
+  }
+  return runsMap.get(node) ?? false;
+}
+
+export const clusterRoutes: readonly Route[] = [
+  route({
+    method: 'GET',
+    path: '/cluster',
+    role: 'read',
+    summary: 'The whole cluster from the reports of its members, with a headline and its problems. Needs no leader.',
+    handle: ({ collector }) => collector.view(),
+  }),
+  route({
+    method: 'GET',
+    path: '/cluster/history',
+    role: 'read',
+    summary: "Rates, latency and lag of the last 15 minutes, and the members' events as sentences.",
+    handle: ({ collector }) => collector.history(),
+  }),
+  route({
+    method: 'GET',
+    path: '/cluster/log/{id}',
+    role: 'read',
+    summary: "The last entries of any member's log, without their commands; null if the member does not report them.",
+    handle: ({ collector, params }) => collector.logTail(params.id ?? ''),
+  }),
+  route({
+    method: 'GET',
+    path: '/map',
+    role: 'read',
+    summary: 'Whether the state machine answers the queries of `@raft/kv`.',
+    handle: async ({ node }) => ({ available: await hasMap(node) }),
+  }),
+  route({
+    method: 'POST',
+    path: '/watch',
+    role: 'read',
+    summary: "The next events of the state machine's watch, or none after 2 seconds. Continue from `index` + 1.",
+    body: z.strictObject({
+      query: z.unknown().optional().describe('What to watch: any JSON value.'),
+      from: z.number().int().min(0).optional().describe('The first log index. Default: the next.'),
+    }),
+    handle: async ({ node, body: { query, from }, limits: { signal } }) => {
+      const options = { signal, progressIntervalMs: watchWaitMs, ...(from !== undefined && { from }) };
+      for await (const batch of node.watch(query, options)) return batch;
+      return null;
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/access',
+    role: null,
+    summary: "The caller's name and role. The role is null, with the reason, if its credentials are missing or wrong.",
+    handle: ({ options: { access }, request, caller }) => {
+      if (access === undefined) return { name: null, role: 'admin', reason: null };
+      try {
+        const asked = { action: 'GET /access', role: 'read', ...credentialsOf(request.headers, caller) } as const;
+        const { name, role } = access.authorize(asked);
+        return { name, role, reason: null };
+      } catch (error) {
+        const { code, message } = RaftError.from(error);
+        if (code !== 'RAFT_UNAUTHENTICATED') throw error;
+        return { name: null, role: null, reason: message };
+      }
+    },
+  }),
+];

@@ -1,0 +1,134 @@
+import type { ClusterProblem } from '@raft/admin-http';
+import { forOperators } from '@raft/config';
+import type { Command } from 'commander';
+import { ExitCode } from '../exit-codes.js';
+import { Invocation } from '../invocation.js';
+import type { Shell } from '../shell.js';
+import { type MemberRow, type Survey, survey, viewFrom } from '../survey.js';
+import { repeated } from '../watch.js';
+
+const memberView = {
+  columns: {
+    id: ({ id }: MemberRow) => id,
+    role: ({ role }: MemberRow) => role,
+    status: ({ own, state, status }: MemberRow) => own?.stats.status ?? state ?? status ?? 'unknown',
+    term: ({ own }: MemberRow) => own?.stats.term,
+    commit: ({ own }: MemberRow) => own?.stats.commitIndex,
+    applied: ({ own }: MemberRow) => own?.stats.lastApplied,
+    lag: ({ lag }: MemberRow) => lag,
+  },
+  wide: {
+    address: ({ address, port }: MemberRow) => `${address}:${port}`,
+    suffrage: ({ suffrage }: MemberRow) => suffrage,
+    version: ({ version }: MemberRow) => version,
+    url: ({ adminUrl }: MemberRow) => adminUrl,
+    'ops/s': ({ own }: MemberRow) => own?.stats.operationsPerSecond.toFixed(1),
+  },
+};
+
+function codeOf({ hasQuorum, rows, voters, availableVoters }: Survey): ExitCode {
+  if (!hasQuorum) return ExitCode.noQuorum;
+  const isWarned = ({ own }: MemberRow) => own?.cluster.warnings?.some(({ level }) => level === 'degraded');
+  const isMissing = ({ state, status, own }: MemberRow): boolean =>
+    state === 'unreachable' || (own === null && status !== 'active' && status !== null);
+  const isDegraded = rows.some(isWarned) || rows.some(isMissing) || (availableVoters ?? voters) < voters;
+  return isDegraded ? ExitCode.degraded : ExitCode.healthy;
+}
+
+function hasVersions({ applicationVersion, rows }: Survey): boolean {
+  return applicationVersion > 1 || rows.some((member) => (member.applicationVersion ?? 1) > 1);
+}
+
+/** Members' application versions get a column during a deploy. It comes last, so that the others keep their places. */
+function viewOf(cluster: Survey, isWide: boolean): typeof memberView {
+  const column = { 'app version': ({ applicationVersion }: MemberRow) => applicationVersion };
+  if (isWide) return hasVersions(cluster) ? { ...memberView, wide: { ...memberView.wide, ...column } } : memberView;
+  const versions = cluster.rows.map(({ applicationVersion }) => applicationVersion ?? cluster.applicationVersion);
+  const isDeploying = versions.some((version) => version !== cluster.applicationVersion);
+  return isDeploying ? { ...memberView, columns: { ...memberView.columns, ...column } } : memberView;
+}
+
+function summaryOf(cluster: Survey): string {
+  const { leader, term, availableVoters, voters, quorumSize, hasQuorum } = cluster;
+  if (!hasQuorum) return 'WITHOUT A QUORUM: nothing can be written, and this status may be stale';
+  const led = `led by ${leader} in term ${term}${hasVersions(cluster) ? `, at application version ${cluster.applicationVersion}` : ''}`;
+  if (availableVoters === null) return led;
+  return `${led}; ${availableVoters} of ${voters} voters reachable, ${Math.max(0, availableVoters - quorumSize)} more may fail`;
+}
+
+function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
+  const manual = runbook === null ? '' : ` (docs/operations.md#${runbook})`;
+  return forOperators(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`);
+}
+
+/** Commands that show the view of the whole cluster. */
+export function addStatusCommands(program: Command, { io, act }: Shell): void {
+  program
+    .command('status')
+    .description('show the status of the cluster, as each member reports it')
+    .option('--watch [seconds]', 'refresh periodically')
+    .action(
+      act((options: { watch?: string | true }, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        return repeated(invocation, options.watch, async () => {
+          const cluster = await survey(invocation);
+          const { rows, problems, client } = cluster;
+          io.noteLine(`cluster ${cluster.clusterId}: ${summaryOf(cluster)}`);
+          if (!cluster.hasQuorum) io.noteLine(`${forOperators(await client.why())}`);
+          // Warnings about the membership follow, one by one.
+          for (const problem of problems) if (!problem.message.includes(', membership: ')) io.noteLine(lineOf(problem));
+          for (const { id, own } of rows) {
+            for (const { level, message, nextStep } of own?.cluster.warnings ?? [])
+              io.noteLine(
+                `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`,
+              );
+          }
+          invocation.print.rows('members', rows, viewOf(cluster, invocation.print.format === 'wide'));
+          if (rows.some(({ own, status, state }) => own === null && status === null && state === undefined))
+            io.noteLine(
+              'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint',
+            );
+          return codeOf(cluster);
+        });
+      }),
+    );
+  program
+    .command('members')
+    .description('list the members of the cluster')
+    .action(
+      act(async (_, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        invocation.print.rows('members', (await survey(invocation)).rows, memberView);
+        return ExitCode.healthy;
+      }),
+    );
+  program
+    .command('health')
+    .description('show the health checks of the node, and the problems of the cluster')
+    .action(
+      act(async (_, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        const { client, status: node } = await invocation.anyNode();
+        // First, because it runs the checks that the view then reports.
+        const { checks, status } = await client.health();
+        const view = await viewFrom(client);
+        const own = view?.members.find(({ id }) => id === view.nodeId);
+        invocation.print.rows('checks', own?.checks ?? checks, {
+          columns: {
+            check: ({ name }) => name,
+            level: ({ level }) => level,
+            message: ({ message }) => forOperators(message),
+          },
+          wide: {
+            'next step': ({ nextStep }) => nextStep && forOperators(nextStep),
+            ms: ({ durationMs }) => durationMs.toFixed(1),
+          },
+        });
+        io.noteLine(`the node is ${status}`);
+        if (view !== null) io.noteLine(`cluster ${view.clusterId}: ${view.headline}`);
+        for (const problem of view?.problems ?? []) io.noteLine(lineOf(problem));
+        if (!(view ?? node.cluster).hasQuorum) return ExitCode.noQuorum;
+        return status === 'healthy' ? ExitCode.healthy : ExitCode.degraded;
+      }),
+    );
+}

@@ -1,0 +1,65 @@
+import type { AdminClient, ClusterView, MemberView, NodeStatus } from '@raft/admin-http';
+import { type NodeInfo, RaftError } from '@raft/core';
+import type { Invocation } from './invocation.js';
+
+/** A member, with its own current status if it gave one. */
+export interface MemberRow extends Omit<NodeInfo, 'role'>, Partial<Pick<MemberView, 'state' | 'reportAgeMs'>> {
+  readonly role: NodeInfo['role'] | 'unknown';
+  readonly own: NodeStatus | null;
+}
+
+/** The cluster, as `raft status` shows it. */
+export interface Survey extends Pick<ClusterView, 'clusterId' | 'leader' | 'term' | 'hasQuorum' | 'problems'> {
+  readonly voters: number;
+  readonly quorumSize: number;
+  /** Null if unknown. */
+  readonly availableVoters: number | null;
+  readonly applicationVersion: number;
+  readonly rows: readonly MemberRow[];
+}
+
+/** Null from a node whose release has no view of the cluster, or that is not running. */
+export function viewFrom(client: AdminClient): Promise<ClusterView | null> {
+  return client.cluster().catch((error: unknown) => {
+    if (['RAFT_NODE_NOT_FOUND', 'RAFT_NOT_STARTED', 'RAFT_STOPPED'].includes(RaftError.from(error).code)) return null;
+    throw error;
+  });
+}
+
+/** One endpoint is enough: its node asks the other members. */
+export async function survey(invocation: Invocation): Promise<Survey & { readonly client: AdminClient }> {
+  const { status, client } = await invocation.anyNode();
+  const view = await viewFrom(client);
+  if (view === null) return { ...(await surveyByUrls(invocation, status)), client };
+  const rows = view.members.map(async (member): Promise<MemberRow> => {
+    const { report, checks: _, role, ...known } = member;
+    // A member of an older release makes no report, but may have an admin API.
+    const asked = member.state === 'unknown' ? await invocation.statusOf(member) : null;
+    const own = member.state === 'up' && report !== null ? statusIn(report) : asked;
+    return { ...known, role: role ?? own?.node.role ?? 'unknown', own };
+  });
+  return { ...view, rows: await Promise.all(rows), client };
+}
+
+function statusIn({ stats, cluster }: NonNullable<MemberView['report']>): NodeStatus {
+  const { nodeId, clusterId, state, role, term, leaderId: leader } = stats;
+  return { node: { nodeId, clusterId, state, role, term, leader, isLeader: role === 'leader' }, stats, cluster };
+}
+
+async function surveyByUrls(invocation: Invocation, status: NodeStatus): Promise<Survey> {
+  const leading = status.cluster.nodes.find(({ id }) => id === status.node.leader);
+  const { cluster } = (leading === undefined ? null : await invocation.statusOf(leading)) ?? status;
+  const rows = cluster.nodes.map(async (member) => {
+    const own = member.id === status.node.nodeId ? status : await invocation.statusOf(member);
+    return { ...member, own };
+  });
+  return {
+    ...cluster,
+    clusterId: cluster.id,
+    voters: cluster.clusterSize,
+    availableVoters: cluster.healthyNodes,
+    applicationVersion: cluster.applicationVersion ?? 1,
+    problems: [],
+    rows: await Promise.all(rows),
+  };
+}
