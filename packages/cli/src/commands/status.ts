@@ -61,6 +61,16 @@ function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
   return forOperators(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`);
 }
 
+/** The problems, then each member's warnings about the membership, one by one. */
+function notesOf({ problems, rows }: Survey): readonly string[] {
+  const warnings = rows.flatMap(({ id, own }) =>
+    (own?.cluster.warnings ?? []).map(({ level, message, nextStep }) => {
+      return `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`;
+    }),
+  );
+  return [...problems.filter(({ message }) => !message.includes(', membership: ')).map(lineOf), ...warnings];
+}
+
 /** Commands that show the view of the whole cluster. */
 export function addStatusCommands(program: Command, { io, act }: Shell): void {
   program
@@ -72,17 +82,10 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         return repeated(invocation, options.watch, async () => {
           const cluster = await survey(invocation);
-          const { rows, problems, client } = cluster;
+          const { rows, client } = cluster;
           io.noteLine(`cluster ${cluster.clusterId}: ${summaryOf(cluster)}`);
           if (!cluster.hasQuorum) io.noteLine(`${forOperators(await client.why())}`);
-          // Warnings about the membership follow, one by one.
-          for (const problem of problems) if (!problem.message.includes(', membership: ')) io.noteLine(lineOf(problem));
-          for (const { id, own } of rows) {
-            for (const { level, message, nextStep } of own?.cluster.warnings ?? [])
-              io.noteLine(
-                `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`,
-              );
-          }
+          for (const note of notesOf(cluster)) io.noteLine(note);
           invocation.print.rows('members', rows, viewOf(cluster, invocation.print.format === 'wide'));
           if (rows.some(({ own, status, state }) => own === null && status === null && state === undefined))
             io.noteLine(
