@@ -38,7 +38,7 @@ it.skipIf(noEtcd)('kv import copies an etcd into dev --etcd, whose nodes serve i
   await source.kv.put({ key: Buffer.of(255, 0), value: Buffer.alloc(1_500_000, 200), lease: ID });
   await vi.waitFor(() => expect(output).toContain('Ctrl-C stops'), 90_000);
 
-  const run = (line: string) => raft(line.split(' '), { RAFT_ENDPOINT: `127.0.0.1:${base}` });
+  const run = (line: string, env = {}) => raft(line.split(' '), { RAFT_ENDPOINT: `127.0.0.1:${base}`, ...env });
   const command = `kv import --from-etcd ${etcd.url}`;
   expect((await run(`${command} --prefix k/1/ --dry-run`)).notes).toContain('would copy 100 keys');
   expect((await run('kv get k/1/0')).notes).toContain('there is no key');
@@ -53,4 +53,11 @@ it.skipIf(noEtcd)('kv import copies an etcd into dev --etcd, whose nodes serve i
   expect((await run('kv get k/5/99')).out).toBe('99\n');
   expect((await run(command)).notes).toContain('pass --yes');
   expect((await run('kv import --from-etcd etcd')).notes).toContain('must be a URL');
+
+  await (await source.user('root').create('pass:word')).addRole('root');
+  await source.auth.authEnable();
+  expect((await run(`${command} --dry-run`)).notes).toContain('ETCDCTL_USER');
+  expect((await run(`${command} --dry-run`, { ETCDCTL_USER: 'root:pass:word' })).notes).toContain('would copy 601');
+  await etcd.kill();
+  expect((await run(command)).notes).toContain('cannot read etcd');
 });

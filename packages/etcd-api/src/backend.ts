@@ -13,14 +13,17 @@ const local = { consistency: 'local' } as const;
 const patienceMs = 5_000;
 const retryMs = 50;
 
-/** etcd's ids are 64-bit numbers. */
-export const idOf = (name: string): string => String(createHash('sha256').update(name).digest().readBigUInt64BE());
+/** etcd's ids are 64-bit numbers. Their halves are encoded faster than their digits. */
+export function idOf(name: string): object {
+  const hash = createHash('sha256').update(name).digest();
+  return { high: hash.readInt32BE(0), low: hash.readInt32BE(4) };
+}
 
 /** The map, as the services use it. Failures are thrown as etcd's errors. */
 export class Backend {
   readonly #map: KvNode;
-  readonly #clusterId: string;
-  readonly #memberId: string;
+  readonly #clusterId: object;
+  readonly #memberId: object;
 
   constructor(readonly node: MapNode) {
     // The state machine checks every request, so another one only rejects them.
