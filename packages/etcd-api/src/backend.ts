@@ -9,7 +9,7 @@ import { etcdError } from './protocol/errors.js';
 export type MapNode = RaftNode<never, unknown, never, unknown>;
 
 const local = { consistency: 'local' } as const;
-/** How long a read waits for a node that is starting, or that has lost its leader. */
+/** How long a call waits for a node that is starting, and a read for one that has lost its leader. */
 const patienceMs = 5_000;
 const retryMs = 50;
 
@@ -37,7 +37,8 @@ export class Backend {
   }
 
   async write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
-    return succeeded(await writeEtcd(this.#map, request));
+    // Once the node runs, its session repeats the write.
+    return succeeded(await patiently(() => writeEtcd(this.#map, request), isStarting));
   }
 
   async read<R extends EtcdRead>(request: R, consistency: 'linearizable' | 'local'): Promise<EtcdResult<R['op']>> {
@@ -50,23 +51,29 @@ export class Backend {
     return { revision: succeeded(value).revision, index };
   }
 
-  async #query<R extends EtcdRead>(
+  #query<R extends EtcdRead>(
     request: R,
     consistency: 'linearizable' | 'local',
   ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
-    for (const deadline = performance.now() + patienceMs; ; await sleep(retryMs)) {
-      try {
-        return await readEtcd(this.#map, request, consistency === 'local' ? local : undefined);
-      } catch (error) {
-        if (!mayPass(error) || performance.now() > deadline) throw error;
-      }
+    return patiently(() => readEtcd(this.#map, request, consistency === 'local' ? local : undefined), mayPass);
+  }
+}
+
+async function patiently<T>(attempt: () => Promise<T>, mayRepeat: (error: RaftError) => boolean): Promise<T> {
+  for (const deadline = performance.now() + patienceMs; ; await sleep(retryMs)) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (!(error instanceof RaftError && mayRepeat(error)) || performance.now() > deadline) throw error;
     }
   }
 }
 
-function mayPass(error: unknown): boolean {
-  if (!(error instanceof RaftError) || error.code === 'RAFT_OVERLOADED') return false;
-  return error.retryable || error.code === 'RAFT_NOT_STARTED' || error.code === 'RAFT_UNSUPPORTED_VERSION';
+const isStarting = ({ code }: RaftError): boolean => code === 'RAFT_NOT_STARTED';
+
+function mayPass(error: RaftError): boolean {
+  if (error.code === 'RAFT_OVERLOADED') return false;
+  return error.retryable || isStarting(error) || error.code === 'RAFT_UNSUPPORTED_VERSION';
 }
 
 function succeeded<T extends object>(result: T | EtcdFailed): T {

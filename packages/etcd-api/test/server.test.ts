@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { gzipSync } from 'node:zlib';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { KvStateMachine } from '@raft/kv';
 import { createAuthority, issueCertificate, issueClientCertificate } from '@raft/security';
 import { Etcd3 } from 'etcd3';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -30,6 +32,21 @@ it('keys written through either face are read and watched through the other', as
   expect(values).toEqual(['text', { a: 1 }, Buffer.from('plain')]);
   expect(await client.get('both/json').string()).toBe('{ "a": 1 }');
   await watcher.cancel();
+});
+
+it('a write waits for a node that is starting', async () => {
+  const transport = memoryTransport({ network: new MemoryNetwork(), port: 1 });
+  const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage(), transport };
+  await using late = new RaftNode({ nodeId: 'a', peers: [{ id: 'a', address: 'memory', port: 1 }], ...parts });
+  await using server = etcdServer(late, { port: 0 });
+  await server.start();
+  const early = new Etcd3({ hosts: server.url });
+  onTestFinished(() => early.close());
+  const session = vi.spyOn(late, 'session');
+  const written = early.put('early').value('1').exec();
+  await eventually(() => expect(session).toHaveBeenCalled());
+  await late.start();
+  expect((await written).header.revision).toBe('2');
 });
 
 describe('limits', () => {
