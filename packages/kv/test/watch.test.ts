@@ -73,15 +73,27 @@ describe('a watch', () => {
     const [slow, slower, idle] = [kv.watch({ key: 'k' }), kv.watch({ key: 'k' }), kv.watch({ key: 'other' })];
     const other = valuesOf(idle, 1);
     await Promise.all([take(slow, 1), take(slower, 1), kv.set('k', 'first')]);
-    await kv.setMany(many(2_500));
-    expect(await valuesOf(slow, 2_500)).toEqual([...Array(2_500).keys()]);
+    await kv.setMany(many(21_000));
+    expect(await valuesOf(slow, 21_000)).toEqual([...Array(21_000).keys()]);
     await kv.limitHistory({ maxChanges: 10 });
-    expect(await valuesOf(slower, 1_000)).toEqual([...Array(1_000).keys()]);
+    expect(await valuesOf(slower, 20_000)).toEqual([...Array(20_000).keys()]);
     const { oldestRevision, changes } = await kv.history();
     await expect(slower.next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { oldestRevision } });
     await kv.set('other', 'seen');
     expect([await other, changes]).toEqual([['seen'], 10]);
-    expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([2_491]);
+    expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([20_991]);
+  });
+
+  it.each([
+    ['small', 50_000, 200],
+    ['large', 30, 900_000],
+  ])('that keeps reading gets a burst of %s values that is larger than the history', async (_, count, size) => {
+    await using cluster = await KvCluster.start(['a']);
+    const kv = cluster.kv();
+    const events = take(kv.watch({ key: 'k' }), count);
+    const written = await kv.setMany(Array(count).fill({ key: 'k', value: 'x'.repeat(size) }));
+    expect((await events).map(({ version }) => version)).toEqual(written.map(({ value }) => value.version));
+    expect((await cluster.nodes.get('a').snapshot()).bytes).toBeLessThan(6 * 1024 * 1024);
   });
 
   it('ends on return while it waits, and throws when aborted or stopped', async () => {

@@ -46,7 +46,7 @@ export interface KvHistory {
   readonly changes: number;
   /** The oldest revisions are compacted when there are more changes than this. Default 20 000. */
   readonly maxChanges: number;
-  /** Likewise for the length of their keys and replaced values. Default 16 MiB. */
+  /** Likewise for the length of their keys and replaced values. Default 4 MiB. */
   readonly maxBytes: number;
 }
 

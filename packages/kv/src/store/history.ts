@@ -28,7 +28,8 @@ export interface HistoryStart {
   readonly number: number;
 }
 
-const defaultLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 16 * 1024 * 1024 };
+/** The bytes are in every snapshot, and take about four times as much disk with the log, however small the map is. */
+const defaultLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
 
 /** What the history alone keeps alive: the new value is in the tree, or is counted by the next change of the key. */
 function sizeOf({ key, previous }: Change): number {

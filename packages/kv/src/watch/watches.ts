@@ -2,11 +2,22 @@ import type { WatchContext, Watcher } from '@raft/core';
 import { type Change, compacted, type History } from '../store/history.js';
 import { WatchIndex, type WatchScope } from './watch-index.js';
 
-/** The most that a watch holds for its reader, and hands out at once, apart from the rest of one entry. */
-const maxChanges = 1_000;
-const maxLength = 4 * 1024 * 1024;
+interface Amount {
+  readonly changes: number;
+  /** Of keys and values. */
+  readonly length: number;
+}
+
+/** The most that a watch holds for its reader, and that it hands out at once; each apart from the rest of one entry. */
+const maxHeld: Amount = { changes: 20_000, length: 32 * 1024 * 1024 };
+const maxTaken: Amount = { changes: 5_000, length: 4 * 1024 * 1024 };
 /** The most changes that a watch reads from the history at once, whether or not they concern it. */
 const maxScanned = 10_000;
+
+/** The previous value is usually the new one of an earlier change, so only the larger counts. */
+function lengthOf({ key, record, previous }: Change): number {
+  return key.length + Math.max(record?.text.length ?? 0, previous?.text.length ?? 0);
+}
 
 /** The watches on this node. They are not replicated state. */
 export class Watches {
@@ -40,7 +51,7 @@ export class Watches {
  * index, costs writes nothing, and catches up from the history.
  */
 class Watch implements Watcher<Change> {
-  #queue: Change[] = [];
+  readonly #queue: Change[] = [];
   #length = 0;
   #isLive = false;
   /** No change below this version is wanted. While the watch is not live, it has got every one below. */
@@ -69,9 +80,9 @@ class Watch implements Watcher<Change> {
 
   take(): ReturnType<Watcher<Change>['take']> {
     if (!this.#isLive && this.#queue.length === 0) this.#catchUp();
-    const events = this.#queue;
-    this.#queue = [];
-    this.#length = 0;
+    const events = this.#dequeue();
+    const [rest] = this.#queue;
+    if (rest !== undefined) return { events, through: rest.version - 1 };
     return this.#isLive ? { events } : { events, through: this.#next - 1 };
   }
 
@@ -95,11 +106,25 @@ class Watch implements Watcher<Change> {
   }
 
   get #isFull(): boolean {
-    return this.#queue.length >= maxChanges || this.#length >= maxLength;
+    return this.#queue.length >= maxHeld.changes || this.#length >= maxHeld.length;
   }
 
   #enqueue(change: Change): number {
-    this.#length += change.key.length + (change.record?.text.length ?? 0) + (change.previous?.text.length ?? 0);
+    this.#length += lengthOf(change);
     return this.#queue.push(change);
+  }
+
+  #dequeue(): Change[] {
+    const queue = this.#queue;
+    let count = 0;
+    let length = 0;
+    for (const change of queue) {
+      const isEnough = count >= maxTaken.changes || length >= maxTaken.length;
+      if (isEnough && change.version !== queue[count - 1]!.version) break;
+      count++;
+      length += lengthOf(change);
+    }
+    this.#length -= length;
+    return queue.splice(0, count);
   }
 }
