@@ -21,6 +21,8 @@ function useRoute(): readonly string[] {
       setHash(location.hash);
       scrollTo(0, 0);
     };
+    // It may have changed since the first render.
+    setHash(location.hash);
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { Rejection } from './api.js';
 import { useConsole } from './context.js';
 import { consoleUrl, counted, duration, time } from './format.js';
+import { Prose } from './parts.js';
 import { runbookTitle } from './runbook.js';
 
 /** What stands below the headline: the problems with their next steps. */
@@ -19,9 +20,9 @@ export function Headline(): VNode {
     <ul>
       {problems.map(({ message, nextStep, runbook }, i) => (
         <li key={i}>
-          {message}.{' '}
+          <Prose text={`${message.replace(/\.$/, '')}. `} />
           <span class="next">
-            {nextStep && `Next: ${nextStep}. `}
+            {nextStep && <Prose text={`Next: ${nextStep}. `} />}
             {runbook && <a href={`#/runbook/${runbook}`}>Runbook: {runbookTitle(runbook)}</a>}
           </span>
         </li>

@@ -1,4 +1,4 @@
-import type { MemberView } from '@raft/admin-http';
+import type { ClusterView, MemberView } from '@raft/admin-http';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 
@@ -24,9 +24,10 @@ export function Badge({ tone, children }: Parent & { readonly tone: Tone }): VNo
   return <span class={`badge ${tone}`}>{children}</span>;
 }
 
-export function toneOf({ state, isAvailable }: MemberView): Tone {
+/** Green only for a member that can serve: running is not enough. */
+export function toneOf({ state, isAvailable }: MemberView, { hasQuorum }: ClusterView): Tone {
   if (state === 'unreachable') return 'bad';
-  return state === 'up' && isAvailable ? 'good' : 'warn';
+  return state === 'up' && isAvailable && hasQuorum ? 'good' : 'warn';
 }
 
 interface TableProps {
@@ -105,4 +106,10 @@ export function Failure({ children }: Parent): VNode | null {
       {children}
     </p>
   ) : null;
+}
+
+/** A message with `code` in backticks. A number stays on one line with its unit. */
+export function Prose({ text }: { readonly text: string }): VNode {
+  const parts = text.replace(/(\d) (ms|s|min|h|%)(?!\w)/g, '$1\u00a0$2').split('`');
+  return <>{parts.map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : part))}</>;
 }

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { Card } from './parts.js';
+import { Card, Prose } from './parts.js';
 import { sections } from './runbook-sections.js';
 
 export const runbookTitle = (anchor: string): string => sections.get(anchor)?.title ?? anchor;
@@ -14,7 +14,7 @@ export function Runbook({ section }: { readonly section: string }): VNode {
           <ol>
             {steps.map((step) => (
               <li key={step}>
-                {step.split('`').map((text, i) => (i % 2 === 1 ? <code key={text}>{text}</code> : text))}
+                <Prose text={step} />
               </li>
             ))}
           </ol>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
 export interface Polled<T> {
   /** The last result, also after a failure. */
@@ -14,17 +14,22 @@ export interface Polled<T> {
  */
 export function usePoll<T>(load: () => Promise<T>, pauseMs: number, subject = '', revision: unknown = 0): Polled<T> {
   const [state, setState] = useState<Polled<T> & { readonly subject: string }>({ subject });
+  const requests = useRef({ started: 0, shown: 0 }).current;
   useEffect(() => {
     let isOver = false;
     let timer: number | undefined;
     const poll = async (): Promise<void> => {
       timer = undefined;
+      const number = ++requests.started;
       const outcome = await load().then(
         (value) => ({ value, receivedAt: Date.now(), error: undefined }),
         (error: unknown) => ({ error }),
       );
-      if (isOver) return;
+      // A result of an earlier revision counts, because revisions may come faster than results.
+      if (number < requests.shown) return;
+      requests.shown = number;
       setState((last) => ({ ...(last.subject === subject && last), ...outcome, subject }));
+      if (isOver) return;
       timer = window.setTimeout(() => void poll(), document.hidden ? 10 * pauseMs : pauseMs);
     };
     const wake = (): void => {

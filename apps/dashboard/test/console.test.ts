@@ -149,7 +149,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     const file = process.env.RAFT_CONSOLE_FIGURES;
     if (file) writeFileSync(file, JSON.stringify({ killedLeaderShownMs: Math.round(performance.now() - killedAt) }));
     await shows('h1', 'if one more voter fails, nothing can be written');
-    await shows('.events', /became leader after node-2 stopped answering: [\d.]+ s without a leader/);
+    await shows('.events', /became leader after node-2 stopped answering: [\d.]+\ss without a leader/);
     expect(await row('node-2').textContent()).toMatch(/unreachable.*old.*unknownvoterunknown/);
   });
 
@@ -159,7 +159,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await shows(row('node-3'), 'unreachable');
     expect(await page.locator('.figures').textContent()).toContain('LeadernoneVoters available1 of 3');
     expect((await page.locator('tbody').textContent())!.replace(/node-1.*?voter/, '')).not.toMatch(/leader|follower/);
-    expect(await page.locator('line.connected, svg .leads').count()).toBe(0);
+    expect(await page.locator('line.connected, svg .leads, .good').count()).toBe(0);
     expect(await enabledActions()).toEqual(['Take snapshot']);
     await page.setViewportSize({ width: 375, height: 700 });
     await expect.poll(() => page.evaluate('document.documentElement.scrollWidth'), patience).toBe(375);

@@ -55,13 +55,13 @@ export function Keys(): VNode {
         >
           {(page?.entries ?? []).map((entry) => (
             <tr key={entry.key}>
-              <th scope="row" class="wrap">
-                <button type="button" class="link" onClick={() => setEdited(entry)}>
+              <th scope="row">
+                <button type="button" class="link clip" title={entry.key} onClick={() => setEdited(entry)}>
                   {entry.key}
                 </button>
               </th>
-              <td class="wrap">
-                <code>{preview(entry)}</code>
+              <td>
+                <code class="clip">{preview(entry)}</code>
               </td>
               <td>{entry.version}</td>
               <td>{entry.lease ?? unknown}</td>

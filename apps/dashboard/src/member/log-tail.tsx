@@ -17,19 +17,18 @@ export function LogTail({ id, stats }: LogTailProps): VNode {
   const empty = value === null ? 'The member does not report its log.' : 'No entries.';
   return (
     <Card title="Log tail" note={`committed to ${number(commitIndex)}, ${snapshot}`}>
-      <Table label="Table of log entries" head={['Index', 'Term', 'Type', 'Size', 'Time', 'Marks']} empty={empty}>
+      <Table label="Table of log entries" head={['Index', 'Term', 'Type', 'Size', 'Time']} empty={empty}>
         {entries.toReversed().map(({ index, term, type, bytes: size, wallTime }) => (
           <tr key={index}>
-            <th scope="row">{number(index)}</th>
+            <th scope="row">
+              {number(index)} {index > commitIndex && <Badge tone="warn">not committed</Badge>}
+              {index === commitIndex && <Badge tone="plain">commit</Badge>}{' '}
+              {index === snapshotIndex && <Badge tone="plain">snapshot</Badge>}
+            </th>
             <td>{term}</td>
             <td>{type}</td>
             <td>{bytes(size)}</td>
             <td>{wallTime > 0 ? time(wallTime) : unknown}</td>
-            <td>
-              {index > commitIndex && <Badge tone="warn">not committed</Badge>}
-              {index === commitIndex && <Badge tone="plain">commit</Badge>}{' '}
-              {index === snapshotIndex && <Badge tone="plain">snapshot</Badge>}
-            </td>
           </tr>
         ))}
       </Table>

@@ -1,7 +1,8 @@
 import type { MemberView } from '@raft/admin-http';
 import { bytes, counted, duration, number, unknown } from '../format.js';
 
-export function lagOf({ lag, lagMs }: MemberView): string {
+export function lagOf({ lag, lagMs, role }: MemberView): string {
+  if (role === 'leader') return 'none';
   if (lag === null) return 'unknown';
   const entries = counted(lag, 'entry', 'entries');
   return lag === 0 ? 'none' : `${entries}${lagMs !== null && lagMs >= 1_000 ? `, ${duration(lagMs)}` : ''}`;

@@ -4,7 +4,7 @@ import { ActionBar } from '../actions/bar.js';
 import { memberActions } from '../actions/catalog.js';
 import { useConsole } from '../context.js';
 import { bytes, consoleUrl, duration, memberLink, number, unknown } from '../format.js';
-import { Badge, Card, Figures, Table, toneOf } from '../parts.js';
+import { Badge, Card, Figures, Prose, Table, toneOf } from '../parts.js';
 import { LogTail } from './log-tail.js';
 import { contactOf, lagOf, reportedBy, versionsOf } from './measures.js';
 
@@ -24,9 +24,9 @@ export function MemberPage({ id }: { readonly id: string }): VNode {
     );
   }
   const { state, reason, report, reportAgeMs, metadata = {} } = member;
-  const url = id === view.nodeId ? null : consoleUrl(member.adminUrl);
+  const url = id === view.nodeId || state === 'unreachable' ? null : consoleUrl(member.adminUrl);
   const figures = {
-    State: <Badge tone={toneOf(member)}>{isStale ? `was ${state}` : state}</Badge>,
+    State: <Badge tone={toneOf(member, view)}>{isStale ? `was ${state}` : state}</Badge>,
     Role: member.role ?? 'unknown',
     Suffrage: member.suffrage,
     Lag: lagOf(member),
@@ -89,8 +89,12 @@ function Checks({ member }: { readonly member: MemberView }): VNode {
                 <Badge tone={tones[level]}>{level}</Badge>
               </td>
               <td class="wrap">
-                {message} {ageMs >= 1_000 && <span class="muted">({duration(ageMs)} ago)</span>}
-                {nextStep && level !== 'healthy' && <small>Next: {nextStep}</small>}
+                <Prose text={message} /> {ageMs >= 1_000 && <span class="muted age">({duration(ageMs)} ago)</span>}
+                {nextStep && level !== 'healthy' && (
+                  <small>
+                    <Prose text={`Next: ${nextStep}`} />
+                  </small>
+                )}
               </td>
             </tr>
           );

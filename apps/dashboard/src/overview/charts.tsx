@@ -77,7 +77,7 @@ function optionsOf(kind: Kind, width: number, hooks: uPlot.Hooks.Arrays): uPlot.
     hooks,
     legend: { show: false },
     cursor: { y: false, drag: { x: false }, points: { show: false } },
-    scales: { y: { range: (_, __, max) => [0, Math.max(1, (max ?? 0) * 1.15)] } },
+    scales: { y: { range: (_, __, max) => [0, Math.max(4, (max ?? 0) * 1.15)] } },
     axes: [
       {
         ...axis,
@@ -90,11 +90,19 @@ function optionsOf(kind: Kind, width: number, hooks: uPlot.Hooks.Arrays): uPlot.
       {
         ...axis,
         size: isLatency ? 54 : 40,
+        space: 24,
         grid: { stroke: colour('line'), width: 1 },
         values: (_, ticks) => ticks.map((value) => `${compact.format(value)}${isLatency ? ' ms' : ''}`),
       },
     ],
-    series: [{}, ...kind.series.map((_, i) => ({ stroke: colour(`series-${i}`), width: 2, points: { size: 3 } }))],
+    series: [
+      {},
+      ...kind.series.map((_, i) => ({
+        stroke: colour(`series-${i}`),
+        width: 2,
+        points: { show: true, size: 3, width: 0, fill: colour(`series-${i}`) },
+      })),
+    ],
   };
 }
 
@@ -114,7 +122,15 @@ function Chart({ kind, history }: { readonly kind: Kind; readonly history: Clust
     plot.current = made;
     const sizes = new ResizeObserver(() => made.setSize({ width: element.clientWidth, height }));
     sizes.observe(element);
+    // A canvas does not follow the style sheet.
+    const recolour = (): void => made.redraw();
+    const themes = new MutationObserver(recolour);
+    themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    const scheme = matchMedia('(prefers-color-scheme: dark)');
+    scheme.addEventListener('change', recolour);
     return () => {
+      scheme.removeEventListener('change', recolour);
+      themes.disconnect();
       sizes.disconnect();
       made.destroy();
     };

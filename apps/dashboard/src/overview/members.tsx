@@ -20,7 +20,7 @@ export function Members(): VNode {
 
 function Row({ member }: { readonly member: MemberView }): VNode {
   const { id, state, role, suffrage, address, port, reportAgeMs, metadata = {} } = member;
-  const { isStale } = useConsole();
+  const { isStale, view } = useConsole();
   const values = reportedBy(member);
   return (
     <tr>
@@ -36,7 +36,7 @@ function Row({ member }: { readonly member: MemberView }): VNode {
         ))}
       </th>
       <td>
-        <Badge tone={toneOf(member)}>{isStale ? `was ${state}` : state}</Badge>
+        <Badge tone={toneOf(member, view)}>{isStale ? `was ${state}` : state}</Badge>
         {state !== 'up' && <small>{reportAgeMs === null ? 'no report' : `report ${duration(reportAgeMs)} old`}</small>}
       </td>
       <td>{role === 'leader' ? <strong>leader</strong> : (role ?? 'unknown')}</td>

@@ -5,8 +5,8 @@ import { ActionBar } from '../actions/bar.js';
 import { clusterActions } from '../actions/catalog.js';
 import { get } from '../api.js';
 import { useConsole } from '../context.js';
-import { number, time } from '../format.js';
-import { Card, Figures } from '../parts.js';
+import { number, time, unknown } from '../format.js';
+import { Card, Figures, Prose } from '../parts.js';
 import { usePoll } from '../use-poll.js';
 import { Charts } from './charts.js';
 import { Members } from './members.js';
@@ -24,11 +24,10 @@ export function Overview(): VNode {
   const figures = {
     Leader: leader ?? 'none',
     'Voters available': `${availableVoters} of ${voters}`,
-    'May still fail': hasQuorum ? Math.max(0, availableVoters - quorumSize) : 'no quorum',
+    'May still fail': hasQuorum ? Math.max(0, availableVoters - quorumSize) : unknown,
     Term: term,
     'Commit index': number(Math.max(0, ...commits)),
   };
-  if (!hasQuorum && availableVoters >= quorumSize && voters > 0) figures['May still fail'] = 'no leader';
   return (
     <>
       <div class="split">
@@ -63,7 +62,9 @@ function Events({ timeline }: Pick<ClusterHistory, 'timeline'>): VNode {
         {timeline.slice(0, showsAll ? undefined : firstEvents).map(({ at, kind, text }) => (
           <li key={`${at} ${text}`} class={kind}>
             <time>{time(at)}</time>
-            <span>{text}</span>
+            <span>
+              <Prose text={text} />
+            </span>
           </li>
         ))}
       </ol>

@@ -16,7 +16,8 @@ function linkBetween(a: MemberView, b: MemberView): 'connected' | 'broken' | 'un
 
 /** The members on a ring, with a line for each pair. */
 export function Topology(): VNode {
-  const { members, leader } = useConsole().view;
+  const { view } = useConsole();
+  const { members, leader } = view;
   const count = members.length;
   const radius = count <= 4 ? { x: 140, y: count === 3 ? 84 : 64 } : { x: 32 * count, y: 19 * count };
   const placed = members.map((member, i) => {
@@ -52,7 +53,7 @@ export function Topology(): VNode {
         {placed.map(({ member, x, y }) => (
           <g
             key={member.id}
-            class={`${toneOf(member)} ${member.id === leader ? 'leads' : ''}`}
+            class={`${toneOf(member, view)} ${member.id === leader ? 'leads' : ''}`}
             transform={`translate(${x} ${y})`}
           >
             <title>{member.id}</title>

@@ -7,7 +7,7 @@ import type { ClusterHistory, ClusterView, EntrySummary, MemberLog } from './typ
 import { type Answer, viewOf } from './view.js';
 
 const sections = { recording: 'admin-http/recording', log: 'admin-http/log' } as const;
-const logTailEntries = 30;
+const logTailEntries = 20;
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
 export function summaryOfEntry({ index, term, type, data, wallTime }: LogEntry): EntrySummary {

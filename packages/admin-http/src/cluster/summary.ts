@@ -49,7 +49,8 @@ function noLeader({ availableVoters, voters }: Facts): ClusterProblem {
 function noQuorum({ members, nodeId, availableVoters, voters, quorumSize }: Facts): ClusterProblem {
   const missing = members.filter(({ suffrage, isAvailable }) => suffrage === 'voter' && !isAvailable);
   const needed = quorumSize - availableVoters;
-  const which = `${needed < missing.length ? `${needed} of ` : ''}${listed(missing.map(({ id }) => id))}`;
+  const ids = missing.map(({ id }) => id);
+  const which = needed === 1 ? ids.join(' or ') : `${needed < ids.length ? `${needed} of ` : ''}${listed(ids)}`;
   return {
     message: `${nodeId} reaches ${availableVoters} of ${voters} voters, and ${quorumSize} are needed`,
     nextStep: `bring back ${which}. If they are running, ${nodeId} is cut off from them: ask one of them`,
@@ -62,7 +63,10 @@ function absence(member: MemberView, { leader }: Facts): ClusterProblem[] {
   const problem = (message: string, nextStep: string, runbook = memberDown) => [{ message, nextStep, runbook }];
   if (state === 'unreachable') {
     const since = lastContactMs === null ? '' : ` for ${duration(lastContactMs)}`;
-    return problem(`${id} has been unreachable${since}: ${reason}`, 'start it, or replace it if its data are lost');
+    const message = `${id} has been unreachable${since}: ${reason}`;
+    // Without a leader nothing can be replaced, and the first problem has the next step.
+    if (leader === null) return [{ message, nextStep: null, runbook: null }];
+    return problem(message, 'start it, or replace it if its data are lost');
   }
   if (state === 'unknown') return problem(`the state of ${id} is unknown: ${reason}`, `run raft health against ${id}`);
   if (isAvailable) return [];
@@ -86,7 +90,11 @@ function findings({ members, hasQuorum }: Facts): ClusterProblem[] {
     };
     for (const { name, level, message, nextStep } of checks) {
       if (level !== 'healthy' && repeats[name] !== true)
-        add(id, { message: `${name}: ${message}`, nextStep, runbook: runbookOfCheck[name] ?? null });
+        add(id, {
+          message: message.startsWith(`${name} delay`) ? message : `${name}: ${message}`,
+          nextStep,
+          runbook: runbookOfCheck[name] ?? null,
+        });
     }
     if (!report.stats.syncWrites) add(id, unsynced);
   }

@@ -53,7 +53,8 @@ function factOf(event: RecordedEvent, before: readonly RecordedEvent[], all: rea
       return { ...fact(isNew ? 'election' : 'info', `${isNew ? 'became' : 'was'} leader in ${key}`, leaderId), key };
     }
     case 'cluster.membership.changed': {
-      const { action, nodeId, index } = event.data;
+      const { action, nodeId, index, before: former, after } = event.data;
+      if (former.length === 0) return { ...fact('info', 'formed the cluster'), subjects: [...after], key: 'formed' };
       return { ...fact('info', changes[action], nodeId), key: `${index} ${nodeId}` };
     }
     case 'cluster.quorum.lost':
@@ -67,7 +68,7 @@ function factOf(event: RecordedEvent, before: readonly RecordedEvent[], all: rea
     case 'node.failed':
       return event.data.nodeId === event.nodeId
         ? fact('problem', `failed: ${event.data.error}`)
-        : fact('problem', 'stopped answering the leader', event.data.nodeId);
+        : fact('problem', 'was marked as failed by the leader', event.data.nodeId);
     case 'node.recovered':
       return fact('info', 'came back', event.data.nodeId);
     case 'snapshot.completed':

@@ -96,7 +96,8 @@ function memberOf(info: NodeInfo, answer: Answer | undefined, evidence: Evidence
     ...info,
     state,
     reason,
-    role: state === 'up' ? report!.stats.role : id === leader ? 'leader' : null,
+    // A member that calls itself leader without a quorum is about to step down.
+    role: id === leader ? 'leader' : state === 'up' && report?.stats.role !== 'leader' ? report!.stats.role : null,
     isAvailable,
     status: measured?.status ?? (state === 'up' ? 'active' : null),
     matchIndex: measured?.matchIndex ?? null,

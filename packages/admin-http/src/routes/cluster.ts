@@ -11,9 +11,12 @@ const watchWaitMs = 2_000;
 const runsMap = new WeakMap<AnyNode, boolean>();
 
 async function hasMap(node: AnyNode): Promise<boolean> {
-  if (!runsMap.has(node) && node.state === 'running') {
-    const result = await node.read({ type: 'history' } as never, { consistency: 'local' }).catch(() => null);
-    runsMap.set(node, typeof Object(result?.value).oldestRevision === 'number');
+  if (runsMap.has(node) || node.state !== 'running') return runsMap.get(node) ?? false;
+  try {
+    const { value } = await node.read({ type: 'history' } as never, { consistency: 'local' });
+    runsMap.set(node, typeof Object(value).oldestRevision === 'number');
+  } catch (error) {
+    if (!RaftError.from(error).retryable) runsMap.set(node, false);
   }
   return runsMap.get(node) ?? false;
 }
