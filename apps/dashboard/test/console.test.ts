@@ -85,6 +85,25 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     expect(await violationsOn(page)).toEqual([]);
   });
 
+  it('an edited key keeps its lease, and a key is created and deleted', async () => {
+    const { value: lease } = await home.client.apply<{ id: string }>({ type: 'grant', ttlMs: 600_000 });
+    await home.client.apply({ type: 'txn', then: [{ type: 'set', key: 'leased', value: 1, lease: lease.id }] });
+    await page.getByLabel('Prefix').fill('leased');
+    await button('leased').click();
+    await page.getByLabel('Value, as JSON').fill('2');
+    await button('Save').click();
+    await shows('.notice', 'leased was written');
+    expect(await entryOf('leased')).toMatchObject({ value: 2, lease: lease.id });
+    await button('New key').click();
+    await page.getByLabel('Key', { exact: true }).fill('leased/not');
+    await button('Save').click();
+    await button('leased/not').click();
+    await page.getByLabel('Delete this key').check();
+    await button('Delete').click();
+    await shows('.notice', 'leased/not was deleted');
+    expect(await entryOf('leased/not')).toBeNull();
+  });
+
   it('tags are text, and leadership is transferred by click and by keyboard', async () => {
     await go('');
     await shows(row('node-3'), `zone=${html}`);
@@ -107,14 +126,17 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await expect.poll(leader, patience).toBe('node-2');
   });
 
-  it('a backup is downloaded, and is intact', async () => {
+  it('a snapshot is taken, and an intact backup is downloaded', async () => {
     await go('');
+    await button('Take snapshot').click();
+    await button('Confirm').click();
+    await shows('.notice', /node-1 has a snapshot at \d/);
     await button('Download backup').click();
     const [download] = await Promise.all([page.waitForEvent('download'), button('Confirm').click()]);
     await expect(RaftNode.verifyBackup(createReadStream(await download.path()))).resolves.toBeDefined();
   });
 
-  it('a member is added, promoted and removed by click, each after a dry run', async () => {
+  it('a member is added, promoted, demoted and removed by click, each after a dry run', async () => {
     await button('Add member').click();
     const fields = { Id: 'node-4', Address: '127.0.0.1', 'Raft port': String(members[3]!.port) };
     for (const [label, value] of Object.entries(fields)) await page.getByLabel(label, { exact: true }).fill(value);
@@ -131,6 +153,10 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await shows(card('Configuration history'), 'node-3, node-4');
     await page.emulateMedia({ colorScheme: 'dark' });
     expect(await violationsOn(page)).toEqual([]);
+    await button('Demote').click();
+    await button('Confirm').click();
+    await shows('.notice', 'node-4 is a learner');
+    await shows('.actions', 'Demote: node-4 is a learner');
     await button('Remove').click();
     await page.getByLabel('Type node-4 to confirm').fill('node-3');
     expect(await button('Confirm').isDisabled()).toBe(true);
