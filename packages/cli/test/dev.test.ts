@@ -57,6 +57,7 @@ test('serves until Ctrl-C, and keeps data and ports between runs with --data', a
   expect((await raft('dev', '--data', data, '--fresh')).output).toContain('another cluster runs on');
   first.child.kill('SIGINT');
   expect(await first.ended).toMatchObject({ code: 0, output: expect.stringContaining('the data is kept') });
+  expect((await first.ended).output).toContain(`console: ${endpoint[1]}/dashboard`);
   expect(await busyPorts(devCluster.layout(1, base))).toEqual([]);
 
   expect(await raft('dev', '--data', data, '--nodes', '3')).toEqual({
