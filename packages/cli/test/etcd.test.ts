@@ -51,6 +51,8 @@ it.skipIf(noEtcd)('kv import copies an etcd into dev --etcd, whose nodes serve i
   await target.delete().key('start-check');
   expect(await all(target)).toEqual(await all(source));
   expect((await run('kv get k/5/99')).out).toBe('99\n');
+  const again = await run(`${command} --prefix k/1/ --yes -o json`);
+  expect(JSON.parse(again.out)).toMatchObject({ version: 1, data: expect.anything() });
   expect((await run(command)).notes).toContain('pass --yes');
   expect((await run('kv import --from-etcd etcd')).notes).toContain('must be a URL');
 

@@ -127,6 +127,8 @@ it('every command prints JSON with -o json', async () => {
   await printsJson('restore | @/backup -c @/b.json', 'start | -c @/b.json --dry-run');
   // It never ends by itself; map.test.ts covers its JSON.
   walked.add('kv watch');
+  // It needs an etcd; etcd.test.ts covers its JSON.
+  walked.add('kv import');
   expect([...walked].sort()).toEqual(allCommands().sort());
 
   const started = await raft(['start', '-c', cluster.nodes[0]!.file, '-o', 'json'], {}, [], AbortSignal.abort());
