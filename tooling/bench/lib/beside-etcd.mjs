@@ -1,5 +1,6 @@
 import { measure } from './measure.mjs';
 import { median } from './statistics.mjs';
+import { prepare } from './warm-up.mjs';
 
 /** @typedef {import('./measure.mjs').Subject} Subject */
 /** @typedef {[what: string, clients: number, ours: string, theirs: string]} Case */
@@ -18,6 +19,8 @@ export async function besideEtcd(title, { ours, etcd }, cases, { rounds, windowM
     for (const [what, clients, ourOperation, theirOperation] of cases) {
       log(`${what}, ${clients} clients`);
       const subjects = [doing(ours, ourOperation), doing(etcd, theirOperation)];
+      // With one client, code runs once per operation, and the JIT needs thousands of them.
+      if (clients === 1 && !quick) await prepare(subjects, { clients, bytes: 256 }, windowMs);
       rows.push({
         what,
         clients,

@@ -4,7 +4,7 @@ import { startMapService } from '../subjects/service.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  "What 10,000 watchers on other keys and 100,000 leases cost writes in the leader's process, and the leader's memory while 64 keys are overwritten.";
+  "What 10,000 watchers on other keys and 100,000 leases cost writes in the leader's process, and the leader's memory while 1,024 keys are overwritten.";
 
 const plain = 'neither';
 const MiB = 1024 * 1024;
@@ -24,8 +24,8 @@ export async function run({ folder, rounds, windowMs, quick, log, clients = [64]
     const points = clients.map((count) => ({ clients: count, bytes: 256 }));
     const rows = await compare(subjects, points, { rounds, windowMs, quick, log });
     const memory = [];
-    for (let step = 0, writes = 0; step < 5; step++) {
-      writes += (await bare.local.load({ clients: 64, bytes: 256, durationMs: 2 * windowMs })).operations;
+    for (let step = 0, writes = 0; step < 8; step++) {
+      writes += (await bare.local.load({ clients: 1_024, bytes: 256, durationMs: 4 * windowMs })).operations;
       memory.push({ writes, ...(await (await bare.leader()).call('memory')) });
     }
     const costs = {
