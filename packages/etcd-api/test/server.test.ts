@@ -97,6 +97,8 @@ describe('limits', () => {
 
 describe('watches', () => {
   it('a reader that pauses misses nothing, and progress waits for its events', async () => {
+    // What the reader misses must fit the history, and exceed the connection's buffers.
+    await kv.limitHistory({ maxBytes: 16 * 1024 * 1024 });
     using watch = await rawWatch(url);
     watch.stream.write({ create_request: { key: bytes('slow') } });
     await eventually(() => expect(watch.responses).toHaveLength(1));

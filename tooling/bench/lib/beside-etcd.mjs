@@ -3,7 +3,7 @@ import { median } from './statistics.mjs';
 import { prepare } from './warm-up.mjs';
 
 /** @typedef {import('./measure.mjs').Subject} Subject */
-/** @typedef {[what: string, clients: number, ours: string, theirs: string]} Case */
+/** @typedef {[what: string, clients: number, ours: string, theirs: string, subject?: Subject]} Case */
 
 /**
  * Measures each case on both subjects, and stops them.
@@ -16,9 +16,9 @@ import { prepare } from './warm-up.mjs';
 export async function besideEtcd(title, { ours, etcd }, cases, { rounds, windowMs, quick, log }) {
   try {
     const rows = [];
-    for (const [what, clients, ourOperation, theirOperation] of cases) {
+    for (const [what, clients, ourOperation, theirOperation, subject = ours] of cases) {
       log(`${what}, ${clients} clients`);
-      const subjects = [doing(ours, ourOperation), doing(etcd, theirOperation)];
+      const subjects = [doing(subject, ourOperation), doing(etcd, theirOperation)];
       // With one client, code runs once per operation, and the JIT needs thousands of them.
       if (clients === 1 && !quick) await prepare(subjects, { clients, bytes: 256 }, windowMs);
       rows.push({

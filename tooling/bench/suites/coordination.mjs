@@ -10,12 +10,13 @@ export const about =
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run(context) {
   const { folder, clients: writers = [1, 64, 256] } = context;
-  const { remote: ours } = await startMapService(join(folder, 'map'));
+  const { remote: ours, local } = await startMapService(join(folder, 'map'));
   const etcd = await startEtcd(join(folder, 'etcd'), 'etcd-3.5');
   /** @type {import('../lib/beside-etcd.mjs').Case[]} */
   const cases = [
     ...writers.map((count) => /** @type {[string, number, string, string]} */ (['write', count, 'put', 'put'])),
     ['write to watcher', 1, 'watch', 'watch'],
+    ["write to watcher, in the leader's process", 1, 'watch', 'watch', local],
     ['lock and release', 1, 'lock', 'lock'],
     ["lock handover; etcd3's lock, retried", 8, 'lock', 'lock'],
     ["lock handover; etcd3's election", 8, 'lock', 'election'],

@@ -74,9 +74,8 @@ export class Collector {
 
   /** Null if the member does not respond, or has no admin API. */
   async logTail(id: string): Promise<MemberLog | null> {
-    const report = await this.node.memberReport(id, { sections: { [sections.log]: null } }).catch((error: unknown) => {
-      if (RaftError.from(error).code === 'RAFT_NODE_NOT_FOUND') throw error;
-    });
+    // Also null for a non-member: a page that is open may still ask for one that was just removed.
+    const report = await this.node.memberReport(id, { sections: { [sections.log]: null } }).catch(() => null);
     return (report?.sections[sections.log] as MemberLog | undefined) ?? null;
   }
 

@@ -40,7 +40,8 @@ export const clusterRoutes: readonly Route[] = [
     method: 'GET',
     path: '/cluster/log/{id}',
     role: 'read',
-    summary: "The last entries of any member's log, without their commands; null if the member does not report them.",
+    summary:
+      "The last entries of any member's log, without their commands; null for a non-member, or one that does not report them.",
     handle: ({ collector, params }) => collector.logTail(params.id ?? ''),
   }),
   route({
