@@ -41,8 +41,14 @@ function fileOf(library: typeof Database): string | undefined {
   return Object.values(createRequire(process.execPath).cache).find((module) => module?.exports === library)?.filename;
 }
 
-export function betterSqlite3Driver(BetterSqlite3: typeof Database): SqliteDriver {
-  return { name: 'better-sqlite3', open: (path) => connect(new BetterSqlite3(path, { timeout: 0 })) };
+/** The library's own types must not reach our declarations: users need not have them. */
+type Library = new (path: string, options: { timeout: number }) => object;
+
+export function betterSqlite3Driver(BetterSqlite3: Library): SqliteDriver {
+  return {
+    name: 'better-sqlite3',
+    open: (path) => connect(new BetterSqlite3(path, { timeout: 0 }) as Database.Database),
+  };
 }
 
 /** The synchronous driver over the npm package `better-sqlite3`. Rejects when it is not installed or not built. */
