@@ -146,6 +146,9 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     expect(await home.client.nodes()).toHaveLength(3);
     await button('Confirm').click();
     await shows('.notice', 'node-4 was added');
+    // The dry run of a promotion fails until the learner has caught up.
+    const isPromotable = () => home.client.promoteNode('node-4', { dryRun: true }).then(Boolean, () => false);
+    await expect.poll(isPromotable, patience).toBe(true);
     await row('node-4').locator('a').click();
     await button('Promote').click();
     await button('Confirm').click();

@@ -27,7 +27,7 @@ export class TestBrowser {
   async open(url: string, options: Parameters<Browser['newPage']>[0] = {}): Promise<Page> {
     const page = await this.browser.newPage(options);
     page.on('pageerror', (error) => this.complaints.push(error.message));
-    page.on('console', (message) => this.complaints.push(message.text()));
+    page.on('console', (message) => this.complaints.push(`${message.text()} ${message.location().url}`));
     page.on('request', (request) => {
       if (!request.url().includes(new URL(url).origin)) this.complaints.push(`an outside request: ${request.url()}`);
     });
