@@ -1,22 +1,18 @@
+import { type ClientHttp2Stream, connect as connectHttp2, type IncomingHttpHeaders } from 'node:http2';
+import { connect, type Socket } from 'node:net';
+import { unescape as unescapeMessage } from 'node:querystring';
 import { Duplex } from 'node:stream';
-import { createSecureContext } from 'node:tls';
-import { type ChannelCredentials, type ChannelOptions, Client, credentials, Metadata } from '@grpc/grpc-js';
+import { connect as connectTls } from 'node:tls';
 import type { PeerAddress, TlsOptions } from '@raft/core';
-import {
-  type DialEvents,
-  hostAndPort,
-  secureContextOptions,
-  type TransportSettings,
-  wrongName,
-} from '@raft/wire/transport';
-import { abortableTarget } from './abortable-dial.js';
+import { clientOptions, type DialEvents, hostAndPort, type TransportSettings } from '@raft/wire/transport';
+import { contentType, MessageStream } from './message-stream.js';
 import { raftTransport } from './service.js';
 import { StreamConnection } from './stream-connection.js';
-import { windowBytes } from './windows.js';
+import { streamSettings, windowBytes } from './windows.js';
 
 export interface DialledStream {
   readonly connection: StreamConnection;
-  /** Resolves once the stream has ended and the channel is closed. */
+  /** Resolves once the stream has ended and its socket is closed. */
   readonly ended: Promise<void>;
 }
 
@@ -24,50 +20,59 @@ export interface DialledStream {
 const serverName = 'raft';
 
 /**
- * Opens a single-use channel with one stream to a peer. After a loss, `@raft/wire` decides when to dial again, instead
- * of the backoff of grpc-js.
+ * Calls `Connect` on a connection of its own, so that heartbeats never wait behind snapshots. After a loss, `@raft/wire` decides
+ * when to dial again.
  */
 export function dialStream(peer: PeerAddress, settings: TransportSettings, events: DialEvents): DialledStream {
+  const { tls, maxMessageBytes } = settings;
   const remote = hostAndPort(peer.address, peer.port);
-  const dial = new AbortController();
-  const [target, abortable] = abortableTarget(remote, dial.signal);
-  const options = { ...optionsFor(settings), ...abortable };
-  const client = new Client(target, credentialsFor(peer.id, settings.tls), options);
-  const close = () => {
-    client.close();
-    dial.abort();
-  };
-  const { path, requestSerialize, responseDeserialize } = raftTransport.connect;
-  const stream = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, new Metadata(), {});
-  const connection = new StreamConnection(stream, {
-    remoteAddress: peer.address,
-    remote,
-    // The certificate was checked when the channel connected.
-    vouchesFor: () => true,
-    admit: () => {},
-    destroy: () => {
-      stream.cancel();
-      close();
-    },
-  });
-  connection.report(events);
+  const origin = new URL(tls === undefined ? `http://${remote.replace(/%.*]/, ']')}` : `https://${serverName}`);
+  const socket = openSocket(peer, tls);
   let cause: Error | undefined;
-  stream.on('error', (error) => {
-    cause = new Error(reasonOf(error), { cause: error });
+  const onError = (error: Error): void => {
+    cause ??= error;
+  };
+  socket.on('error', onError);
+  const session = connectHttp2(origin, {
+    createConnection: () => socket,
+    settings: { ...streamSettings, enablePush: false },
   });
+  session.on('error', onError);
+  session.once('connect', () => {
+    if (!session.destroyed) session.setLocalWindowSize(windowBytes);
+  });
+  const stream = session.request({
+    ':method': 'POST',
+    ':path': raftTransport.connect.path,
+    'content-type': contentType,
+    te: 'trailers',
+  });
+  const destroy = (): void => {
+    session.destroy();
+    socket.destroy();
+  };
+  const messages = new MessageStream(stream, maxMessageBytes, (error) => {
+    onError(error);
+    destroy();
+  });
+  // The certificate is checked before anything is sent.
+  const caller = { vouchesFor: () => true, admit: () => {} };
+  const connection = new StreamConnection(messages, { remoteAddress: peer.address, remote, ...caller, destroy });
+  connection.report(events);
+  watchStatus(stream, onError, destroy);
   const ended = new Promise<void>((resolve) => {
-    stream.on('status', () => {
-      close();
+    socket.once('close', () => {
+      session.destroy();
       connection.onClosed(cause);
       resolve();
     });
   });
-  // Writes are buffered in the stream until the channel connects.
+  // Writes are buffered in the stream until the socket connects.
   process.nextTick(() => events.onOpen());
   return { connection, ended };
 }
 
-/** A stream for a channel that could not be created. */
+/** A stream for a connection that could not be created. */
 export function failedStream(peer: PeerAddress, cause: Error, events: DialEvents): DialledStream {
   const connection = new StreamConnection(new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() }), {
     remoteAddress: peer.address,
@@ -81,30 +86,32 @@ export function failedStream(peer: PeerAddress, cause: Error, events: DialEvents
   return { connection, ended: Promise.resolve() };
 }
 
-function optionsFor({ maxMessageBytes }: TransportSettings): ChannelOptions {
-  return {
-    // A shared pool would put all streams on one connection, and heartbeats would wait behind snapshots.
-    'grpc.use_local_subchannel_pool': 1,
-    'grpc-node.flow_control_window': windowBytes,
-    'grpc.max_receive_message_length': maxMessageBytes,
-    'grpc.enable_retries': 0,
-    'grpc.enable_channelz': 0,
-    // Ignore HTTP proxy variables and service configuration in DNS.
-    'grpc.enable_http_proxy': 0,
-    'grpc.service_config_disable_resolution': 1,
-    'grpc.ssl_target_name_override': serverName,
+function openSocket({ id, address: host, port }: PeerAddress, tls: TlsOptions | undefined): Socket {
+  // Node would throw as well, and leave a handle open.
+  if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);
+  if (tls === undefined) return connect({ host, port });
+  return connectTls({ host, port, servername: serverName, ALPNProtocols: ['h2'], ...clientOptions(tls, id) });
+}
+
+/** Calls `onEnd` when the call is over, after `onError` unless the peer has ended it with the status OK. */
+function watchStatus(stream: ClientHttp2Stream, onError: (error: Error) => void, onEnd: () => void): void {
+  let hasStatus = false;
+  const onHeaders = ({ 'grpc-status': code, 'grpc-message': message = '' }: IncomingHttpHeaders): void => {
+    hasStatus ||= code !== undefined;
+    if (code !== undefined && code !== '0') onError(new Error(`gRPC status ${code}: ${unescapeMessage(`${message}`)}`));
   };
-}
-
-function credentialsFor(peerId: string, tls: TlsOptions | undefined): ChannelCredentials {
-  if (tls === undefined) return credentials.createInsecure();
-  return credentials.createFromSecureContext(createSecureContext(secureContextOptions(tls)), {
-    checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId, tls.peerNames),
-    rejectUnauthorized: !tls.skipVerify,
+  const end = (): void => {
+    if (!hasStatus) onError(new Error('the connection was closed'));
+    onEnd();
+  };
+  stream.on('response', (headers) => {
+    onHeaders(headers);
+    if (headers[':status'] === 200 && headers['content-type']?.startsWith(contentType) === true) return;
+    onError(new Error(`the response is not gRPC (HTTP status ${headers[':status']}): check the port, and any proxy`));
+    onEnd();
   });
-}
-
-/** The error's reason without its timestamp, so that repeats of a problem have the same text. */
-function reasonOf(error: Error & { readonly details?: string }): string {
-  return (error.details ?? error.message).replace(/ \(\d{4}-\d\d-\d\dT[\d:.]+Z\)/, '');
+  stream.on('trailers', onHeaders);
+  stream.on('error', onError);
+  stream.on('end', end);
+  stream.on('close', end);
 }

@@ -1,3 +1,4 @@
+import type { ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { Server, ServerCredentials, type ServerDuplexStream, type ServerOptions } from '@grpc/grpc-js';
 import type { PeerAddress, TransportContext } from '@raft/core';
@@ -10,14 +11,16 @@ import {
   type TransportSettings,
   vouchesFor,
 } from '@raft/wire/transport';
+import { acceptStream, isPlainConnect } from './accept-stream.js';
 import { type DialledStream, dialStream, failedStream } from './client.js';
 import { headerBytes, sealFrame } from './frame.js';
 import { addHealthService } from './health.js';
 import { addReflection } from './reflection.js';
+import { type StreamHandler, withHttp2Access } from './server-internals.js';
 import { raftTransport } from './service.js';
-import { StreamConnection } from './stream-connection.js';
+import { StreamConnection, type StreamContext } from './stream-connection.js';
 import type { UnaryCalls } from './unary-calls.js';
-import { windowBytes, withWindows } from './windows.js';
+import { windowBytes } from './windows.js';
 
 type Accept = (connection: Connection) => ConnectionEvents;
 
@@ -67,13 +70,20 @@ export class GrpcCarrier implements Carrier {
 
   async listen(accept: Accept): Promise<number> {
     const { server, settings, context } = this;
-    const connect = (call: ServerDuplexStream<Buffer, Buffer>) => this.onStream(call, accept);
+    const connect = (call: ServerDuplexStream<Buffer, Buffer>) => this.onCall(call, accept);
     const unary = this.unaryCalls.handlers(context, (call) => this.callerOf(call.getPeer()));
     server.addService(raftTransport, { connect, ...unary });
     this.endHealthService = addHealthService(server);
     if (this.reflection) await addReflection(server);
+    const takeStream: StreamHandler = (stream, headers) => {
+      const isTaken = isPlainConnect(headers);
+      if (isTaken) this.onStream(stream, accept);
+      return isTaken;
+    };
     // Accept sockets and terminate TLS here, to support certificate rotation and limit unidentified connections.
-    const injector = withWindows(server, () => server.createConnectionInjector(ServerCredentials.createInsecure()));
+    const injector = withHttp2Access(server, takeStream, () =>
+      server.createConnectionInjector(ServerCredentials.createInsecure()),
+    );
     const onSocket = (socket: Socket) => {
       this.remember(socket);
       injector.injectConnection(socket);
@@ -82,7 +92,7 @@ export class GrpcCarrier implements Carrier {
     return this.entrance.listen();
   }
 
-  /** grpc-js writes at the end of this event-loop iteration. */
+  /** Node's HTTP/2 writes at the end of this event-loop iteration. */
   afterFlush(done: () => void): void {
     setImmediate(done);
   }
@@ -111,19 +121,26 @@ export class GrpcCarrier implements Carrier {
     socket.on('error', () => {});
   }
 
-  private onStream(call: ServerDuplexStream<Buffer, Buffer>, accept: Accept): void {
-    const remote = call.getPeer();
-    const socket = this.sockets.get(remote);
-    const connection = new StreamConnection(call, {
-      ...this.callerOf(remote),
-      remoteAddress: socket?.remoteAddress ?? '',
-      remote,
-      destroy: () => socket?.destroy(),
-    });
+  private onStream(stream: ServerHttp2Stream, accept: Accept): void {
+    const socket = stream.session?.socket;
+    const context = this.contextOf(`${socket?.remoteAddress}:${socket?.remotePort}`);
+    const connection = acceptStream(stream, this.settings.maxMessageBytes + headerBytes, context);
+    connection.report(accept(connection));
+  }
+
+  /** A call of `Connect` that needs grpc-js. */
+  private onCall(call: ServerDuplexStream<Buffer, Buffer>, accept: Accept): void {
+    const connection = new StreamConnection(call, this.contextOf(call.getPeer()));
     connection.report(accept(connection));
     // The dialler ended the stream, or the connection is gone.
     call.on('end', () => connection.onClosed());
     call.on('cancelled', () => connection.onClosed());
+  }
+
+  private contextOf(remote: string): StreamContext {
+    const socket = this.sockets.get(remote);
+    const remoteAddress = socket?.remoteAddress ?? '';
+    return { ...this.callerOf(remote), remoteAddress, remote, destroy: () => socket?.destroy() };
   }
 
   private callerOf(remote: string) {

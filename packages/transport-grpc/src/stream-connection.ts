@@ -12,8 +12,8 @@ export interface StreamContext extends Pick<Connection, 'remoteAddress' | 'remot
   destroy(): void;
 }
 
-/** What client and server streams have in common. */
-interface FrameStream {
+/** A stream of gRPC messages: a `MessageStream`, or a call of grpc-js. */
+export interface FrameStream {
   on(event: 'data', listener: (element: Buffer) => void): unknown;
   write(element: Buffer, onSent: () => void): unknown;
   end(): unknown;

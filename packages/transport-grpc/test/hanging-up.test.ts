@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, type Server, Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { Worker } from 'node:worker_threads';
 import type { TlsCredentials } from '@raft/core';
@@ -40,14 +40,12 @@ async function startNode(options: GrpcTransportOptions = {}, nodeId = 'node'): P
 
 /** Makes the node dial `port`, and returns its socket. */
 async function dial(node: TestNode, port: number): Promise<Socket> {
-  const made = new Promise<Socket>((resolve) => {
-    const onSocket = (message: unknown) => resolve((message as { readonly socket: Socket }).socket);
-    subscribe('net.client.socket', onSocket);
-    onTestFinished(() => void unsubscribe('net.client.socket', onSocket));
-  });
+  const dials = vi.spyOn(Socket.prototype, 'connect');
+  onTestFinished(() => dials.mockRestore());
   node.transport.addPeer({ id: 'silent', address: '127.0.0.1', port });
   node.transport.send('silent', heartbeat(1));
-  return made;
+  await vi.waitFor(() => expect(dials).toHaveBeenCalled());
+  return dials.mock.contexts[0] as Socket;
 }
 
 async function listen(server: Server): Promise<number> {
@@ -102,7 +100,7 @@ it('a peer that falls silent does not keep the connection open when the node sto
   await isDestroyed(socket);
 });
 
-it('a peer that has refused a connection is not dialled again by the library', async () => {
+it('a peer that has refused a connection is not dialled again after a stop', async () => {
   const server = createServer();
   const port = await listen(server);
   await new Promise((resolve) => server.close(resolve));

@@ -3,6 +3,7 @@ import {
   type ChannelCredentials,
   type ChannelOptions,
   type ClientDuplexStream,
+  connectivityState,
   credentials,
   loadPackageDefinition,
   type ServiceClientConstructor,
@@ -46,6 +47,10 @@ export class ForeignClient {
 
   connect(): ClientDuplexStream<Plain, Plain> {
     return this.client.Connect?.() as unknown as ClientDuplexStream<Plain, Plain>;
+  }
+
+  get isConnected(): boolean {
+    return this.client.getChannel().getConnectivityState(false) === connectivityState.READY;
   }
 
   close(): void {
