@@ -60,7 +60,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     defaults.trailingBytes,
   ),
   log_cache_size: key(
-    'Recent entries kept in memory, in at most a quarter of `advanced.max_memory_usage`.',
+    'Memory for committed entries that are yet to be applied or sent to a follower; at most a quarter of `advanced.max_memory_usage`.',
     size(),
     defaults.logCacheBytes,
   ),

@@ -59,7 +59,7 @@ export interface RaftTuning {
   readonly replicationBatchSize: number;
   /** Maximum time that the leader delays a proposal to batch it with later ones. Default 0: no delay. */
   readonly maxBatchDelayMs: number;
-  /** Size of the in-memory cache of recent entries. Default 64 MiB. */
+  /** The most memory for committed entries that are yet to be applied or sent to a follower. Default 64 MiB. */
   readonly logCacheBytes: number;
   /**
    * Entries since the last snapshot that trigger a new one; 0 turns off both this and the size trigger. Default 10 000.

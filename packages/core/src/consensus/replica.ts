@@ -23,6 +23,7 @@ import {
   stepDownIfRemoved,
 } from './rules/membership.js';
 import { advanceReads, requestRead } from './rules/read-index.js';
+import { releaseCache } from './rules/release-cache.js';
 import { advanceCommit, appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
 import { restoreEntries } from './rules/restore-entries.js';
 import { becomeFollower } from './rules/roles.js';
@@ -52,9 +53,10 @@ export class Replica extends RaftState {
   get deadline(): number {
     const { leadership } = this;
     if (leadership === null) return this.electionDeadline;
-    const { heartbeatDeadline, quorumDeadline, transfer, leavesAt } = leadership;
+    const { heartbeatDeadline, quorumDeadline, transfer, leavesAt, commitNotice } = leadership;
     const stall = this.writes.writingSince + this.options.diskStallTimeoutMs;
-    const deadline = Math.min(heartbeatDeadline, stall, leavesAt, transfer?.deadline ?? Number.POSITIVE_INFINITY);
+    const transferDeadline = transfer?.deadline ?? Number.POSITIVE_INFINITY;
+    const deadline = Math.min(heartbeatDeadline, stall, leavesAt, transferDeadline, commitNotice.deadline);
     return this.options.checkQuorum ? Math.min(deadline, quorumDeadline) : deadline;
   }
 
@@ -97,8 +99,9 @@ export class Replica extends RaftState {
   }
 
   /** Appends proposals if this node is the leader. Their outcome is known once `applyTo` covers them. */
-  propose(proposals: readonly Proposal[], time: Time): ProposeOutcome {
+  propose(proposals: readonly Proposal[], time: Time, origin?: { readonly isForwarded: boolean }): ProposeOutcome {
     this.advance(time);
+    if (origin?.isForwarded === true) this.leadership?.commitNotice.expedite();
     return propose(this, proposals);
   }
 
@@ -189,6 +192,11 @@ export class Replica extends RaftState {
   /** Marks the entries up to `index` as compactable. They are removed in steps. */
   compact(index: number): void {
     compact(this, index);
+  }
+
+  /** The entries up to `index` are applied. Frees the cached ones that no follower is waiting for. */
+  applied(index: number): void {
+    releaseCache(this, index);
   }
 
   /** Changes the timing options at run time. */

@@ -6,6 +6,7 @@ import { broadcastHeartbeat } from './heartbeats.js';
 /** Requests a read index: the leader queues the request, and other nodes forward it to the leader. */
 export function requestRead(replica: RaftState, reader: Reader): void {
   const { leadership, leader, term } = replica;
+  if (reader.from !== null) leadership?.commitNotice.expedite();
   if (leadership !== null) leadership.reads.add(reader);
   else if (reader.from === null && leader !== null)
     replica.send(leader, { type: 'readIndexRequest', term, id: reader.id });

@@ -52,6 +52,7 @@ function appendBlock(replica: RaftState, leadership: Leadership, proposals: read
   const block = EntryBlock.encode(log.lastIndex + 1, term, times, proposals);
   appendToLog(replica, block);
   leadership.proposed(block.lastIndex, block.byteLength);
+  leadership.commitNotice.appended(time.now);
 }
 
 /** Appends a block to the in-memory log and queues it for writing. */
@@ -66,6 +67,7 @@ export function appendToLog(replica: RaftState, block: EntryBlock): void {
 export function configurationChanged(replica: RaftState): void {
   const { log, leadership, time } = replica;
   replica.emit({ type: 'configuration', index: log.configurationIndex });
+  leadership?.commitNotice.expedite();
   leadership?.track(replica.otherMembers(), log.lastIndex + 1, time.now, log.configurationIndex);
 }
 
@@ -85,6 +87,7 @@ export function advanceCommit(replica: RaftState, leadership: Leadership): void 
   commitTo(replica, index);
   leadership.committed(index);
   leadership.commitHasMoved = true;
+  leadership.commitNotice.committed(replica.time.now);
 }
 
 /**
@@ -93,6 +96,7 @@ export function advanceCommit(replica: RaftState, leadership: Leadership): void 
  */
 export function replicate(replica: RaftState, leadership: Leadership): void {
   const { shared } = leadership;
+  leadership.commitNotice.deadline = Number.POSITIVE_INFINITY;
   for (const [peer, progress] of leadership.progress) {
     if (replica.pausedPeers.size > 0 && replica.pausedPeers.has(peer)) continue;
     while (sendNext(replica, leadership, peer, progress)) {
@@ -121,11 +125,13 @@ function sendNext(replica: RaftState, leadership: Leadership, peer: string, prog
 
 /**
  * With no entries to send, sends an empty append to a follower that is being probed or lacks the latest commit index. A
- * commit index that has just advanced waits one event-loop iteration, because the next entries usually carry it.
+ * commit index that has just advanced waits one event-loop iteration, or longer under steady writes, because the
+ * next entries usually carry it.
  */
 function sendCommit(replica: RaftState, leadership: Leadership, peer: string, progress: Progress): boolean {
   if (progress.state === 'replicate') {
     if (progress.commitSent >= replica.commit) return false;
+    if (leadership.commitNotice.defers(replica.time.now)) return false;
     // No delay if the committed change removes this leader.
     if (leadership.commitHasMoved && replica.isVoter(replica.id)) {
       replica.outbox.again = true;

@@ -1,5 +1,6 @@
 import type { Member } from '../../contracts/configuration.js';
 import type { AppendRequest } from '../../contracts/messages.js';
+import { CommitNotice } from './commit-notice.js';
 import type { ReplicaOptions } from './options.js';
 import { type PeerIdentity, parseBootId } from './peer-identity.js';
 import { InflightWindow, Progress } from './progress.js';
@@ -38,6 +39,7 @@ export class Leadership {
   commitMayAdvance = false;
   /** The commit index advanced in this drain. Followers learn it with the next entries, or in the next drain. */
   commitHasMoved = false;
+  readonly commitNotice = new CommitNotice();
   /** Set while entries wait for followers: the progress mark, and since when it has not changed. */
   stall: { readonly mark: number; readonly since: number } | null = null;
   /** When `stall` is next updated: about once per heartbeat. */

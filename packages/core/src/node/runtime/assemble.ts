@@ -179,6 +179,7 @@ function createState<C, R, Q, A>(
     stateHashes,
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
     onApplied: (index) => {
+      below.replica.applied(index);
       snapshots.consider(index);
       below.versionGate.poll();
       controls.schedule();

@@ -55,7 +55,7 @@ export class ForwardedProposals {
     if (largest > capabilities.limit.payloadBytes) return unreceivable(largest, capabilities.limit);
     const noRoom = this.parts.disk.admit(bytes);
     if (noRoom !== null) return noRoom;
-    const outcome = replica.propose(proposals, driver.time());
+    const outcome = replica.propose(proposals, driver.time(), { isForwarded: true });
     if (outcome.accepted) return { term: outcome.term, firstIndex: outcome.firstIndex };
     return outcome.reason === 'overloaded'
       ? overloaded('too many bytes are not committed yet', options.heartbeatIntervalMs)
