@@ -50,7 +50,7 @@ export class Link {
           this.socket = socket;
         })
         .on('unexpected-response', (_, response) => void rejectionOf(response).then((error) => this.fail(error)))
-        .on('message', (data) => this.receive(String(data)))
+        .on('message', (data) => this.receive(data.toString()))
         .on('error', (error) => this.fail(error))
         .on('close', () => this.fail(new Error('the connection was closed')));
     } catch (error) {

@@ -1,7 +1,9 @@
 import { closeSync, constants, fdatasync, fdatasyncSync, openSync } from 'node:fs';
-import { promisify } from 'node:util';
 import type { MaybePromise } from '@raft/core/storage';
 import { Pace } from '@raft/core/storage';
+
+const datasync = (descriptor: number): Promise<void> =>
+  new Promise((resolve, reject) => fdatasync(descriptor, (error) => (error ? reject(error) : resolve())));
 
 /** Read-write, because Windows syncs only such files. Without access times: each read after a write would update the inode. */
 function openLog(path: string): number {
@@ -25,7 +27,8 @@ function openLog(path: string): number {
 export class WriteAheadLog {
   readonly path: string;
   readonly descriptor: number;
-  readonly #pace = new Pace();
+  /** Slow disks get a worker thread. A fast one that is busy must not switch back and forth around the same limit. */
+  readonly #pace = new Pace(2 * Pace.quickMs);
 
   /** @param database a file to which a connection is open */
   constructor(database: string) {
@@ -40,7 +43,7 @@ export class WriteAheadLog {
 
   /** Like `sync`, but without blocking the event loop. */
   syncInPool(): Promise<void> {
-    return promisify(fdatasync)(this.descriptor);
+    return datasync(this.descriptor);
   }
 
   /** Like `sync`, but blocks the event loop only while the latest syncs were quick. */

@@ -50,7 +50,7 @@ export class ClientConnection {
       batch: (id, batch, sent) => this.outbox.add(() => this.batchText(id, batch, sent)),
       error: (id, error) => this.fail(id, error, 0),
     });
-    ws.on('message', (data) => this.receive(String(data)));
+    ws.on('message', (data) => this.receive(data.toString()));
     // `ws` closes the connection itself after an invalid or oversized frame.
     ws.on('error', () => this.release());
     ws.on('close', () => this.release());

@@ -121,6 +121,7 @@ export class EventStreams {
   }
 
   private wake(idle: Set<Client>): void {
+    if (idle.size === 0) return;
     for (const client of idle) this.schedule(client);
     idle.clear();
   }

@@ -5,7 +5,7 @@ const quickMs = 1;
 
 /** In the average, so that three slow operations in a row end a quick pace, and a preempted thread does not. */
 const weight = 1 / 8;
-const maxCountedMs = 4 * quickMs;
+const maxCountedLimits = 4;
 
 /** A disk that has stalled for this long is likely to stall again, and counts as slow for `distrustMs`. */
 const stallMs = 100;
@@ -18,19 +18,25 @@ const trialShare = 0.005;
 export class Pace {
   /** The longest time that counts as quick. */
   static readonly quickMs: number = quickMs;
+  readonly #limitMs: number;
   #averageMs = 0;
   #distrustedUntil = 0;
   /** Background times include the event loop's delay, so only a blocking trial shows that a busy node's disk is fast again. */
   #trialAt = Number.POSITIVE_INFINITY;
 
+  /** @param limitMs the average time from which the operation counts as slow */
+  constructor(limitMs: number = quickMs) {
+    this.#limitMs = limitMs;
+  }
+
   get isQuick(): boolean {
     const now = performance.now();
-    return (this.#averageMs < quickMs || now >= this.#trialAt) && now >= this.#distrustedUntil;
+    return (this.#averageMs < this.#limitMs || now >= this.#trialAt) && now >= this.#distrustedUntil;
   }
 
   record(durationMs: number): void {
     if (durationMs >= stallMs) this.#distrustedUntil = performance.now() + distrustMs;
-    this.#averageMs += weight * (Math.min(durationMs, maxCountedMs) - this.#averageMs);
+    this.#averageMs += weight * (Math.min(durationMs, maxCountedLimits * this.#limitMs) - this.#averageMs);
   }
 
   /** Runs `blocking` while the operation is quick, and `background` otherwise. */
@@ -39,7 +45,7 @@ export class Pace {
     if (!this.isQuick) return background().then(() => this.record(performance.now() - started));
     const result = blocking();
     const durationMs = performance.now() - started;
-    if (durationMs < quickMs && this.#averageMs >= quickMs) this.#averageMs = 0;
+    if (durationMs < this.#limitMs && this.#averageMs >= this.#limitMs) this.#averageMs = 0;
     this.record(durationMs);
     this.#trialAt = started + durationMs / trialShare;
     return result;

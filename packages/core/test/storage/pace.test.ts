@@ -36,6 +36,12 @@ describe('the pace of a disk', () => {
     expect(pace.run(blocking, background)).toBeUndefined();
   });
 
+  it('has the limit that it is given', () => {
+    const paces = [new Pace(), new Pace(2)];
+    for (const pace of paces) for (let n = 0; n < 100; n++) pace.record(1.5);
+    expect(paces.map(({ isQuick }) => isQuick)).toEqual([false, true]);
+  });
+
   it('is slow for a minute after a stall', () => {
     vi.useFakeTimers();
     const pace = paceAfter(3_000, ...quickOnes);

@@ -16,7 +16,9 @@ export function keyProblem(key: unknown): Problem {
   if (key === '') return 'a key must not be empty';
   // A lone surrogate has no UTF-8 encoding: two such keys would collide in a snapshot.
   if (/\p{Surrogate}/u.test(key)) return 'a key must be well-formed Unicode';
-  if (Buffer.byteLength(key) > maxKeyBytes) return `a key must have at most ${maxKeyBytes} bytes of UTF-8`;
+  // A code unit has at most three bytes, so most keys need not be measured.
+  if (3 * key.length > maxKeyBytes && Buffer.byteLength(key) > maxKeyBytes)
+    return `a key must have at most ${maxKeyBytes} bytes of UTF-8`;
   return undefined;
 }
 

@@ -44,14 +44,15 @@ export class Store {
 
   /** Returns the previous record. */
   put(key: string, text: string, version: number, lease = ''): KvRecord | undefined {
-    const previous = this.tree.get(key);
     const number = this.#nextNumber;
-    const record = this.isUpgraded
-      ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
-      : plainRecord(key, text, version);
-    this.tree.put(key, record);
-    this.#pending.push({ key, version, number, record, previous });
-    return previous;
+    this.tree.update(key, (previous) => {
+      const record = this.isUpgraded
+        ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
+        : plainRecord(key, text, version);
+      this.#pending.push({ key, version, number, record, previous });
+      return record;
+    });
+    return this.#pending.at(-1)!.previous;
   }
 
   /** Returns the previous record. */

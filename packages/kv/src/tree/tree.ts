@@ -44,12 +44,21 @@ export class Tree<V> {
   /** Sets `key` and returns its previous value. */
   set(key: string, value: V): V | undefined {
     const previous = this.get(key);
-    this.put(key, value);
+    this.#insert(key, value);
     return previous;
   }
 
-  /** Like `set`, without the search for the previous value. */
-  put(key: string, value: V): void {
+  /** Sets `key` to what `valueFor` makes of its previous value, with one search if the key exists. */
+  update(key: string, valueFor: (previous: V | undefined) => V): void {
+    let node = ownedBy(this.#epoch, this.#root);
+    this.#replaceRoot(node);
+    while (!node.isLeaf) node = ownChild(node, childIndex(node.keys, key));
+    const at = lowerBound(node.keys, key);
+    if (node.keys[at] === key) node.values[at] = valueFor(node.values[at]);
+    else this.#insert(key, valueFor(undefined));
+  }
+
+  #insert(key: string, value: V): void {
     const root = ownedBy(this.#epoch, this.#root);
     const overflow = insert(root, key, value);
     this.#replaceRoot(

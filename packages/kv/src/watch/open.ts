@@ -16,7 +16,7 @@ export function watchKeys(watches: Watches, selector: KeySelector, context: Watc
 }
 
 function eventOf({ key, record, version }: Change): WireEvent {
-  return record === undefined
-    ? { type: 'delete', key, version }
-    : { type: 'put', key, ...decodeText(record.text), version };
+  if (record === undefined) return { type: 'delete', key, version };
+  const { value, encoding } = decodeText(record.text);
+  return encoding === undefined ? { type: 'put', key, value, version } : { type: 'put', key, value, encoding, version };
 }

@@ -29,8 +29,9 @@ export class Watches {
     const watch = new Watch(scope, context, this.#live, this.history);
     return {
       take() {
-        const taken = watch.take();
-        return { ...taken, events: taken.events.map(eventOf) };
+        const { events: changes, through } = watch.take();
+        const events = changes.map(eventOf);
+        return through === undefined ? { events } : { events, through };
       },
       close: () => watch.close(),
     };

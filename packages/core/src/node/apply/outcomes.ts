@@ -31,14 +31,28 @@ class ResultHasher {
 
   private mixValue(hash: number, value: unknown): number {
     if (typeof value === 'number' && (value | 0) === value) return mix(hash, value);
+    if (typeof value === 'boolean') return mixText(hash, value ? 'true' : 'false');
     if (typeof value === 'function') return hash;
     if (typeof value !== 'object' || value === null) return mixText(hash, String(value));
+    if (Object.getPrototypeOf(value) === Object.prototype) return this.mixProperties(mix(hash, -1), value);
     if (value instanceof Date) return this.mixValue(hash, value.getTime());
     const isList = Array.isArray(value) || value instanceof Map || value instanceof Set || ArrayBuffer.isView(value);
     let mixed = mix(hash, -1);
     for (const member of isList ? (value as Iterable<unknown>) : Object.values(value)) {
       if (this.valuesLeft-- <= 0) break;
       mixed = this.mixValue(mixed, member);
+    }
+    return mixed;
+  }
+
+  /** Most results are plain objects, for which this loop gives the same hash and allocates nothing. */
+  private mixProperties(hash: number, object: object): number {
+    let mixed = hash;
+    for (const name in object) {
+      // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 removes this call inside for-in, but not Object.hasOwn.
+      if (!Object.prototype.hasOwnProperty.call(object, name)) continue;
+      if (this.valuesLeft-- <= 0) break;
+      mixed = this.mixValue(mixed, (object as Record<string, unknown>)[name]);
     }
     return mixed;
   }

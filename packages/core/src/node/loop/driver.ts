@@ -18,7 +18,10 @@ export interface DriverHooks {
   readonly salvage: Salvage;
   /** The write is durable, after this many milliseconds. */
   written(write: LogWrite, durationMs: number): void;
-  carryOut(effects: Effects): void;
+  /** `applyTo` replaces that of `effects`. */
+  carryOut(effects: Effects, applyTo: number): void;
+  /** The entries up to `index` are committed and durable. */
+  applyTo(index: number): void;
   event(event: ReplicaEvent): void;
   failed(error: RaftError): void;
 }
@@ -48,7 +51,12 @@ export class Driver {
   }
 
   receive(from: PeerIdentity, message: ConsensusMessage): void {
-    this.input(() => this.replica.receive(from, message, this.time()));
+    const { replica } = this;
+    if (!this.changed(() => replica.receive(from, message, this.time()))) return;
+    // Callers wait for a commit, so it does not wait for the other followers' responses to be read.
+    const mayCommit = message.type === 'appendResponse' && message.accepted && message.index > replica.commit;
+    if (mayCommit && !replica.writes.writing) this.flush();
+    else this.wake();
   }
 
   /** Changes the replica now; the effects follow at the end of this event-loop iteration. */
@@ -108,10 +116,10 @@ export class Driver {
 
   private carryOut(effects: Effects): void {
     for (const { to, message } of effects.messages) this.transport.send(to, message);
-    this.write(effects.write, effects.messages.length > 0);
+    const appliesAfterSending = this.write(effects);
     for (const event of effects.events) this.hooks.event(event);
     const appliesLater = this.acknowledgesFirst(effects);
-    this.hooks.carryOut(appliesLater ? { ...effects, applyTo: 0 } : effects);
+    this.hooks.carryOut(effects, appliesLater || appliesAfterSending ? 0 : effects.applyTo);
     if (effects.again || appliesLater) this.wake();
   }
 
@@ -124,18 +132,33 @@ export class Driver {
     return write !== null && messages.length === 0 && this.replica.leadership === null;
   }
 
-  /** Messages are flushed first, so that the peers' disks work in parallel with this one. */
-  private write(write: LogWrite | null, hasSent: boolean): void {
-    if (write === null) {
-      if (hasSent) this.transport.flush?.(() => {});
-      return;
-    }
+  /**
+   * Messages are flushed first, so that the peers' disks work in parallel with this one. Returns true if applying is left to
+   * the end of that flush.
+   */
+  private write({ write, messages, applyTo }: Effects): boolean {
+    const hasSent = messages.length > 0;
+    if (write === null) return hasSent && this.sendBeforeApplying(applyTo);
     const installing = this.hooks.installing(write);
     const begin = (): void => {
       if (!this.stopped) this.persist(write, installing);
     };
     if (hasSent && this.transport.flush !== undefined) this.transport.flush(begin);
     else begin();
+    return false;
+  }
+
+  /** A transport may send only in the next event-loop iteration. A follower's state machine must not delay that. */
+  private sendBeforeApplying(applyTo: number): boolean {
+    if (this.transport.flush === undefined) return false;
+    let isSent = false;
+    let isWaiting = false;
+    this.transport.flush(() => {
+      isSent = true;
+      if (isWaiting) this.changed(() => this.hooks.applyTo(applyTo));
+    });
+    isWaiting = !isSent && this.replica.leadership === null;
+    return isWaiting;
   }
 
   private persist(write: LogWrite, installing: StoredSnapshot | null): void {

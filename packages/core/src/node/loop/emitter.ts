@@ -50,11 +50,7 @@ export class Emitter {
     // One member of the union: `type` and `data` belong together by the signature.
     const event = { type, nodeId, clusterId, timestamp: this.wallNow(), data } as RaftEvent;
     observer?.happened?.(event);
-    // A listener may add itself again.
-    for (const [listener, once] of [...(listeners ?? [])]) {
-      if (once) listeners!.delete(listener);
-      this.call(listener, event);
-    }
+    if (listeners !== undefined) this.callAll(listeners, event);
     for (const stream of this.streams) stream.push(event);
   }
 
@@ -70,6 +66,14 @@ export class Emitter {
     this.closed = true;
     for (const stream of this.streams) stream.end();
     this.streams.clear();
+  }
+
+  private callAll(listeners: Map<Listener, boolean>, event: RaftEvent): void {
+    // A listener may add itself again.
+    for (const [listener, once] of [...listeners]) {
+      if (once) listeners.delete(listener);
+      this.call(listener, event);
+    }
   }
 
   private call(listener: Listener, event: RaftEvent): void {

@@ -44,13 +44,13 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
     this.parts.snapshots.installed(write);
   }
 
-  carryOut(effects: Effects): void {
+  carryOut(effects: Effects, applyTo: number): void {
     const { replica, repairManager, driver } = this.parts;
     this.parts.instrumentation.carriedOut(effects);
     this.parts.conditions.poll();
     this.parts.leaderService.tasks.poll();
     this.committedTo(replica.commit);
-    if (replica.installing === null) this.parts.applier.applyTo(effects.applyTo);
+    this.applyTo(applyTo);
     for (const { id, index } of effects.reads) this.parts.reads.answered(id, index);
     this.parts.snapshots.carryOut(effects);
     for (const { peer, from, maxEntries, maxBytes } of effects.logReads) {
@@ -59,6 +59,10 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
         (error: unknown) => this.failed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
       );
     }
+  }
+
+  applyTo(index: number): void {
+    if (this.parts.replica.installing === null) this.parts.applier.applyTo(index);
   }
 
   event(event: ReplicaEvent): void {

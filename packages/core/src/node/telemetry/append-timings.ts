@@ -25,8 +25,8 @@ export class Flights {
     const flights = this.byPeer.get(peer) ?? [];
     const newest = flights.findLastIndex(({ lastIndex }) => lastIndex <= index);
     if (newest === -1) return null;
-    const [first, ...others] = flights.splice(0, newest + 1);
-    const last = others.at(-1) ?? first!;
-    return { ...last, firstIndex: first!.firstIndex };
+    if (newest === 0) return flights.shift()!;
+    const { lastIndex, sentAt } = flights[newest]!;
+    return { firstIndex: flights.splice(0, newest + 1)[0]!.firstIndex, lastIndex, sentAt };
   }
 }

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { Outcomes } from '../../../src/node/apply/outcomes.js';
+
+function hashOf(result: unknown): number {
+  const outcomes = new Outcomes();
+  outcomes.begin(1);
+  outcomes.result(1, result);
+  return outcomes.checksum(1, 1);
+}
+
+it.each([
+  [{}],
+  [{ ok: true, version: 7, existed: false }],
+  [{ b: { 2: 'x', 1: [null, 0.5] }, a: undefined }],
+  [Object.fromEntries(Array.from({ length: 100 }, (_, i) => [`key${i}`, i]))],
+])('a plain object has the hash of its values: %#', (result) => {
+  expect(hashOf(result)).toBe(hashOf(Object.values(result)));
+  expect(hashOf(result)).not.toBe(hashOf([0, ...Object.values(result)]));
+});
+
+it('a boolean has the hash of its text, as on older members', () => {
+  expect([true, false].map(hashOf)).toEqual(['true', 'false'].map(hashOf));
+});

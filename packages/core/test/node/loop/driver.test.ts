@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { Driver } from '../../../src/node/loop/driver.js';
+
+/** A driver whose replica has one message to send and entries to apply, over a transport that sends later. */
+function setUp(leadership: object | null) {
+  const steps: string[] = [];
+  const later: (() => void)[] = [];
+  const effects = { messages: [{ to: 'b', message: {} }], write: null, events: [], applyTo: 5, again: false };
+  const replica = { leadership, commit: 4, deadline: 1, writes: {}, receive: () => {}, drain: () => effects };
+  const transport = {
+    send: () => {},
+    flush: (done: () => void) => later.push(() => steps.push('sent'), done),
+  };
+  const clock = { now: () => 0, wallNow: () => 0, defer: (run: () => void) => later.push(run), setTimer: () => null };
+  const applyTo = (index: number) => index > 0 && steps.push(`applied ${index}`);
+  const hooks = { feed: () => {}, applyTo, carryOut: (_effects: unknown, index: number) => applyTo(index) };
+  const driver = new Driver(replica, null, transport, clock, hooks);
+  const finish = (): string[] => {
+    while (later.length > 0) later.shift()!();
+    return steps;
+  };
+  return { driver, steps, finish };
+}
+
+it('a follower applies only after its messages have left', () => {
+  const { driver, finish } = setUp(null);
+  driver.wake();
+  expect(finish()).toEqual(['sent', 'applied 5']);
+});
+
+it('a leader applies as soon as a response may commit', () => {
+  const { driver, steps } = setUp({});
+  driver.receive({}, { type: 'appendResponse', accepted: true, index: 4 });
+  expect(steps).toEqual([]);
+  driver.receive({}, { type: 'appendResponse', accepted: true, index: 5 });
+  expect(steps).toEqual(['applied 5']);
+});
