@@ -21,6 +21,7 @@ import {
   unseal,
 } from '@raft/core/storage';
 import { type LevelDatabase, type LevelOp, type LevelRange, raw } from './database.js';
+import { EmptyRanges } from './empty-ranges.js';
 import { inspectDirectory } from './inspect-directory.js';
 import { LogSyncer } from './log-syncer.js';
 import { LogTracker } from './log-tracker.js';
@@ -59,6 +60,7 @@ export class LevelEngine implements StorageEngine {
   /** Only for RocksDB, whose binding syncs in the calling thread. */
   readonly #syncer: LogSyncer | undefined;
   readonly #pace = new Pace();
+  readonly #emptyRanges = new EmptyRanges();
   /** A user-supplied database may keep and return the caller's arrays without copying (`memory-level`). */
   readonly #keepsArrays: boolean;
   /** True if the log ends with the format marker, or a write has failed. */
@@ -115,7 +117,13 @@ export class LevelEngine implements StorageEngine {
   async write(ops: readonly BatchOp[], _flush: boolean, { hasRange }: BatchSize): Promise<void> {
     const points = hasRange ? await this.#withoutRanges(ops) : (ops as readonly PointOp[]);
     this.#isMarked = true;
-    await this.#write(points.map((op) => this.#levelOp(op)));
+    try {
+      await this.#write(points.map((op) => this.#levelOp(op)));
+    } catch (error) {
+      this.#emptyRanges.forget();
+      throw error;
+    }
+    this.#emptyRanges.wrote(ops);
     this.#isMarked = false;
   }
 
@@ -152,7 +160,10 @@ export class LevelEngine implements StorageEngine {
 
   /** The library removes single keys only. */
   async #withoutRanges(ops: readonly BatchOp[]): Promise<PointOp[]> {
-    const keysIn = (range: KeyRange): Promise<Buffer[]> => this.#database.keys<Buffer>(levelRange(range)).all();
+    const keysIn = async (range: KeyRange): Promise<Buffer[]> => {
+      const rest = this.#emptyRanges.narrow(range);
+      return rest === undefined ? [] : await this.#database.keys<Buffer>(levelRange(rest)).all();
+    };
     return toPointOps(ops, await Promise.all(rangesOf(ops).map(keysIn)));
   }
 
