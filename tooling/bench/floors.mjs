@@ -30,7 +30,7 @@ export const floors = [
   ...atLeast('reads', 'linearizable, leader', 'writes of the probe', { 1024: 2 }),
   ...atLeast('peers', writes, hashicorp, { 1: 1.5, 64: 4, 256: 3.5, 1024: 4 }),
   { ...ratio('peers', 'p50Micros', writes, hashicorp, 1), most: 0.8 },
-  ...atLeast('peers', writes, etcd, { 1: 2, 64: 10, 256: 12, 1024: 15 }),
+  ...atLeast('remote', 'through @raft/client', etcd, { 1: 0.9, 64: 2.5, 256: 3 }),
   {
     suite: 'sizes',
     what: 'bytes per second at 4 KiB over those at 16 KiB: 1 when bytes are the bound, 0.25 when entries are',

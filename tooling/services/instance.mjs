@@ -16,6 +16,7 @@ import { familyOf, gone, isAlive, killFamily, signal, statusOf } from './process
  * @property {(place: Place) => string[]} [args]  Further arguments; most servers let the last one of a kind win.
  * @property {Record<string, string>} [files]  Content by path, relative to the server's folder, which it runs in. Written
  *   before the first start, over those that it would have.
+ * @property {NodeJS.ProcessEnv} [env]  Further environment variables.
  * @property {boolean} [outlives]  Goes on when this process ends. Default `false`: it is killed then, whatever happens.
  */
 
@@ -70,7 +71,7 @@ export class Service {
     const [first = file, ...rest] = [...privileges({ drop: this.#dropsRoot, outlives }), ...command];
     const child = spawn(first, rest, {
       cwd: this.folder,
-      env: { ...process.env, ...env },
+      env: { ...process.env, ...env, ...this.#options.env },
       stdio: ['ignore', log, log],
       detached: outlives,
     });

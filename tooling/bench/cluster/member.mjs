@@ -4,7 +4,6 @@ import { Ballast } from './ballast.mjs';
 import { Counter } from './counter.mjs';
 import { drive } from './driving.mjs';
 import { fillMap, mapWriter } from './map.mjs';
-import { Observation } from './observing.mjs';
 import { loadCore, loadKv, partOf, storages, transports } from './parts.mjs';
 import { firstWrite, longestGap } from './recovery.mjs';
 import { delayMessages } from './slow-network.mjs';
@@ -33,14 +32,11 @@ const snapshotTimeoutMs = 600_000;
 let node;
 /** @type {import('./map.mjs').MapClient | undefined} */
 let map;
-let builtIn = '';
-const observation = new Observation();
 
 const methods = {
   /** @param {MemberPlan} plan */
   async start({ root, id, port, peers, folder, transport, storage, dsn, tuning, snapshotBytes, machine, networkMs }) {
     const { RaftNode, rawCodec } = await loadCore(root);
-    builtIn = root;
     const options = {
       ...tuning,
       nodeId: id,
@@ -84,8 +80,6 @@ const methods = {
     const { rss, heapUsed, external } = process.memoryUsage();
     return { residentBytes: rss, liveBytes: heapUsed + external };
   },
-  /** @param {import('./observing.mjs').Way} way */
-  observe: (way) => observation.change(builtIn, started(), way),
   firstWrite: () => firstWrite(started()),
   /** @param {number} durationMs */
   longestGap: (durationMs) => longestGap(started(), durationMs),

@@ -7,7 +7,7 @@ const scrapeEveryMs = 1_000;
 
 /**
  * @typedef {keyof typeof ways} Way how a node is observed
- * @typedef {import('./driving.mjs').CounterNode} CounterNode
+ * @typedef {Parameters<typeof import('@raft/observability').instrument>[0]} ObservedNode
  */
 
 /** Each returns a function that stops it. */
@@ -16,7 +16,7 @@ const ways = {
   nothing: async () => () => {},
   /**
    * Scrapes all metrics repeatedly.
-   * @param {string} root @param {CounterNode} node @returns {Promise<() => void>}
+   * @param {string} root @param {ObservedNode} node @returns {Promise<() => void>}
    */
   async metrics(root, node) {
     const { instrument } = await loadObservability(root);
@@ -30,7 +30,7 @@ const ways = {
   /**
    * Tracing is instrumented, but no SDK is registered.
    * @param {string} root
-   * @param {CounterNode} node
+   * @param {ObservedNode} node
    * @returns {Promise<() => void>}
    */
   async 'tracing off'(root, node) {
@@ -50,7 +50,7 @@ export class Observation {
 
   /**
    * @param {string} root
-   * @param {CounterNode} node
+   * @param {ObservedNode} node
    * @param {Way} way
    */
   async change(root, node, way) {

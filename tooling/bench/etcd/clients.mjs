@@ -13,7 +13,7 @@ let leaderUrl = '';
 
 const methods = {
   /**
-   * Connects to the leader, because a follower would add a hop to each write.
+   * Connects to the leader, because a follower would add a hop to each write. Returns its URL.
    * @param {string[]} urls
    */
   async start(urls) {
@@ -23,7 +23,7 @@ const methods = {
       if (status.leader === status.header.member_id) {
         leader = client;
         leaderUrl = url;
-        return;
+        return url;
       }
       client.close();
     }

@@ -6,14 +6,18 @@ import { runCaptured } from '../../scripts/lib/process.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { unpack } from '../../services/apt.mjs';
 
-const cache = join(root, '.cache', 'bench', 'hashicorp');
+/** The newest release that Debian has. */
+const suite = 'trixie';
+const cache = join(root, '.cache', 'bench', `hashicorp-${suite}`);
 const source = fileURLToPath(new URL('main.go', import.meta.url));
-const go = 'go-1.19';
+/** Of hashicorp/raft in that release. */
+export const hashicorpVersion = '1.5.0';
+const go = 'go-1.24';
 
 /** The compiler, hashicorp/raft with its store, and what they import. */
 const packages = [
-  'golang-1.19-go',
-  'golang-1.19-src',
+  'golang-1.24-go',
+  'golang-1.24-src',
   'golang-github-hashicorp-raft-dev',
   'golang-github-hashicorp-raft-boltdb-dev',
   'golang-github-boltdb-bolt-dev',
@@ -47,7 +51,7 @@ async function installCompiler() {
   const draft = `${target}.partial`;
   rmSync(draft, { recursive: true, force: true });
   mkdirSync(draft, { recursive: true });
-  await unpack({ packages, suite: 'bookworm' }, { target: draft, scratch: join(cache, 'apt') });
+  await unpack({ packages, suite }, { target: draft, scratch: join(cache, 'apt') });
   renameSync(draft, target);
 }
 

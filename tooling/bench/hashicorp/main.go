@@ -1,6 +1,6 @@
 // A member of a hashicorp/raft cluster over TCP and Bolt, and the clients that call its Apply.
 //
-//	member ID FOLDER ADDRESS,ADDRESS,ADDRESS
+//	member ID FOLDER ADDRESS,ADDRESS,ADDRESS defaults|tuned
 //
 // ID is the member's place among the addresses. It reads one JSON request per line and answers each with one line.
 package main
@@ -41,7 +41,7 @@ type window struct {
 func main() {
 	id, err := strconv.Atoi(os.Args[1])
 	must(err)
-	node := start(id, os.Args[2], strings.Split(os.Args[3], ","))
+	node := start(id, os.Args[2], strings.Split(os.Args[3], ","), os.Args[4] == "tuned")
 	answers := json.NewEncoder(os.Stdout)
 	lines := bufio.NewScanner(os.Stdin)
 	for lines.Scan() {
@@ -58,14 +58,21 @@ func main() {
 	}
 }
 
-// start brings up a member with the library's own defaults, and with the cache that its users put before Bolt.
-func start(id int, folder string, addresses []string) *raft.Raft {
+// start brings up a member with the cache that the library's users put before Bolt. Tuned, it has the largest batches
+// that the library allows.
+func start(id int, folder string, addresses []string, tuned bool) *raft.Raft {
 	config := raft.DefaultConfig()
 	config.LocalID = raft.ServerID(addresses[id])
-	config.LogLevel = "WARN"
+	config.LogLevel = "ERROR"
+	cachedEntries := 512
+	if tuned {
+		config.MaxAppendEntries = 1024
+		config.BatchApplyCh = true
+		cachedEntries = 8192
+	}
 	store, err := raftboltdb.NewBoltStore(filepath.Join(folder, "raft.db"))
 	must(err)
-	cache, err := raft.NewLogCache(512, store)
+	cache, err := raft.NewLogCache(cachedEntries, store)
 	must(err)
 	snapshots, err := raft.NewFileSnapshotStore(folder, 2, os.Stderr)
 	must(err)

@@ -93,6 +93,7 @@ function medians(samples) {
     p999Micros: of('p999Micros'),
     cpuMicrosPerOperation: of('cpuMicrosPerOperation'),
     residentBytes: of('residentBytes'),
+    firstResidentBytes: of('firstResidentBytes'),
     failures: samples.reduce((sum, { failures }) => sum + failures, 0),
   };
 }

@@ -26,6 +26,7 @@
  * @property {number} p999Micros
  * @property {number} cpuMicrosPerOperation over all processes, those of the clients included
  * @property {number} residentBytes over all processes
+ * @property {number} firstResidentBytes of the first process: the leader's
  * @property {number} failures
  */
 
@@ -50,6 +51,7 @@ export async function measure(subject, point, durationMs) {
     p999Micros: latencyMicros.p999,
     cpuMicrosPerOperation: (after.cpuMicros - before.cpuMicros) / operations,
     residentBytes: after.residentBytes,
+    firstResidentBytes: after.firstResidentBytes,
     failures,
   };
 }
@@ -60,5 +62,6 @@ async function usageOf({ members }) {
   return {
     cpuMicros: usages.reduce((sum, { cpuMicros }) => sum + cpuMicros, 0),
     residentBytes: usages.reduce((sum, { residentBytes }) => sum + residentBytes, 0),
+    firstResidentBytes: usages[0]?.residentBytes ?? 0,
   };
 }

@@ -22,7 +22,21 @@ export function rateTable(rows) {
   const first = rows[0]?.subject ?? '';
   return {
     title: `Medians of ${rows[0]?.rounds} alternating windows; × is the median ratio to the ${first} beside it`,
-    head: ['subject', 'clients', 'bytes', 'ops/s', '×', 'p50 ms', 'p99 ms', '×', 'p99.9 ms', 'CPU µs/op', '×', 'MiB'],
+    head: [
+      'subject',
+      'clients',
+      'bytes',
+      'ops/s',
+      '×',
+      'p50 ms',
+      'p99 ms',
+      '×',
+      'p99.9 ms',
+      'CPU µs/op',
+      '×',
+      'MiB',
+      'leader',
+    ],
     rows: rows.map(({ subject, clients, bytes, median, against }) => {
       const ratio = against[first];
       return [
@@ -38,6 +52,7 @@ export function rateTable(rows) {
         short(median.cpuMicrosPerOperation),
         ratio === undefined ? '' : ratio.cpuMicrosPerOperation.toFixed(2),
         mebibytes(median.residentBytes),
+        mebibytes(median.firstResidentBytes),
       ];
     }),
   };

@@ -7,19 +7,20 @@ import { LineProcess } from '../lib/line-process.mjs';
 import { until } from '../lib/until.mjs';
 
 /**
- * Three members of hashicorp/raft with Bolt and TCP, and the library's own defaults; the clients call the leader's
+ * Three members of hashicorp/raft with Bolt and TCP; the clients call the leader's
  * `Apply` in its own process.
  * @param {string} folder
+ * @param {'defaults' | 'tuned'} settings
  * @returns {Promise<import('../lib/measure.mjs').Subject>}
  */
-export async function startHashicorp(folder) {
+export async function startHashicorp(folder, settings) {
   const program = await buildMember();
   const addresses = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   const members = await Promise.all(
     addresses.map(async (_, id) => {
       const own = join(folder, String(id));
       await mkdir(own, { recursive: true });
-      return new LineProcess(program, [String(id), own, addresses.join(',')]);
+      return new LineProcess(program, [String(id), own, addresses.join(','), settings]);
     }),
   );
   const leader = await until('the election of a leader of hashicorp/raft', async () => {
@@ -28,7 +29,7 @@ export async function startHashicorp(folder) {
   });
   const ordered = [leader, ...members.filter((member) => member !== leader)];
   return {
-    name: 'hashicorp/raft',
+    name: settings === 'tuned' ? 'hashicorp/raft, tuned' : 'hashicorp/raft',
     members: ordered.map((member, index) => ({
       name: index === 0 ? 'leader' : `follower ${index}`,
       usage: () => member.usage(),

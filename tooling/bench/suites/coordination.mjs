@@ -5,16 +5,15 @@ import { startMapService } from '../subjects/service.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'Lock handovers, the delay from a write to its watcher, and writes, through `@raft/client` and beside etcd 3.5 through `etcd3`. Each has three members with its defaults, and clients in a process of their own that talk to the leader.';
+  'Lock handovers and the delay from a write to its watcher, through `@raft/client` and beside etcd 3.5 through `etcd3`. Each has three members with its defaults, and clients in a process of their own that talk to the leader.';
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run(context) {
-  const { folder, clients: writers = [1, 64, 256] } = context;
+  const { folder } = context;
   const { remote: ours, local } = await startMapService(join(folder, 'map'));
-  const etcd = await startEtcd(join(folder, 'etcd'), 'etcd-3.5');
+  const etcd = await startEtcd(join(folder, 'etcd'));
   /** @type {import('../lib/beside-etcd.mjs').Case[]} */
   const cases = [
-    ...writers.map((count) => /** @type {[string, number, string, string]} */ (['write', count, 'put', 'put'])),
     ['write to watcher', 1, 'watch', 'watch'],
     ["write to watcher, in the leader's process", 1, 'watch', 'watch', local],
     ['lock and release', 1, 'lock', 'lock'],

@@ -11,7 +11,7 @@ export const about =
 export async function run(context) {
   const { folder, clients = [1, 64, 256] } = context;
   const { remote: ours } = await startMapService(join(folder, 'map'), { throughEtcd3: true });
-  const etcd = await startEtcd(join(folder, 'etcd'), 'etcd-3.5');
+  const etcd = await startEtcd(join(folder, 'etcd'));
   /** @type {import('../lib/beside-etcd.mjs').Case[]} */
   const cases = ['put', 'get'].flatMap((operation) => clients.map((count) => [operation, count, operation, operation]));
   return besideEtcd("etcd's protocol beside etcd", { ours, etcd }, cases, context);

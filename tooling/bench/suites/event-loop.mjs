@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { milliseconds, short, whole } from '../lib/numbers.mjs';
 import { median } from '../lib/statistics.mjs';
+import { WorkerProcess } from '../lib/worker-process.mjs';
 import { Cluster, stacksOf } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
@@ -26,9 +27,10 @@ export async function run(context) {
     const shares = await withCluster(slow, (cluster) => measureShares(cluster, syncMs, context));
     rows.push({ subject: stack.name, ...shares, stallPauseMs: await withCluster(fast, measureStall) });
   }
+  const floor = await measureFloor(syncMs, context);
   const percent = (/** @type {number} */ share) => (100 * share).toFixed(1);
   const table = {
-    title: `The leader's event loop at ${perSecond} writes/s with ${syncMs} ms added to each sync; pause: when a fast disk stalls for ${stallMs} ms`,
+    title: `The leader's event loop at ${perSecond} writes/s with ${syncMs} ms added to each sync; pause: when a fast disk stalls for ${stallMs} ms. A timer and two sockets alone block it ${percent(floor)} %`,
     head: [
       'subject',
       'blocked %',
@@ -48,7 +50,7 @@ export async function run(context) {
       short(row.stallPauseMs),
     ]),
   };
-  return { data: { syncMs, rows }, tables: [table] };
+  return { data: { syncMs, rows, floor }, tables: [table] };
 }
 
 /**
@@ -118,4 +120,26 @@ async function measureStall(cluster) {
     stall(),
   ]);
   return pauseMs;
+}
+
+/**
+ * The share of the time for which a process without a node is blocked by the same timer and messages.
+ * @param {number} syncMs
+ * @param {import('../run.mjs').Context} context
+ */
+async function measureFloor(syncMs, { rounds, windowMs }) {
+  /** @returns {WorkerProcess<import('../probe/loop-floor.mjs').LoopFloorMethods>} */
+  const start = () => new WorkerProcess('the floor', new URL('../probe/loop-floor.mjs', import.meta.url));
+  const leader = start();
+  const followers = [start(), start()];
+  try {
+    await leader.call('lead', await Promise.all(followers.map((follower) => follower.call('follow', syncMs))));
+    const measure = () => leader.call('measure', { perSecond, durationMs: windowMs, bytes });
+    // The first windows are the warm-up.
+    const shares = [];
+    while (shares.length < 2 * rounds) shares.push(await measure());
+    return median(shares.slice(rounds));
+  } finally {
+    await Promise.all([leader, ...followers].map((worker) => worker.kill()));
+  }
 }

@@ -1,23 +1,29 @@
 import { join } from 'node:path';
+import { hashicorpVersion } from '../hashicorp/build.mjs';
 import { runComparison } from '../lib/comparison.mjs';
-import { Cluster } from '../subjects/cluster.mjs';
-import { startEtcd } from '../subjects/etcd.mjs';
+import { Cluster, defaultStack } from '../subjects/cluster.mjs';
 import { startHashicorp } from '../subjects/hashicorp.mjs';
 
 /** For the list of suites and the report. */
-export const about =
-  "The same writes on three members of this engine, of hashicorp/raft with Bolt and TCP, and of etcd called through `etcd3`, each with its defaults. Clients of the two libraries are in the leader's process; those of etcd are in a process of their own and talk to the leader.";
+export const about = `Libraries, with clients in the leader's process: the default stack, and TCP with a counter, beside hashicorp/raft ${hashicorpVersion} with Bolt, TCP and a counter, at its defaults and tuned.`;
 
 /** @param {import('../run.mjs').Context} context */
 export function run(context) {
   const { folder, checkouts } = context;
-  return runComparison(context, { clients: [1, 16, 64, 256, 1_024], bytes: [256] }, async function* () {
+  return runComparison(context, { clients: [1, 64, 256, 1_024], bytes: [256] }, async function* () {
+    yield await startHashicorp(join(folder, 'tuned'), 'tuned');
+    yield await startHashicorp(join(folder, 'defaults'), 'defaults');
     for (const { suffix, root } of checkouts) {
-      const name = `tcp + sqlite${suffix}`;
-      const cluster = await Cluster.start({ name, root, folder: join(folder, name.replaceAll(/\W+/g, '-')) });
-      yield cluster.subject();
+      for (const [stack, parts] of Object.entries({ 'tcp + sqlite': {}, 'default stack': defaultStack })) {
+        const name = `${stack}${suffix}`;
+        const cluster = await Cluster.start({
+          ...parts,
+          name,
+          root,
+          folder: join(folder, name.replaceAll(/\W+/g, '-')),
+        });
+        yield cluster.subject();
+      }
     }
-    yield await startHashicorp(join(folder, 'hashicorp'));
-    yield await startEtcd(join(folder, 'etcd'));
   });
 }
