@@ -24,7 +24,7 @@ export function mapWriter(map, bytes) {
 }
 
 /**
- * Sets the keys from `from` up to `to`, in a scattered order.
+ * Sets the keys from `from` up to `to`. Transactions and ascending keys make that several times faster than single writes.
  * @param {MapClient} map
  * @param {{ from: number, to: number, bytes: number }} range
  */
@@ -32,14 +32,13 @@ export async function fillMap(map, { from, to, bytes }) {
   let next = from;
   const write = async () => {
     while (next < to) {
-      const entries = Array.from({ length: Math.min(keysPerWrite, to - next) }, (_, at) => ({
-        // The factor is prime to the modulus, so no key repeats.
-        key: keyOf(((next + at) * 7_919) % 100_000_000),
+      const steps = Array.from({ length: Math.min(keysPerWrite, to - next) }, (_, at) => ({
+        type: /** @type {const} */ ('set'),
+        key: keyOf(next + at),
         value: String(next + at).padEnd(bytes, 'v'),
       }));
-      next += entries.length;
-      const failed = (await map.setMany(entries, { timeoutMs: 120_000 })).find(({ status }) => status === 'rejected');
-      if (failed?.status === 'rejected') throw failed.reason;
+      next += steps.length;
+      await map.txn({ then: steps }, { timeoutMs: 120_000 });
     }
   };
   await Promise.all(Array.from({ length: writesAtOnce }, write));

@@ -22,6 +22,7 @@ export async function run({ folder, checkouts, conditions, keys, quick, log }) {
       const cluster = await Cluster.start({ ...defaultStack, ...conditions, name, root, folder: place, execArgv });
       try {
         rows.push({ subject: name, keys: count, ...(await measure(cluster, count)) });
+        log(JSON.stringify(rows.at(-1)));
       } finally {
         await cluster.stop();
         await rm(place, { recursive: true });
