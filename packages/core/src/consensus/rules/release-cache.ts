@@ -1,20 +1,21 @@
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * Kept although nobody is known to need them: after an election or a lost connection, a follower may be slightly behind. More
+ * Kept although nobody is known to need them: after an election, a follower may be slightly behind. More
  * would outlive the young generation of the heap, and be freed only by a full garbage collection.
  */
 export const spareCacheBytes = 256 * 1024;
 
 /**
- * Evicts the entries that are applied and that every connected follower has. A follower that returns later is served from the
+ * Evicts the entries that are applied and that every responding follower has. A follower that returns later is served from the
  * disk.
  */
-export function releaseCache({ log, leadership, writes }: RaftState, applied: number): void {
+export function releaseCache({ log, leadership, writes, time, options }: RaftState, applied: number): void {
   if (log.cache.heldBytes <= spareCacheBytes) return;
   let index = Math.min(applied, writes.durableIndex);
-  for (const { state, match } of leadership?.progress.values() ?? []) {
-    if (state === 'replicate') index = Math.min(index, match);
+  for (const { state, match, lastContact } of leadership?.progress.values() ?? []) {
+    const isResponding = time.now - lastContact <= options.electionTimeoutMaxMs;
+    if (isResponding && state !== 'snapshot') index = Math.min(index, match);
   }
   log.cache.evict(spareCacheBytes, index);
 }

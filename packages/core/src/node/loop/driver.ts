@@ -27,9 +27,9 @@ export interface DriverHooks {
 }
 
 /**
- * A node's main loop. Inputs change the replica at once. At the end of each event-loop iteration, one `flush` drains
- * the effects and executes them: send, write, apply. One write is in flight at a time, and later changes are batched
- * into the next.
+ * A node's main loop. Inputs change the replica at once. At the end of each event-loop iteration, or after an urgent
+ * message, `flush` drains the effects and executes them: send, write, apply. One write is in flight at a time, and later
+ * changes are batched into the next.
  */
 export class Driver {
   private scheduled = false;
@@ -53,10 +53,15 @@ export class Driver {
   receive(from: PeerIdentity, message: ConsensusMessage): void {
     const { replica } = this;
     if (!this.changed(() => replica.receive(from, message, this.time()))) return;
-    // Callers wait for a commit, so it does not wait for the other followers' responses to be read.
-    const mayCommit = message.type === 'appendResponse' && message.accepted && message.index > replica.commit;
-    if (mayCommit && !replica.writes.writing) this.flush();
+    if (!replica.writes.writing && this.isUrgent(message)) this.flush();
     else this.wake();
+  }
+
+  /** Callers wait for a response that may commit, and for a lone entry. Neither gains from being batched with later input. */
+  private isUrgent(message: ConsensusMessage): boolean {
+    if (message.type === 'appendResponse') return message.accepted && message.index > this.replica.commit;
+    if (message.type !== 'appendRequest' || this.scheduled) return false;
+    return message.commit === message.prevIndex && message.blocks.at(-1)?.lastIndex === message.prevIndex + 1;
   }
 
   /** Changes the replica now; the effects follow at the end of this event-loop iteration. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { spareCacheBytes } from '../../../src/consensus/rules/release-cache.js';
-import { Cluster } from '../harness/index.js';
+import { Cluster, defaultOptions } from '../harness/index.js';
 
 const text = 'x'.repeat(spareCacheBytes / 4);
 
@@ -22,7 +22,7 @@ it('keeps entries until they are applied', () => {
   expect(replica.log.cache.heldBytes).toBeLessThanOrEqual(spareCacheBytes);
 });
 
-it('keeps entries that a connected follower has not acknowledged', () => {
+it('keeps entries that a responding follower has not acknowledged', () => {
   const { cluster, replica, write } = led();
   cluster.network.drop({ from: 'c', type: 'appendResponse' });
   const first = write();
@@ -33,11 +33,11 @@ it('keeps entries that a connected follower has not acknowledged', () => {
 it('serves a follower that was unreachable from the disk', () => {
   const { cluster, replica, write } = led();
   cluster.isolate('c');
-  cluster.node('a').unreachable('c');
+  cluster.advance(2 * defaultOptions.electionTimeoutMaxMs);
   const first = write();
   replica.applied(replica.commit);
   expect(replica.log.cache.holding(first)).toBeUndefined();
   cluster.rejoin('c');
-  cluster.advance(2_000);
+  cluster.advance(2 * defaultOptions.electionTimeoutMaxMs);
   expect(cluster.node('c').applied).toHaveLength(10);
 });

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Driver } from '../../../src/node/loop/driver.js';
 
 /** A driver whose replica has one message to send and entries to apply, over a transport that sends later. */
@@ -19,7 +19,7 @@ function setUp(leadership: object | null) {
     while (later.length > 0) later.shift()!();
     return steps;
   };
-  return { driver, steps, finish };
+  return { driver, replica, steps, finish };
 }
 
 it('a follower applies only after its messages have left', () => {
@@ -34,4 +34,15 @@ it('a leader applies as soon as a response may commit', () => {
   expect(steps).toEqual([]);
   driver.receive({}, { type: 'appendResponse', accepted: true, index: 5 });
   expect(steps).toEqual(['applied 5']);
+});
+
+it.each([
+  ['a lone entry', { commit: 4, prevIndex: 4, blocks: [{ lastIndex: 5 }] }, true],
+  ['several entries', { commit: 4, prevIndex: 4, blocks: [{ lastIndex: 6 }] }, false],
+  ['an entry behind uncommitted ones', { commit: 3, prevIndex: 4, blocks: [{ lastIndex: 5 }] }, false],
+])('only a lone entry is written at once: %s', (_, request, isAtOnce) => {
+  const { driver, replica } = setUp(null);
+  const drain = vi.spyOn(replica, 'drain');
+  driver.receive({}, { type: 'appendRequest', ...request });
+  expect(drain).toHaveBeenCalledTimes(Number(isAtOnce));
 });
