@@ -14,11 +14,11 @@ export async function run(context) {
   const etcd = await startEtcd(join(folder, 'etcd'));
   /** @type {import('../lib/beside-etcd.mjs').Case[]} */
   const cases = [
-    ['write to watcher', 1, 'watch', 'watch'],
-    ["write to watcher, in the leader's process", 1, 'watch', 'watch', local],
     ['lock and release', 1, 'lock', 'lock'],
     ["lock handover; etcd3's lock, retried", 8, 'lock', 'lock'],
     ["lock handover; etcd3's election", 8, 'lock', 'election'],
+    ['write to watcher', 1, 'watch', 'watch'],
+    ["write to watcher, in the leader's process", 1, 'watch', 'watch', local],
   ];
   return besideEtcd('Remote clients beside etcd', { ours, etcd }, cases, context);
 }
