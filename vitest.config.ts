@@ -8,7 +8,8 @@ export default defineConfig({
       'tooling/vitest.config.ts',
       'tooling/*/vitest.config.ts',
     ],
-    maxWorkers: 2,
+    // Many tests wait for other processes and for timers.
+    maxWorkers: 3,
     passWithNoTests: true,
   },
 });

@@ -20,7 +20,7 @@ export default defineConfig({
     execArgv: ['--disable-warning=RaftNodeFailedWarning'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    maxWorkers: 2,
+    maxWorkers: 3,
     passWithNoTests: true,
     restoreMocks: true,
   },
