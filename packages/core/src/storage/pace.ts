@@ -7,9 +7,10 @@ const quickMs = 1;
 const weight = 1 / 8;
 const maxCountedLimits = 4;
 
-/** A disk that has stalled for this long is likely to stall again, and counts as slow for `distrustMs`. */
+/** A disk that has stalled for this long is likely to stall again. It counts as slow for a multiple of the stall's length. */
 const stallMs = 100;
-const distrustMs = 60_000;
+const distrustFactor = 50;
+const maxDistrustMs = 60_000;
 
 /** The share of the time for which trials of a slow disk may block. */
 const trialShare = 0.005;
@@ -35,7 +36,10 @@ export class Pace {
   }
 
   record(durationMs: number): void {
-    if (durationMs >= stallMs) this.#distrustedUntil = performance.now() + distrustMs;
+    if (durationMs >= stallMs) {
+      const until = performance.now() + Math.min(distrustFactor * durationMs, maxDistrustMs);
+      this.#distrustedUntil = Math.max(this.#distrustedUntil, until);
+    }
     this.#averageMs += weight * (Math.min(durationMs, maxCountedLimits * this.#limitMs) - this.#averageMs);
   }
 

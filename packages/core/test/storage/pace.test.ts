@@ -42,10 +42,13 @@ describe('the pace of a disk', () => {
     expect(paces.map(({ isQuick }) => isQuick)).toEqual([false, true]);
   });
 
-  it('is slow for a minute after a stall', () => {
+  it.each([
+    [100, 5_000],
+    [3_000, 60_000],
+  ])('after a stall of %i ms is slow for %i ms', (stallMs, slowMs) => {
     vi.useFakeTimers();
-    const pace = paceAfter(3_000, ...quickOnes);
-    vi.advanceTimersByTime(59_000);
+    const pace = paceAfter(stallMs, 100, ...quickOnes);
+    vi.advanceTimersByTime(slowMs - 1_000);
     expect(pace.isQuick).toBe(false);
     vi.advanceTimersByTime(1_000);
     expect(pace.isQuick).toBe(true);
