@@ -4,6 +4,7 @@
  * @typedef {object} Subject
  * @property {string} name
  * @property {number} [bytes] of a command, where it is not what the others get
+ * @property {boolean} [hasNoJit] so it needs no warm-up
  * @property {readonly Member[]} members its processes, the leader's first
  * @property {(load: Point & { durationMs: number }) => Promise<import('./load.mjs').Window>} load
  *   resolves once no member has anything left to do

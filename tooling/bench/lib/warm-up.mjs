@@ -42,7 +42,7 @@ async function warmedUp(subject, point) {
   const load = { ...point, bytes: subject.bytes ?? point.bytes, durationMs: pieceMs };
   const kind = `${point.clients} clients, batches of ${point.batch}`;
   const kinds = warmFor.get(subject) ?? new Set();
-  const isWarm = kinds.has(kind);
+  const isWarm = kinds.has(kind) || subject.hasNoJit === true;
   warmFor.set(subject, kinds.add(kind));
   let done = 0;
   let ms = 0;

@@ -30,6 +30,7 @@ export async function startHashicorp(folder, settings) {
   const ordered = [leader, ...members.filter((member) => member !== leader)];
   return {
     name: settings === 'tuned' ? 'hashicorp/raft, tuned' : 'hashicorp/raft',
+    hasNoJit: true,
     members: ordered.map((member, index) => ({
       name: index === 0 ? 'leader' : `follower ${index}`,
       usage: () => member.usage(),

@@ -5,7 +5,7 @@ import { Cluster, defaultStack } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'The default stack with 1 and 10 million keys of 32 B values: memory, the time of a snapshot, and of a restart after `kill -9`. Needs some 12 GiB.';
+  'The default stack with 1 and 10 million keys of 32 B values: memory, the time of a snapshot, and of a restart after `kill -9`. Needs some 12 GiB, and ten minutes or more on a slow machine.';
 
 const bytes = 32;
 const patienceMs = 600_000;
