@@ -33,6 +33,8 @@ export interface DriverHooks {
  */
 export class Driver {
   private scheduled = false;
+  /** Inside `flush`, where a transport that delivers synchronously may call `receive`. */
+  private isFlushing = false;
   private stopped = false;
   private timer: Timer | null = null;
   private timerAt = Number.POSITIVE_INFINITY;
@@ -53,7 +55,7 @@ export class Driver {
   receive(from: PeerIdentity, message: ConsensusMessage): void {
     const { replica } = this;
     if (!this.changed(() => replica.receive(from, message, this.time()))) return;
-    if (!replica.writes.writing && this.isUrgent(message)) this.flush();
+    if (!this.isFlushing && !replica.writes.writing && this.isUrgent(message)) this.flush();
     else this.wake();
   }
 
@@ -110,8 +112,10 @@ export class Driver {
     try {
       const time = this.time();
       if (time.now >= this.replica.deadline) this.replica.tick(time);
+      this.isFlushing = true;
       this.hooks.feed(time);
       this.carryOut(this.replica.drain());
+      this.isFlushing = false;
     } catch (error) {
       this.fail(error);
       return;

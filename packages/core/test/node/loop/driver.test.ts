@@ -19,7 +19,7 @@ function setUp(leadership: object | null) {
     while (later.length > 0) later.shift()!();
     return steps;
   };
-  return { driver, replica, steps, finish };
+  return { driver, replica, transport, steps, finish };
 }
 
 it('a follower applies only after its messages have left', () => {
@@ -45,4 +45,13 @@ it.each([
   const drain = vi.spyOn(replica, 'drain');
   driver.receive({}, { type: 'appendRequest', ...request });
   expect(drain).toHaveBeenCalledTimes(Number(isAtOnce));
+});
+
+it('a message that arrives during a send waits for the next flush', () => {
+  const { driver, transport, steps, finish } = setUp({});
+  const response = { type: 'appendResponse', accepted: true, index: 5 };
+  vi.spyOn(transport, 'send').mockImplementationOnce(() => driver.receive({}, response));
+  driver.receive({}, response);
+  expect(steps).toEqual(['applied 5']);
+  expect(finish().filter((step) => step === 'applied 5')).toHaveLength(2);
 });
