@@ -5,9 +5,9 @@ import { createServer as createTlsServer } from 'node:tls';
 import { Worker } from 'node:worker_threads';
 import type { TlsCredentials } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
-import { heartbeat, TcpProxy, TestNode } from '@raft/testing/transport';
+import { heartbeat, TcpProxy, type TestNode } from '@raft/testing/transport';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { type GrpcTransportOptions, grpcTransport } from '../src/index.js';
+import { startNode } from './support/start-node.js';
 
 // Key generation can be slow.
 vi.setConfig({ hookTimeout: 120_000 });
@@ -28,15 +28,6 @@ beforeAll(async () => {
   const authority = await createAuthority({ keyBits: 2048 });
   for (const nodeId of ['node', 'silent']) certificates[nodeId] = await issueCertificate({ authority, nodeId });
 });
-
-/** A node that is stopped after the test. */
-async function startNode(options: GrpcTransportOptions = {}, nodeId = 'node'): Promise<TestNode> {
-  const transport = grpcTransport({ host: '127.0.0.1', port: 0, ...options });
-  const node = new TestNode({ clusterId: 'test', nodeId, incarnation: 'data' }, transport);
-  onTestFinished(() => node.stop());
-  await node.start();
-  return node;
-}
 
 /** Makes the node dial `port`, and returns its socket. */
 async function dial(node: TestNode, port: number): Promise<Socket> {

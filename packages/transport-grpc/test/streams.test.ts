@@ -3,21 +3,12 @@ import { connect, createServer, type Http2Stream, type ServerHttp2Stream } from 
 import type { AddressInfo } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { compressionAlgorithms } from '@grpc/grpc-js';
-import { TestNode } from '@raft/testing/transport';
 import { resolveOptions } from '@raft/wire/transport';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { dialStream } from '../src/client.js';
-import { type GrpcTransportOptions, grpcTransport } from '../src/index.js';
 import { MessageStream } from '../src/message-stream.js';
 import { caller, ForeignClient } from './support/foreign-client.js';
-
-async function startNode(options: GrpcTransportOptions = {}, nodeId = 'node'): Promise<TestNode> {
-  const transport = grpcTransport({ host: '127.0.0.1', port: 0, ...options });
-  const node = new TestNode({ clusterId: 'test', nodeId, incarnation: 'data' }, transport);
-  onTestFinished(() => node.stop());
-  await node.start();
-  return node;
-}
+import { startNode } from './support/start-node.js';
 
 function prefix(length: number, flag = 0): Buffer {
   const bytes = Buffer.alloc(5, flag);
