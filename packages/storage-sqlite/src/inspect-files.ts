@@ -9,7 +9,7 @@ import {
   storeTypeOfFile,
 } from '@raft/core/storage';
 import { FileHeader, fileHeaderBytes } from './file-header.js';
-import { decodeMark } from './sync-mark.js';
+import { decodeMark, type SyncMark } from './sync-mark.js';
 import { guessWalHeader, isSamePair, readWalHeader, WalFrames } from './wal-format.js';
 
 export interface InspectOptions {
@@ -35,6 +35,13 @@ function hasLaterCommit(log: number, validFrames: number, { pageBytes }: FileHea
   return header !== undefined && new WalFrames(log, header).hasLaterCommit(validFrames);
 }
 
+/** A lower bound. Each transaction that the mark counts and the `validFrames` lack had at least one frame. */
+function leastSyncedFrames(mark: SyncMark, frames: WalFrames, validFrames: number): number {
+  if (validFrames <= mark.frames) return mark.frames + mark.commits;
+  const missing = mark.commits - frames.recover(mark.frames).commits;
+  return missing > 0 ? validFrames + missing : mark.frames + mark.commits;
+}
+
 /** `log`: a descriptor of the write-ahead log, if there is one. */
 function findLoss({ file, descriptor, sideFiles, errors, sync }: InspectOptions, log?: number): Loss | undefined {
   const name = `the write-ahead log ${basename(file)}-wal`;
@@ -47,9 +54,10 @@ function findLoss({ file, descriptor, sideFiles, errors, sync }: InspectOptions,
   else new FileHeader(firstPage).check(false, errors);
 
   const isBehind = mark !== undefined && ((stored.epoch - mark.epoch) | 0) < 0;
-  if (mark !== undefined && header !== undefined && isSamePair(header.salts, mark.salts)) {
-    if (count >= mark.frames) return undefined;
-    const what = `${name} has ${count} valid frames, but ${mark.frames} were synced`;
+  if (mark !== undefined && frames !== undefined && isSamePair(frames.header.salts, mark.salts)) {
+    const synced = leastSyncedFrames(mark, frames, count);
+    if (count >= synced) return undefined;
+    const what = `${name} has ${count} valid frames, but at least ${synced} were synced`;
     if (mark.state === 'backfilled') return { what, isLogObsolete: true };
     if (isBehind || sideFiles.hasPendingLoss) return { what };
     throw errors.corrupt(`${what}, and a checkpoint of them was interrupted`);

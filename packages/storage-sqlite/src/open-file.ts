@@ -94,13 +94,13 @@ export class OpenFile implements SqliteFile {
    * complete batches, because the frames' checksums are chained.
    */
   write(ops: readonly BatchOp[], flush: boolean, size: BatchSize): MaybePromise<void> {
-    const commit = (): MaybePromise<void> => this.#records.write(ops, size);
+    const commit = (): MaybePromise<boolean> => this.#records.write(ops, size);
     const committed = translateErrors(
       this.#tracker.needsEpoch ? () => chainResult(this.#raiseEpoch(), commit) : commit,
       this.#explainFailure,
     );
-    return chainResult(committed, () => {
-      this.#tracker.committed();
+    return chainResult(committed, (isAppended) => {
+      this.#tracker.committed(isAppended);
       if (!flush) return;
       this.#tracker.syncing();
       return chainResult(this.#sync(committed instanceof Promise), () => this.#tracker.synced());

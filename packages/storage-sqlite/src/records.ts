@@ -56,14 +56,20 @@ export class Records {
     );
   }
 
-  /** Commits the steps, all or none. */
-  write(ops: readonly BatchOp[], { steps, bytes }: BatchSize): MaybePromise<void> {
+  /** Commits the steps, all or none. Returns whether they were appended to the buffer, which always changes a page. */
+  write(ops: readonly BatchOp[], { steps, bytes }: BatchSize): MaybePromise<boolean> {
     const fits = steps > 0 && bytes <= maxBatchBytes && this.#buffer.size + steps <= maxBufferedRecords;
     if (fits && ops.every(isSet)) {
       const packed = pack(ops, bytes);
-      return chainResult(this.#statements.run(sql.buffer, [packed]), () => this.#buffer.add(packed, steps));
+      return chainResult(this.#statements.run(sql.buffer, [packed]), () => {
+        this.#buffer.add(packed, steps);
+        return true;
+      });
     }
-    return this.#buffer.size === 0 ? applyBatch(this.#statements, ops) : this.#mergeBefore(ops);
+    return chainResult(
+      this.#buffer.size === 0 ? applyBatch(this.#statements, ops) : this.#mergeBefore(ops),
+      () => false,
+    );
   }
 
   /** Leaves every record in `kv`. */

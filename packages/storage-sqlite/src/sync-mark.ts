@@ -10,16 +10,18 @@ export interface SyncMark {
   readonly salts: readonly [number, number];
   /** Synced frames of that generation. */
   readonly frames: number;
+  /** Synced transactions that follow those frames. */
+  readonly commits: number;
 }
 
 const states = ['open', 'backfilled', 'closed'] as const;
 
-export function encodeMark({ state, epoch, changeCounter, salts, frames }: SyncMark): number[] {
-  return [states.indexOf(state), epoch, changeCounter, salts[0], salts[1], frames];
+export function encodeMark({ state, epoch, changeCounter, salts, frames, commits }: SyncMark): number[] {
+  return [states.indexOf(state), epoch, changeCounter, salts[0], salts[1], frames, commits];
 }
 
 export function decodeMark(fields: readonly number[] | undefined): SyncMark | undefined {
   if (fields === undefined) return undefined;
-  const [state = 0, epoch = 0, changeCounter = 0, salt1 = 0, salt2 = 0, frames = 0] = fields;
-  return { state: states[state] ?? 'open', epoch, changeCounter, salts: [salt1, salt2], frames };
+  const [state = 0, epoch = 0, changeCounter = 0, salt1 = 0, salt2 = 0, frames = 0, commits = 0] = fields;
+  return { state: states[state] ?? 'open', epoch, changeCounter, salts: [salt1, salt2], frames, commits };
 }

@@ -25,7 +25,9 @@ export class SyncTracker {
   #isGenerationKnown = false;
   /** A failed transaction may have left frames behind the last commit: from then on frames are verified. */
   #hasFailed = false;
-  /** An upper bound on the transactions that `#frames` does not include. */
+  /** Transactions that follow `#frames` and are known to have written. The mark counts them, which saves reading the log. */
+  #commits = 0;
+  /** An upper bound on the transactions that follow those. */
   #uncounted = 0;
 
   /** @param database a descriptor of the database file, whose log is empty */
@@ -53,12 +55,15 @@ export class SyncTracker {
     this.#uncounted = Number.POSITIVE_INFINITY;
   }
 
-  committed(): void {
-    this.#uncounted++;
+  /** @param hasWritten the transaction has certainly added a frame: one that changes no page adds none */
+  committed(hasWritten = false): void {
+    if (hasWritten && this.#uncounted === 0 && !this.#hasFailed) this.#commits++;
+    else this.#uncounted++;
   }
 
   /** Call before a sync. Counting the frames costs half as much now, while they are in the processor's cache. */
   syncing(): void {
+    if (this.#uncounted === 0) return;
     try {
       this.#countWrittenFrames();
     } catch {
@@ -89,7 +94,7 @@ export class SyncTracker {
     if (existsSync(this.#log.path)) return;
     this.#sideFiles.writeMark(() => {
       const { epoch, changeCounter } = this.#readHeader();
-      return encodeMark({ state: 'closed', epoch, changeCounter, salts: [0, 0], frames: 0 });
+      return encodeMark({ state: 'closed', epoch, changeCounter, salts: [0, 0], frames: 0, commits: 0 });
     });
   }
 
@@ -108,6 +113,7 @@ export class SyncTracker {
     if (header === undefined || !isSamePair(header.salts, this.#generation?.header.salts ?? [-1, -1])) {
       this.#generation = header && new WalFrames(this.#log.descriptor, header);
       this.#frames = 0;
+      this.#commits = 0;
     }
   }
 
@@ -115,14 +121,22 @@ export class SyncTracker {
     if (!this.#isGenerationKnown) this.#findGeneration();
     if (this.#generation === undefined) return;
     if (this.#hasFailed) this.#frames = this.#generation.recover(this.#frames).count;
-    else this.#frames = this.#generation.countCommitted(this.#frames, this.#uncounted === 1);
+    else this.#frames = this.#generation.countCommitted(this.#frames, this.#commits + this.#uncounted === 1);
+    this.#commits = 0;
     this.#uncounted = 0;
   }
 
   #describe(state: SyncMark['state']): number[] {
     const { epoch, changeCounter } = this.#header;
     const salts = this.#generation?.header.salts ?? [0, 0];
-    return encodeMark({ state, epoch: this.#epoch ?? epoch, changeCounter, salts, frames: this.#frames });
+    return encodeMark({
+      state,
+      epoch: this.#epoch ?? epoch,
+      changeCounter,
+      salts,
+      frames: this.#frames,
+      commits: this.#commits,
+    });
   }
 
   #readHeader(): FileHeader {

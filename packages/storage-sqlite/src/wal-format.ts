@@ -59,6 +59,13 @@ interface Frame {
   readonly isStale: boolean;
 }
 
+interface Recovered {
+  readonly count: number;
+  /** Transactions among the frames that were read. */
+  readonly commits: number;
+  readonly firstPage: Buffer | undefined;
+}
+
 /** The frames of one generation, counted from 0. */
 export class WalFrames {
   readonly header: WalHeader;
@@ -72,14 +79,14 @@ export class WalFrames {
   }
 
   /** The valid frames up to the last commit, which are what SQLite recovers. `from` frames are known to be valid. */
-  recover(from = 0): { readonly count: number; readonly firstPage: Buffer | undefined } {
-    let result: ReturnType<WalFrames['recover']> = { count: from, firstPage: undefined };
+  recover(from = 0): Recovered {
+    let result: Recovered = { count: from, commits: 0, firstPage: undefined };
     let firstPage: Buffer | undefined;
     for (let index = from; ; index++) {
       const frame = this.#read(index);
       if (frame?.isValid !== true) return result;
       if (frame.pageNumber === 1) firstPage = frame.page;
-      if (frame.isCommit) result = { count: index + 1, firstPage };
+      if (frame.isCommit) result = { count: index + 1, commits: result.commits + 1, firstPage };
     }
   }
 

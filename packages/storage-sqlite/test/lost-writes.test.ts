@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type SqliteStorage, sqliteStorage } from '@raft/storage-sqlite';
 import Database from 'better-sqlite3';
@@ -66,6 +66,20 @@ describe('a corrupt write-ahead log', () => {
       expect(await countIn(intact)).toBe(n + 1);
       flip(`${corrupt.path}-wal`, -100);
       await expect(corrupt.open()).rejects.toMatchObject(lostWrites);
+    }
+  });
+
+  it('is noticed in each of many small writes, of which some fill a page and some change nothing', async () => {
+    const store = await openStore();
+    for (let n = 0; n < 24; n++) {
+      // The second of two equal large values writes no frame.
+      const [key, bytes] = n === 11 || n === 12 ? ['large', 2_000] : [`key ${n}`, 900];
+      await store.set(text(key), Buffer.alloc(bytes, 1), { sync: true });
+      const [intact, truncated] = [killed(store), killed(store)];
+      await intact.open();
+      expect(await intact.get(text(key))).toHaveLength(bytes);
+      truncateSync(`${truncated.path}-wal`, statSync(`${truncated.path}-wal`).size - frameBytes);
+      await expect(truncated.open()).rejects.toMatchObject(lostWrites);
     }
   });
 
