@@ -3,8 +3,8 @@ import type { MaybePromise } from './maybe-promise.js';
 /** Passing an operation to another thread adds little to one that takes this long. */
 const quickMs = 1;
 
-/** In the average, so that three slow operations in a row end a quick pace, and a preempted thread does not. */
-const weight = 1 / 8;
+/** In the average, so that ten very slow operations in a row end a quick pace, and the short bursts of a busy fast disk do not. */
+const weight = 1 / 32;
 const maxCountedLimits = 4;
 
 /** A disk that has stalled for this long is likely to stall again. It counts as slow for a multiple of the stall's length. */
@@ -31,8 +31,8 @@ export class Pace {
   }
 
   get isQuick(): boolean {
-    const now = performance.now();
-    return (this.#averageMs < this.#limitMs || now >= this.#trialAt) && now >= this.#distrustedUntil;
+    if (this.#distrustedUntil > 0 && performance.now() < this.#distrustedUntil) return false;
+    return this.#averageMs < this.#limitMs || performance.now() >= this.#trialAt;
   }
 
   record(durationMs: number): void {

@@ -10,12 +10,18 @@ function paceAfter(...durationsMs: number[]): Pace {
 }
 
 const quickOnes = Array.from({ length: 100 }, () => 0.2);
+const slowOnes = Array.from({ length: 10 }, () => 8);
 
 describe('the pace of a disk', () => {
   it('stays quick after an outlier, turns slow with slow operations, and recovers', () => {
     expect(paceAfter(...quickOnes, 50).isQuick).toBe(true);
-    expect(paceAfter(...quickOnes, 8, 8, 8).isQuick).toBe(false);
-    expect(paceAfter(8, 8, 8, ...quickOnes).isQuick).toBe(true);
+    expect(paceAfter(...slowOnes).isQuick).toBe(false);
+    expect(paceAfter(...slowOnes, ...quickOnes).isQuick).toBe(true);
+  });
+
+  it('stays quick through the bursts of a busy disk, but not when every second operation is slow', () => {
+    expect(paceAfter(...quickOnes, 8, 8, 8, 8, 8).isQuick).toBe(true);
+    expect(paceAfter(...quickOnes.flatMap((quick) => [8, quick])).isQuick).toBe(false);
   });
 
   it('is tried by blocking for a small share of the time, and is quick again after one quick trial', async () => {
@@ -30,7 +36,7 @@ describe('the pace of a disk', () => {
     // A busy event loop: every background operation seems slow.
     const background = async (): Promise<void> => void vi.advanceTimersByTime(10);
     for (let n = 0; n < 1_000; n++) await pace.run(blocking, background);
-    expect(blockedMs / 10_000).toBeLessThan(0.01);
+    expect(blockedMs / 10_000).toBeLessThan(0.015);
     diskMs = 0;
     for (let n = 0; n < 200; n++) await pace.run(blocking, background);
     expect(pace.run(blocking, background)).toBeUndefined();
