@@ -72,6 +72,12 @@ export const blockHeaderBytes = 44;
 const entryHeaderBytes = 6;
 const maxTraceBytes = 255;
 
+/** The constructor behind `subarray`, which would look up the underlying memory again for each entry. */
+const BufferView: new (memory: ArrayBufferLike, start: number, length: number) => Buffer = Reflect.get(
+  Buffer,
+  Symbol.species,
+);
+
 /** Bytes that one entry adds to a block. */
 export function entrySize(proposal: Proposal): number {
   return entryHeaderBytes + (proposal.trace?.length ?? 0) + proposal.data.length;
@@ -176,6 +182,7 @@ export class EntryBlock {
   entries(from = this.firstIndex, to = this.lastIndex, copy = false): LogEntry[] {
     const result: LogEntry[] = [];
     const bytes = copy ? Buffer.from(this.payload(from, to)) : this.bytes;
+    const { buffer, byteOffset } = bytes;
     let offset = copy ? 0 : this.offsetOf(from);
     for (let index = from; index <= to; index++) {
       const traceStart = offset + entryHeaderBytes;
@@ -185,7 +192,7 @@ export class EntryBlock {
         index,
         term: this.term,
         type: bytes[offset] as EntryType,
-        data: bytes.subarray(traceEnd, end),
+        data: new BufferView(buffer, byteOffset + traceEnd, end - traceEnd),
         clusterTime: this.clusterTime,
         wallTime: this.wallTime,
         trace: traceEnd === traceStart ? '' : bytes.toString('latin1', traceStart, traceEnd),

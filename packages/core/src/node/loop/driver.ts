@@ -26,6 +26,19 @@ export interface DriverHooks {
   failed(error: RaftError): void;
 }
 
+/** Only a leader's append needs the wall clock, so it is read on demand. */
+class CurrentTime implements Time {
+  readonly now: number;
+
+  constructor(private readonly clock: Clock) {
+    this.now = clock.now();
+  }
+
+  get wall(): number {
+    return this.clock.wallNow();
+  }
+}
+
 /**
  * A node's main loop. Inputs change the replica at once. At the end of each event-loop iteration, or after an urgent
  * message, `flush` drains the effects and executes them: send, write, apply. One write is in flight at a time, and later
@@ -35,6 +48,8 @@ export class Driver {
   private scheduled = false;
   /** Inside `flush`, where a transport that delivers synchronously may call `receive`. */
   private isFlushing = false;
+  /** Once per event-loop iteration: with a transport within the process, sequential writes would starve the loop. */
+  private mayFlushEarly = true;
   private stopped = false;
   private timer: Timer | null = null;
   private timerAt = Number.POSITIVE_INFINITY;
@@ -49,15 +64,29 @@ export class Driver {
   ) {}
 
   time(): Time {
-    return { now: this.clock.now(), wall: this.clock.wallNow() };
+    return new CurrentTime(this.clock);
   }
 
   receive(from: PeerIdentity, message: ConsensusMessage): void {
     const { replica } = this;
     if (!this.changed(() => replica.receive(from, message, this.time()))) return;
-    if (!this.isFlushing && !replica.writes.writing && this.isUrgent(message)) this.flush();
-    else this.wake();
+    if (this.isFlushing || replica.writes.writing || !this.isUrgent(message)) {
+      this.wake();
+      return;
+    }
+    this.flush();
+    if (message.type === 'appendResponse' && this.mayFlushEarly) void Promise.resolve().then(this.awaitCallers);
   }
+
+  /** A tick that a microtask schedules runs after all microtasks, so after the callers whose promises a commit has resolved. */
+  private readonly awaitCallers = (): void => process.nextTick(this.flushEarly);
+
+  /** Their next commands need not wait for the rest of this event-loop iteration. */
+  private readonly flushEarly = (): void => {
+    if (!this.scheduled || !this.mayFlushEarly) return;
+    this.mayFlushEarly = false;
+    this.flush();
+  };
 
   /** Callers wait for a response that may commit, and for a lone entry. Neither gains from being batched with later input. */
   private isUrgent(message: ConsensusMessage): boolean {
@@ -103,6 +132,7 @@ export class Driver {
   }
 
   private readonly flushIfDue = (): void => {
+    this.mayFlushEarly = true;
     if (this.scheduled) this.flush();
   };
 

@@ -55,3 +55,19 @@ it('a message that arrives during a send waits for the next flush', () => {
   expect(steps).toEqual(['applied 5']);
   expect(finish().filter((step) => step === 'applied 5')).toHaveLength(2);
 });
+
+it('the commands that callers submit after a commit are flushed together and early, once per event-loop iteration', async () => {
+  const { driver, replica, finish } = setUp({});
+  const drain = vi.spyOn(replica, 'drain');
+  const flushesForCommit = async (): Promise<number> => {
+    drain.mockClear();
+    driver.receive({}, { type: 'appendResponse', accepted: true, index: 5 });
+    for (let caller = 0; caller < 10; caller++) await Promise.resolve().then(driver.wake);
+    await new Promise(setImmediate);
+    return drain.mock.calls.length;
+  };
+  expect(await flushesForCommit()).toBe(2);
+  expect(await flushesForCommit()).toBe(1);
+  finish();
+  expect(await flushesForCommit()).toBe(2);
+});
