@@ -13,6 +13,7 @@
  * @property {import('./lib/distribution.mjs').Distribution} kills
  * @property {Record<string, import('./lib/distribution.mjs').Distribution>} transfers
  * @property {number} growth
+ * @property {{ overdue: number }[]} loops
  * @property {import('./suites/observing.mjs').Cost[]} costs
  *
  * @typedef {{ suite: string, what: string, figure: number, bound: string, met: boolean }} FloorResult
@@ -31,6 +32,12 @@ export const floors = [
   ...atLeast('peers', writes, hashicorp, { 1: 1.5, 64: 4, 256: 3.5, 1024: 4 }),
   { ...ratio('peers', 'p50Micros', writes, hashicorp, 1), most: 0.8 },
   ...atLeast('remote', 'through @raft/client', etcd, { 1: 0.9, 64: 2.5, 256: 3 }),
+  {
+    suite: 'event-loop',
+    what: "share of the time for which an application's timer is overdue on a slow disk, at the most",
+    figure: ({ loops }) => Math.max(...loops.map(({ overdue }) => overdue)),
+    most: 0.05,
+  },
   {
     suite: 'sizes',
     what: 'bytes per second at 4 KiB over those at 16 KiB: 1 when bytes are the bound, 0.25 when entries are',

@@ -7,7 +7,7 @@ import { fillMap, mapWriter } from './map.mjs';
 import { loadCore, loadKv, partOf, storages, transports } from './parts.mjs';
 import { firstWrite, longestGap } from './recovery.mjs';
 import { delayMessages } from './slow-network.mjs';
-import { longestPause, watchEventLoop, writeSteadily } from './steady-load.mjs';
+import { longestPause, overdueShare, watchEventLoop, writeSteadily } from './steady-load.mjs';
 
 /**
  * @typedef {object} MemberPlan
@@ -68,6 +68,7 @@ const methods = {
     return writeSteadily(map ? mapWriter(map, load.bytes) : () => started().apply(command), load);
   },
   watchEventLoop,
+  overdueShare,
   longestPause,
   /** @param {Parameters<typeof fillMap>[1]} range */
   fill(range) {

@@ -39,8 +39,8 @@ function schedulerTimes() {
 }
 
 /**
- * Shares of `durationMs`. `blocked`: the event loop could not take an event. `computing`: the main thread ran.
- * `waiting`: what is left of `blocked` without that and without waits for a core, so sleep in system calls. It is a lower
+ * Shares of `durationMs`. `busy`: the event loop could not take an event. `computing`: the main thread ran.
+ * `waiting`: what is left of `busy` without that and without waits for a core, so sleep in system calls. It is a lower
  * bound, since the thread also runs and waits for a core on its way out of an idle loop.
  * @param {number} durationMs
  */
@@ -51,7 +51,28 @@ export async function watchEventLoop(durationMs) {
   const runningMs = after.runningMs - before.runningMs;
   const waitingMs = Math.max(0, active - runningMs - (after.queuedMs - before.queuedMs));
   const totalMs = active + idle;
-  return { blocked: active / totalMs, computing: runningMs / totalMs, waiting: waitingMs / totalMs };
+  return { busy: active / totalMs, computing: runningMs / totalMs, waiting: waitingMs / totalMs };
+}
+
+/** A timer of 1 ms may take this long in an idle process, since timers are rounded to milliseconds. */
+const onTimeMs = 2;
+
+/**
+ * The share of `durationMs` for which an application's timer of 1 ms was overdue, counting each interval above `onTimeMs`.
+ * @param {number} durationMs
+ */
+export async function overdueShare(durationMs) {
+  const started = performance.now();
+  let last = started;
+  let overdueMs = 0;
+  const timer = setInterval(() => {
+    const now = performance.now();
+    if (now - last > onTimeMs) overdueMs += now - last - 1;
+    last = now;
+  }, 1);
+  await sleep(durationMs);
+  clearInterval(timer);
+  return overdueMs / (last - started);
 }
 
 /** The longest pause of the event loop during `durationMs`, in milliseconds. @param {number} durationMs */

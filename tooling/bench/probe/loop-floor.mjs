@@ -1,7 +1,7 @@
 /** What any leader must do at a steady rate: be woken by a timer, write to two sockets, and read two responses. No Raft, no disk. */
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
-import { watchEventLoop, writeSteadily } from '../cluster/steady-load.mjs';
+import { overdueShare, watchEventLoop, writeSteadily } from '../cluster/steady-load.mjs';
 import { serve } from '../lib/worker.mjs';
 
 /** @type {import('node:net').Socket[]} */
@@ -40,8 +40,9 @@ const methods = {
       if (!isSending) send();
     };
     const [loop] = await Promise.all([watchEventLoop(load.durationMs), writeSteadily(write, load)]);
+    const [overdue] = await Promise.all([overdueShare(load.durationMs), writeSteadily(write, load)]);
     followers[0]?.off('data', send);
-    return loop.blocked;
+    return { busy: loop.busy, overdue };
   },
 };
 

@@ -30,13 +30,14 @@ export async function run(context) {
   const floor = await measureFloor(syncMs, context);
   const percent = (/** @type {number} */ share) => (100 * share).toFixed(1);
   const table = {
-    title: `The leader's event loop at ${perSecond} writes/s with ${syncMs} ms added to each sync; pause: when a fast disk stalls for ${stallMs} ms. A timer and two sockets alone block it ${percent(floor)} %`,
+    title: `The leader's event loop at ${perSecond} writes/s with ${syncMs} ms added to each sync; pause: when a fast disk stalls for ${stallMs} ms. A timer and two sockets alone: overdue ${percent(floor.overdue)} %, busy ${percent(floor.busy)} %`,
     head: [
       'subject',
-      'blocked %',
+      'timer overdue %',
+      'busy %',
       'computing %',
       'waiting %',
-      'follower blocked %',
+      'follower busy %',
       'p50 ms',
       'p99 ms',
       'failed',
@@ -44,13 +45,13 @@ export async function run(context) {
     ],
     rows: rows.map((row) => [
       row.subject,
-      ...[row.blocked, row.computing, row.waiting, row.followerBlocked].map(percent),
+      ...[row.overdue, row.busy, row.computing, row.waiting, row.followerBusy].map(percent),
       ...[row.p50Micros, row.p99Micros].map(milliseconds),
       whole(row.failures),
       short(row.stallPauseMs),
     ]),
   };
-  return { data: { syncMs, rows, floor }, tables: [table] };
+  return { data: { syncMs, loops: rows, floor }, tables: [table] };
 }
 
 /**
@@ -78,10 +79,11 @@ async function measureShares(cluster, syncMs, { rounds, windowMs, quick }) {
   while (windows.length < rounds) windows.push(await measureWindow(cluster, windowMs));
   const of = (/** @type {keyof (typeof windows)[number]} */ name) => median(windows.map((window) => window[name]));
   return {
-    blocked: of('blocked'),
+    overdue: of('overdue'),
+    busy: of('busy'),
     computing: of('computing'),
     waiting: of('waiting'),
-    followerBlocked: of('followerBlocked'),
+    followerBusy: of('followerBusy'),
     p50Micros: of('p50Micros'),
     p99Micros: of('p99Micros'),
     failures: windows.reduce((sum, { failures }) => sum + failures, 0),
@@ -101,7 +103,12 @@ async function measureWindow(cluster, durationMs) {
     follower.call('watchEventLoop', durationMs),
     leader.call('writeSteadily', { perSecond, durationMs, bytes }),
   ]);
-  return { ...writes, ...loop, followerBlocked: followerLoop.blocked };
+  // In a window of its own, because its timer makes the loop busier.
+  const [overdue] = await Promise.all([
+    leader.call('overdueShare', durationMs),
+    leader.call('writeSteadily', { perSecond, durationMs, bytes }),
+  ]);
+  return { ...writes, ...loop, overdue, followerBusy: followerLoop.busy };
 }
 
 /** @param {Cluster} cluster */
@@ -123,7 +130,7 @@ async function measureStall(cluster) {
 }
 
 /**
- * The share of the time for which a process without a node is blocked by the same timer and messages.
+ * The same shares for a process without a node, which has the same timer and messages.
  * @param {number} syncMs
  * @param {import('../run.mjs').Context} context
  */
@@ -135,10 +142,11 @@ async function measureFloor(syncMs, { rounds, windowMs }) {
   try {
     await leader.call('lead', await Promise.all(followers.map((follower) => follower.call('follow', syncMs))));
     const measure = () => leader.call('measure', { perSecond, durationMs: windowMs, bytes });
-    // The first windows are the warm-up.
-    const shares = [];
-    while (shares.length < 2 * rounds) shares.push(await measure());
-    return median(shares.slice(rounds));
+    // Warm-up.
+    await measure();
+    const windows = [];
+    while (windows.length < rounds) windows.push(await measure());
+    return { busy: median(windows.map(({ busy }) => busy)), overdue: median(windows.map(({ overdue }) => overdue)) };
   } finally {
     await Promise.all([leader, ...followers].map((worker) => worker.kill()));
   }

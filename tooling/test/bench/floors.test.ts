@@ -41,6 +41,7 @@ test('a figure that was not measured meets no floor', () => {
       transfers: { it: { median: Number.NaN } },
       growth: undefined,
       costs: [],
+      loops: [{ overdue: Number.NaN }],
     };
     const verdicts = judge(suite, nothing);
     expect(verdicts.length, suite).toBeGreaterThan(0);
