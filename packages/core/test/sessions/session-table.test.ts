@@ -185,7 +185,7 @@ describe('the table', () => {
     const { table, ended } = tableWith();
     for (let i = 0; i < count; i++) {
       const request = { id: `s${i}`, sequence: 1, holder: 0, acknowledged: 0, ttlMs, command: Buffer.alloc(0) };
-      expect(table.decide(request, 0)).toBeNull();
+      if (table.decide(request, 0) !== null) expect.fail(`command ${i} is not new`);
       const kind = i === 1 ? 'rejected' : 'value';
       table.record(request, { index: i, term: 1, holder: 0, fingerprint: 0, kind, data });
     }
