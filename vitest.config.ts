@@ -2,9 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { defineConfig, mergeConfig } from 'vitest/config';
-import preset from './tooling/vitest/preset.ts';
-import sharedWorkers from './tooling/vitest/shared-workers.ts';
+import { defineConfig } from 'vitest/config';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const inFolder = (folder: string): string[] => readdirSync(join(root, folder)).map((name) => join(root, folder, name));
@@ -17,8 +15,7 @@ const experimental = { fsModuleCache: true, fsModuleCachePath };
 
 function projectIn(dir: string) {
   const { name } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
-  const isShared = readFileSync(join(dir, 'vitest.config.ts'), 'utf8').includes('shared-workers');
-  return mergeConfig(isShared ? sharedWorkers : preset, { root, test: { name, dir, experimental } });
+  return { extends: join(dir, 'vitest.config.ts'), root, test: { name, dir, experimental } };
 }
 
 export default defineConfig({
