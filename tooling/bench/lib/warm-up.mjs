@@ -20,25 +20,32 @@ const pieceMs = 250;
 const warmFor = new WeakMap();
 
 /**
- * Warms up all subjects for one load. Returns one window length for all of them, so that machine noise affects them
- * alike.
+ * Warms up all subjects for one load, in turns: one that had finished long before the others would start with a different
+ * heap. Returns one window length for all of them, so that machine noise affects them alike.
  * @param {readonly Subject[]} subjects
  * @param {Point} point
  * @param {number} windowMs as asked for
  */
 export async function prepare(subjects, point, windowMs) {
+  const warming = new Set(subjects.map((subject) => warmingUp(subject, point)));
   let neededMs = 0;
-  for (const subject of subjects) {
-    neededMs = Math.max(neededMs, leastWindow.operations * (await warmedUp(subject, point)));
+  while (warming.size > 0) {
+    for (const pieces of warming) {
+      const { done, value } = await pieces.next();
+      if (!done) continue;
+      warming.delete(pieces);
+      neededMs = Math.max(neededMs, leastWindow.operations * value);
+    }
   }
   return Math.max(windowMs, Math.min(neededMs, leastWindow.ms));
 }
 
 /**
- * Returns the milliseconds per operation after the warm-up.
+ * Yields between the pieces of a warm-up, and returns the milliseconds per operation in the last.
  * @param {Subject} subject @param {Point} point
+ * @returns {AsyncGenerator<void, number>}
  */
-async function warmedUp(subject, point) {
+async function* warmingUp(subject, point) {
   const load = { ...point, bytes: subject.bytes ?? point.bytes, durationMs: pieceMs };
   const kind = `${point.clients} clients, batches of ${point.batch}`;
   const kinds = warmFor.get(subject) ?? new Set();
@@ -51,5 +58,6 @@ async function warmedUp(subject, point) {
     done += operations;
     ms += durationMs;
     if (isWarm || done >= warmUp.operations || ms >= warmUp.ms) return durationMs / Math.max(1, operations);
+    yield;
   }
 }

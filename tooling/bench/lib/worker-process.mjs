@@ -9,6 +9,12 @@ import { fileURLToPath } from 'node:url';
  */
 
 /**
+ * A subject is idle while the others are measured. V8 would then shrink its heap, and discard optimized code that takes
+ * thousands of operations to get back.
+ */
+const keepsOptimizedCode = '--no-memory-reducer';
+
+/**
  * A child process whose methods are called over IPC; see `serve`.
  * @template {Methods} M
  */
@@ -27,7 +33,10 @@ export class WorkerProcess {
    */
   constructor(name, program, { execArgv = [], env = {} } = {}) {
     this.#name = name;
-    this.#child = fork(fileURLToPath(program), { execArgv, env: { ...process.env, ...env } });
+    this.#child = fork(fileURLToPath(program), {
+      execArgv: [keepsOptimizedCode, ...execArgv],
+      env: { ...process.env, ...env },
+    });
     this.#child.on('message', (answer) => this.#settle(/** @type {Answer} */ (answer)));
     this.#exited = new Promise((resolve) => this.#child.once('exit', resolve));
     this.#child.once('exit', (code, signal) => this.#fail(`it ended with ${signal ?? `code ${code}`}`));

@@ -13,8 +13,9 @@ export function run(context) {
   return runComparison(context, { clients: [1, 64, 256, 1_024], bytes: [256] }, async function* () {
     yield await startHashicorp(join(folder, 'tuned'), 'tuned');
     yield await startHashicorp(join(folder, 'defaults'), 'defaults');
-    for (const { suffix, root } of checkouts) {
-      for (const [stack, parts] of Object.entries({ 'tcp + sqlite': {}, 'default stack': defaultStack })) {
+    for (const [stack, parts] of Object.entries({ 'tcp + sqlite': {}, 'default stack': defaultStack })) {
+      // The builds of one stack are neighbours, so that the machine changes least between their windows.
+      for (const { suffix, root } of checkouts) {
         const name = `${stack}${suffix}`;
         const cluster = await Cluster.start({
           ...parts,

@@ -63,6 +63,20 @@ test.each([
   expect([windows.fast?.at(-1), windows.slow?.at(-1)]).toEqual([neededMs, neededMs]);
 });
 
+test('the subjects warm up in turns, each for as long as it needs', async () => {
+  const order: string[] = [];
+  const needing = (name: string, pieces: number): Subject => ({
+    ...subject(name, []),
+    async load({ durationMs }) {
+      order.push(name);
+      const latencyMicros = { p50: 1, p99: 1, p999: 1 };
+      return { operations: warmUp.operations / pieces, failures: 0, failure: undefined, durationMs, latencyMicros };
+    },
+  });
+  await prepare([needing('a', 2), needing('b', 4), needing('c', 2)], { clients: 1, bytes: 8 }, 1);
+  expect(order.join('')).toBe('abcabcbb');
+});
+
 test('a subject warms up again for another number of clients, not for another size', async () => {
   const steady = subject('steady', new Array(100).fill(warmUp.operations / 10));
   const load = vi.spyOn(steady, 'load');
