@@ -1,23 +1,8 @@
-/** Runs benchmarks.
- *
- *   npm run bench                                    lists the suites
- *   npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
- *     --json                                         prints one object instead
- *     --write                                        saves results, a page and charts in .cache/bench/reports
- *     --quick                                        a few short windows: a smoke test, not a measurement
- *     --clients 1,64  --bytes 16,256                 other loads
- *     --rounds 5  --seconds 2                        how many windows each, and how long
- *     --transport tcp  --storage sqlite              other parts, several separated by commas
- *     --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips: see `suitesWithConditions`
- *     --keys 1000000                                 the sizes of the state in `large-state`
- *     --data /mnt/disk                               where the members keep their data: the disk to measure
- *     --against ../other                             the build of another checkout beside this one
- *     --profile                                      CPU time by file and by function
- */
+/** Runs benchmarks. */
 import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+import { checkArguments, forms, readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { describeCommit } from '../scripts/lib/commit.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { statusOf } from '../services/processes.mjs';
@@ -53,8 +38,22 @@ import { writeQuotes, writeReport } from './report/write.mjs';
  * @property {import('./lib/profiling.mjs').MemberProfile[]} [profiles]
  */
 
+const usage = `npm run bench                                    lists the suites
+npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
+  --json                                         prints one object instead
+  --write                                        saves results, a page and charts in .cache/bench/reports
+  --quick                                        a few short windows: a smoke test, not a measurement
+  --clients 1,64  --bytes 16,256                 other loads
+  --rounds 5  --seconds 2                        how many windows each, and how long
+  --transport tcp  --storage sqlite              other parts, several separated by commas
+  --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips
+  --keys 1000000                                 the sizes of the state in the suite large-state
+  --data /mnt/disk                               where the members keep their data: the disk to measure
+  --against ../other                             the build of another checkout beside this one
+  --profile                                      CPU time by file and by function`;
+
 const cache = join(root, '.cache', 'bench');
-const { values } = parseArgs({
+const { values } = readArguments(usage, {
   options: {
     suite: { type: 'string' },
     json: { type: 'boolean', default: false },
@@ -75,6 +74,12 @@ const { values } = parseArgs({
     against: { type: 'string', multiple: true, default: [] },
   },
 });
+const { clients, bytes, keys, nodes, rounds, seconds } = values;
+checkArguments({ clients, bytes, keys }, forms.integers, usage);
+checkArguments({ nodes, rounds }, forms.count, usage);
+checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'] }, forms.integer, usage);
+checkArguments({ seconds }, forms.positive, usage);
+const checkouts = [{ suffix: '', root }, ...values.against.map(otherCheckout)];
 
 const suitesWithConditions = ['cluster', 'conditions', 'event-loop', 'large-state', 'matrix', 'sizes', 'stacks'];
 const conditions = Object.fromEntries(
@@ -165,7 +170,7 @@ async function contextOf(suite, folder) {
   return {
     suite,
     folder,
-    checkouts: [{ suffix: '', root }, ...values.against.map(otherCheckout)],
+    checkouts,
     transports: values.transport?.split(','),
     storages: values.storage?.split(','),
     clients: numbers(values.clients),
@@ -185,15 +190,12 @@ async function contextOf(suite, folder) {
 function otherCheckout(path) {
   const other = resolve(path);
   if (!existsSync(join(other, 'packages', 'core', 'dist', 'index.js'))) {
-    throw new Error(`${other} is not a built checkout: run 'npm run build' there first`);
+    rejectArguments(`${other} is not a built checkout: run 'npm run build' there first`, usage);
   }
   return { suffix: ` (${basename(other)})`, root: other };
 }
 
 /** @param {string | undefined} list */
 function numbers(list) {
-  const values = list?.split(',').map(Number);
-  if (values?.some((value) => !Number.isInteger(value) || value < 0))
-    throw new Error(`"${list}" is not a list of numbers`);
-  return values;
+  return list?.split(',').map(Number);
 }

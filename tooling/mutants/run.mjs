@@ -1,8 +1,6 @@
 /**
  * The mutation audit: plants known bugs into copies of the engine, one at a time, and has the simulator find each.
  *
- *   node tooling/mutants/run.mjs [--json] [--fast] [--name PART]... [--file PART] [--seeds N] [--from S] [--workers W] [--record]
- *
  * Killed means that an invariant or a history broke within N seeds (default 100, and 30 with `--fast`), with the engine's
  * own assertions not counted, and that the engine without the bug passes the same seed. The seed that killed the
  * mutant last time (`kills.json`) is tried first; `--record` writes there what was found. A patch that no longer fits is a
@@ -11,7 +9,7 @@
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import { checkArguments, forms, readArguments } from '../scripts/lib/arguments.mjs';
 import { killByTests } from './by-test.mjs';
 import { hunt } from './hunt.mjs';
 import { readKills, recordKills } from './kills.mjs';
@@ -19,7 +17,10 @@ import { runLane } from './lane.mjs';
 import { mutants } from './list.mjs';
 import { withoutFalseKills } from './without-false-kills.mjs';
 
-const { values } = parseArgs({
+const usage =
+  'usage: npm run sim:mutants -- [--json] [--fast] [--name PART]... [--file PART] [--seeds N] [--from S] [--workers W] [--record]';
+
+const { values } = readArguments(usage, {
   options: {
     json: { type: 'boolean', default: false },
     fast: { type: 'boolean', default: false },
@@ -31,6 +32,8 @@ const { values } = parseArgs({
     workers: { type: 'string' },
   },
 });
+checkArguments({ seeds: values.seeds, workers: values.workers }, forms.count, usage);
+checkArguments({ from: values.from }, forms.integer, usage);
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const workers = Number(values.workers ?? availableParallelism());

@@ -8,14 +8,15 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import { readArguments } from './lib/arguments.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { app: { type: 'boolean' } } });
+const usage = 'usage: node tooling/scripts/new-package.mjs NAME "description" [--app]';
+const { values, positionals } = readArguments(usage, { allowPositionals: true, options: { app: { type: 'boolean' } } });
 const [name, description] = positionals;
 if (name === undefined || description === undefined || !/^[a-z][a-z0-9-]*$/.test(name)) {
-  fail('usage: node tooling/scripts/new-package.mjs NAME "description" [--app]');
+  fail(usage);
 }
 const isApp = values.app === true;
 const isCore = name === 'core';

@@ -1,15 +1,8 @@
-/**
- * The simulator on the command line.
- *
- *   --seeds N [--from S] [--minutes M] [--workers W] [--json]   many seeds; exit code 1 on any violation
- *   --seed N [--trace] [--only a,b] [--without a,b] [--safety MS] [--nodes N]   one seed
- *   --application FILE   runs that module's state machine and clients
- *   --beyond-budget   storage is destroyed on any number of machines: checks safety only
- */
+/** The simulator on the command line. */
 import { writeSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { pathToFileURL } from 'node:url';
-import { parseArgs } from 'node:util';
+import { type Arguments, listOf, readArguments, usage } from './cli-arguments.js';
 import { loadApplication, loadEngine, loadWire } from './load-engine.js';
 import type { PlanOverrides } from './plan.js';
 import { runPool } from './pool.js';
@@ -18,23 +11,7 @@ import { type SeedReport, summarise } from './report/summary.js';
 import { runSeed, type SeedOptions, type SeedResult } from './run-seed.js';
 import { shrink } from './shrink.js';
 
-const { values } = parseArgs({
-  options: {
-    seeds: { type: 'string' },
-    from: { type: 'string', default: '1' },
-    minutes: { type: 'string' },
-    workers: { type: 'string' },
-    json: { type: 'boolean', default: false },
-    seed: { type: 'string' },
-    trace: { type: 'boolean', default: false },
-    only: { type: 'string' },
-    without: { type: 'string' },
-    safety: { type: 'string' },
-    nodes: { type: 'string' },
-    application: { type: 'string' },
-    'beyond-budget': { type: 'boolean', default: false },
-  },
-});
+const values = argumentsOrExit();
 
 /** Synchronous, so that nothing is lost when the process ends. */
 function say(text: string): void {
@@ -49,9 +26,16 @@ function say(text: string): void {
   }
 }
 
-function listOf(text: string | undefined): string[] | undefined {
-  if (text === undefined) return undefined;
-  return text === 'none' ? [] : text.split(',');
+function argumentsOrExit(): Arguments {
+  try {
+    const read = readArguments(process.argv.slice(2));
+    if (!read.help) return read;
+    say(usage);
+    return process.exit(0);
+  } catch (error) {
+    writeSync(2, `${(error as Error).message}\n${usage}\n`);
+    return process.exit(2);
+  }
 }
 
 function numberOf(text: string | undefined): number | undefined {
@@ -74,8 +58,13 @@ async function optionsOf(): Promise<SeedOptions> {
 }
 
 async function explain(result: SeedResult, options: SeedOptions): Promise<void> {
-  const flag = values.application === undefined ? '' : `--application ${values.application} `;
-  say(describeFailure(await shrink(result, options)).replace('sim -- ', `sim -- ${flag}`));
+  // The replay command needs every option that changes a run.
+  const flags = [
+    values.application === undefined ? '' : `--application ${values.application} `,
+    values.nodes === undefined ? '' : `--nodes ${values.nodes} `,
+    values['beyond-budget'] ? '--beyond-budget ' : '',
+  ].join('');
+  say(describeFailure(await shrink(result, options)).replace('sim -- ', `sim -- ${flags}`));
 }
 
 /** One seed: with its trace, or shrunk if it fails. */

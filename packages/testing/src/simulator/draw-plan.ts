@@ -14,6 +14,9 @@ const disasters = [
   { name: 'restores', chance: 0.5 },
 ];
 
+/** What `only` and `without` may name. */
+export const faultNames: readonly string[] = [...faultKinds, ...applicationKinds, ...disasters].map(({ name }) => name);
+
 /** Draws a seed's plan. Swarm testing: each seed has different fault kinds, rates, sizes and limits. */
 export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const rng = new Rng(seed, 'plan');
