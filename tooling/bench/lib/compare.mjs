@@ -52,7 +52,7 @@ export async function compare(subjects, points, { log, ...turns }) {
  * @returns {Promise<Map<Subject, Sample[]>>}
  */
 export async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
-  const durationMs = quick ? windowMs : await prepare(subjects, point, windowMs);
+  const durationMs = quick ? windowMs : await prepare(subjects, point, windowMs, rounds);
   /** @type {Map<Subject, Sample[]>} */
   const samples = new Map(subjects.map((subject) => [subject, []]));
   for (let round = 0; round < rounds; round++) {

@@ -11,8 +11,9 @@ export const warmUp = Object.freeze({ operations: 10_000, ms: 30_000 });
 
 /**
  * The minimum operations per window, and the time limit for them. With few clients, a window is longer than requested.
+ * More rounds than these share the same total, since short windows cancel more of a machine's noise.
  */
-export const leastWindow = Object.freeze({ operations: 2_000, ms: 3_000 });
+export const leastWindow = Object.freeze({ operations: 2_000, ms: 3_000, rounds: 5 });
 
 const pieceMs = 250;
 
@@ -25,8 +26,9 @@ const warmFor = new WeakMap();
  * @param {readonly Subject[]} subjects
  * @param {Point} point
  * @param {number} windowMs as asked for
+ * @param {number} [rounds]
  */
-export async function prepare(subjects, point, windowMs) {
+export async function prepare(subjects, point, windowMs, rounds = leastWindow.rounds) {
   const warming = new Set(subjects.map((subject) => warmingUp(subject, point)));
   let neededMs = 0;
   while (warming.size > 0) {
@@ -37,7 +39,7 @@ export async function prepare(subjects, point, windowMs) {
       neededMs = Math.max(neededMs, leastWindow.operations * value);
     }
   }
-  return Math.max(windowMs, Math.min(neededMs, leastWindow.ms));
+  return Math.max(windowMs, Math.min(neededMs, leastWindow.ms) * Math.min(1, leastWindow.rounds / rounds));
 }
 
 /**

@@ -64,7 +64,7 @@ within a page: its figures are medians of short alternating windows, so that mac
 Between pages, and more so between machines, only the ratios can be compared. What the figures mean is in
 docs/performance.md.`,
     `Before its first window with a number of clients, each subject has done ${whole(warmUp.operations)} operations with them, or as many as it can in ${warmUp.ms / 1_000} s.
-Windows are as long as the command says, or longer where few clients take longer for ${whole(leastWindow.operations)} operations: up to ${leastWindow.ms / 1_000} s.`,
+Windows are as long as the command says, or longer where few clients take longer for ${whole(leastWindow.operations)} operations: up to ${leastWindow.ms / 1_000} s, and less with more than ${leastWindow.rounds} rounds.`,
     reports.length === 0
       ? 'Nothing has been measured yet.'
       : reports.map(({ suite, about, date }) => `- [${suite}](${suite}.md), ${date.slice(0, 10)}. ${about}`).join('\n'),

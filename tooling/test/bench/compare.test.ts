@@ -63,6 +63,16 @@ test.each([
   expect([windows.fast?.at(-1), windows.slow?.at(-1)]).toEqual([neededMs, neededMs]);
 });
 
+test.each([
+  [1, 2_000],
+  [5, 2_000],
+  [40, 250],
+  [500, 100],
+])('with %i rounds, a window for one operation a ms takes %i ms', async (rounds, ms) => {
+  const steady = subject('steady', new Array(100).fill(1_000));
+  expect(await prepare([steady], { clients: 1, bytes: 8 }, 100, rounds)).toBe(ms);
+});
+
 test('the subjects warm up in turns, each for as long as it needs', async () => {
   const order: string[] = [];
   const needing = (name: string, pieces: number): Subject => ({
