@@ -18,6 +18,8 @@ export default defineConfig({
     pool: 'forks',
     // Many tests make a node without a logger fail.
     execArgv: ['--disable-warning=RaftNodeFailedWarning'],
+    // Tests trust only their own certificates. Loading a system's bundle triples the time that Node takes to start.
+    env: { NODE_EXTRA_CA_CERTS: '' },
     testTimeout: 60_000,
     hookTimeout: 60_000,
     maxWorkers: 3,
