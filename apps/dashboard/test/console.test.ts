@@ -126,6 +126,16 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await expect.poll(leader, patience).toBe('node-2');
   });
 
+  it('the leader steps down by click', async () => {
+    await go('');
+    await shows(row('node-2'), 'leader');
+    await button('Step down').click();
+    await button('Confirm').click();
+    await shows('.notice', 'node-2 has stepped down');
+    await expect.poll(leader, patience).toMatch(/^node-[13]$/);
+    await home.client.transferLeadership('node-2');
+  });
+
   it('a snapshot is taken, and an intact backup is downloaded', async () => {
     await go('');
     await button('Take snapshot').click();
@@ -167,6 +177,22 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await page.getByLabel('Type node-4 to confirm').fill('node-4');
     await button('Confirm').click();
     await shows('h2', 'node-4 is not a member');
+  });
+
+  it('a voter that has lost its data is replaced by click, and votes again', async () => {
+    const lost = members[2]!;
+    lost.process.kill('SIGKILL');
+    await go('');
+    await shows(row('node-3'), 'unreachable');
+    await row('node-3').locator('a').click();
+    await button('Replace').click();
+    await page.getByLabel('Type node-3 to confirm').fill('node-3');
+    await button('Confirm').click();
+    await shows('.notice', 'Start it with an empty data directory');
+    await lost.startAgain();
+    const state = async () => (await home.client.cluster()).members.find(({ id }) => id === 'node-3');
+    await expect.poll(state, patience).toMatchObject({ suffrage: 'voter', isAvailable: true });
+    expect((await lost.client.read({ type: 'get', key: html })).value).toMatchObject({ value: 'mine' });
   });
 
   it('a killed leader shows, and then its successor', async () => {

@@ -10,7 +10,9 @@ export interface Member {
   readonly port: number;
   readonly url: string;
   readonly client: AdminClient;
-  readonly process: ChildProcess;
+  process: ChildProcess;
+  /** Starts a new process, whose storage is empty. */
+  startAgain(): Promise<void>;
 }
 
 /** Starts three members, of which node-3 has a tag with HTML, and a fourth node that belongs to no cluster. */
@@ -21,8 +23,18 @@ export async function startProcesses(): Promise<readonly Member[]> {
     const adminPort = ports[4 + i]!;
     const url = `http://127.0.0.1:${adminPort}/consensus`;
     const settings = JSON.stringify({ id, port, adminPort, peers: i < 2 ? places.slice(0, 2) : [] });
-    const process = fork(new URL('member.mjs', import.meta.url), [settings], { execArgv: [] });
-    return { id, port, url, process, client: adminClient({ url, token: 'admin-token' }) };
+    const start = () => fork(new URL('member.mjs', import.meta.url), [settings], { execArgv: [] });
+    return {
+      id,
+      port,
+      url,
+      process: start(),
+      client: adminClient({ url, token: 'admin-token' }),
+      async startAgain() {
+        this.process = start();
+        await once(this.process, 'message');
+      },
+    };
   });
   await Promise.all(members.map(({ process }) => once(process, 'message')));
   members[0]!.process.send({ ...places[2], metadata: { zone: html } });
