@@ -1,5 +1,7 @@
 import { parseArgs } from 'node:util';
 
+/** @typedef {{ accepts: (text: string) => boolean, what: string }} Form */
+
 /** Ends a script that was called wrongly. @param {string} problem @param {string} usage @returns {never} */
 export function rejectArguments(problem, usage) {
   process.stderr.write(`${problem}\n${usage}\n`);
@@ -25,20 +27,24 @@ export function readArguments(usage, config) {
 }
 
 /**
- * Exits unless each of the options that was given matches `pattern`.
+ * Exits unless each of the options that was given has the form.
  * @param {Record<string, string | undefined>} options by name
- * @param {{ pattern: RegExp, what: string }} form
+ * @param {Form} form
  * @param {string} usage
  */
-export function checkArguments(options, { pattern, what }, usage) {
+export function checkArguments(options, { accepts, what }, usage) {
   for (const [name, text] of Object.entries(options)) {
-    if (text !== undefined && !pattern.test(text)) rejectArguments(`--${name} must be ${what}, not "${text}"`, usage);
+    if (text !== undefined && !accepts(text)) rejectArguments(`--${name} must be ${what}, not "${text}"`, usage);
   }
 }
 
+/** @param {string} text */
+const isInteger = (text) => text !== '' && Number.isSafeInteger(Number(text)) && Number(text) >= 0;
+
+/** @satisfies {Record<string, Form>} */
 export const forms = {
-  integer: { pattern: /^\d+$/, what: 'an integer' },
-  integers: { pattern: /^\d+(,\d+)*$/, what: 'integers separated by commas' },
-  count: { pattern: /^[1-9]\d*$/, what: 'an integer above 0' },
-  positive: { pattern: /^(?=.*[1-9])\d*\.?\d+$/, what: 'a number above 0' },
+  integer: { accepts: isInteger, what: 'an integer' },
+  integers: { accepts: (text) => text.split(',').every(isInteger), what: 'integers separated by commas' },
+  count: { accepts: (text) => isInteger(text) && Number(text) > 0, what: 'an integer above 0' },
+  positive: { accepts: (text) => Number(text) > 0, what: 'a number above 0' },
 };

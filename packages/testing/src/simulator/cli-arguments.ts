@@ -50,7 +50,7 @@ export function readArguments(args: string[]): Arguments {
   const { values } = parseArgs({ args, options });
   for (const [name, least] of minima) {
     const text = values[name];
-    if (text !== undefined && !(/^\d+$/.test(text) && Number(text) >= least)) {
+    if (text !== undefined && !(text !== '' && Number.isSafeInteger(Number(text)) && Number(text) >= least)) {
       throw new Error(`--${name} must be an integer of at least ${least}, not "${text}"`);
     }
   }

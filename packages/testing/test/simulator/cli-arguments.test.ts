@@ -17,6 +17,10 @@ test.each([
   expect(() => readArguments(line.split(' '))).toThrow(message);
 });
 
+test('accepts a number with an exponent', () => {
+  expect(readArguments(['--seeds', '1e3']).seeds).toBe('1e3');
+});
+
 test('accepts the faults of any plan, as a replay command names them', () => {
   for (let seed = 1; seed <= 100; seed++) {
     const only = planFor(seed).faults.join(',') || 'none';
