@@ -9,6 +9,8 @@ test.each([
   ['tooling/bench/run.mjs', '--suite cluster --rounds five', '--rounds must be an integer above 0, not "five"'],
   ['tooling/bench/run.mjs', '--suite cluster --seconds 0.0', '--seconds must be a number above 0'],
   ['tooling/bench/run.mjs', '--suite cluster --against missing', 'missing is not a built checkout'],
+  ['tooling/verify/run.mjs', 'membership --seeds 1k', '--seeds must be an integer, not "1k"'],
+  ['tooling/verify/run.mjs', 'storage --only sqlite,lmbd', '--only takes some of'],
   ['tooling/scripts/new-package.mjs', '--ap', "Unknown option '--ap'"],
   ['packages/testing/dist/simulator/cli.js', '--seeds many', '--seeds must be an integer'],
 ])('%s %s fails with the problem and the usage', (script, args, problem) => {

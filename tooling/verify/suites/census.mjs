@@ -5,8 +5,8 @@
  *   npm run verify -- census [--copies 300] [--seed 1] [--cuts N] [--only lmdb,leveldb]
  */
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { backendNames } from '../../bench/subjects/storage/backends.mjs';
+import { checkArguments, forms, readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
 import { finished } from '../lib/programs.mjs';
 import { bundleChildren } from '../storage/children.mjs';
 
@@ -23,7 +23,8 @@ const summary = ({ harmless, lostWrites, corrupt, failures }) =>
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({
+  const usage = 'usage: npm run verify -- census [--copies N] [--seed S] [--cuts N] [--only STORE,...]';
+  const { values } = readArguments(usage, {
     args,
     options: {
       copies: { type: 'string', default: '300' },
@@ -32,8 +33,11 @@ export async function run({ root, args, log }) {
       only: { type: 'string', default: embedded.join(',') },
     },
   });
+  checkArguments({ copies: values.copies, seed: values.seed }, forms.integer, usage);
+  if (values.cuts !== 'Infinity') checkArguments({ cuts: values.cuts }, forms.integer, usage);
+  if (!values.only.split(',').every((name) => embedded.some((known) => known === name)))
+    rejectArguments(`--only takes some of ${embedded.join(',')}`, usage);
   const names = embedded.filter((name) => values.only.split(',').includes(name));
-  if (names.length === 0) throw new Error(`--only takes some of ${embedded.join(',')}`);
   const program = fileURLToPath(new URL('../storage/census.mjs', import.meta.url));
   const scripts = await bundleChildren();
   /** @type {Record<string, Figures>} */

@@ -11,12 +11,12 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import * as engine from '@raft/core';
 import { runAvailability } from '@raft/testing/simulator';
 import * as wire from '@raft/wire';
 import { until } from '../../bench/lib/until.mjs';
 import { WorkerProcess } from '../../bench/lib/worker-process.mjs';
+import { checkArguments, forms, readArguments } from '../../scripts/lib/arguments.mjs';
 import { freePorts } from '../../services/ports.mjs';
 
 /** The default of `electionTimeoutMaxMs`. */
@@ -32,10 +32,12 @@ const witness = 'n1';
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({
+  const usage = 'usage: npm run verify -- membership [--seeds N] [--rounds N]';
+  const { values } = readArguments(usage, {
     args,
     options: { seeds: { type: 'string', default: '100' }, rounds: { type: 'string', default: '10' } },
   });
+  checkArguments({ seeds: values.seeds, rounds: values.rounds }, forms.integer, usage);
   const simulator = await simulate(Number(values.seeds));
   log(`${simulator.seeds} seeds, ${simulator.failing.length} failing`);
   const processes = await runProcesses(root, Number(values.rounds), log);

@@ -10,7 +10,7 @@
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { checkArguments, forms, readArguments } from '../../scripts/lib/arguments.mjs';
 
 /** An idle process exits at once, unless a handle has leaked. */
 const endsWithinMs = 10_000;
@@ -20,7 +20,9 @@ const timerSlackMs = 100;
 
 /** @param {{ root: string, args: string[] }} context */
 export async function run({ root, args }) {
-  const { values } = parseArgs({ args, options: { calls: { type: 'string', default: '100000' } } });
+  const usage = 'usage: npm run verify -- overload [--calls N]';
+  const { values } = readArguments(usage, { args, options: { calls: { type: 'string', default: '100000' } } });
+  checkArguments({ calls: values.calls }, forms.count, usage);
   const program = join(root, 'tooling', 'verify', 'overload', 'cluster.mjs');
   const runs = [];
   for (const role of ['leaderless', 'leader', 'follower']) {

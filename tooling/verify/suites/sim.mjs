@@ -8,7 +8,7 @@
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { checkArguments, forms, readArguments } from '../../scripts/lib/arguments.mjs';
 
 /** What must have happened in more than half of the counted seeds. */
 const commonly = ['leaderChanges', 'truncations', 'snapshotInstalls', 'recoveryCrashes', 'lostWrites', 'partitions'];
@@ -28,7 +28,8 @@ const sometimes = [
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({
+  const usage = 'usage: npm run verify -- sim [--seeds N] [--from S] [--no-mutants]';
+  const { values } = readArguments(usage, {
     args,
     options: {
       seeds: { type: 'string', default: '2000' },
@@ -37,6 +38,7 @@ export async function run({ root, args, log }) {
     },
     allowNegative: true,
   });
+  checkArguments({ seeds: values.seeds, from: values.from }, forms.integer, usage);
   const wanted = Number(values.seeds);
   const cli = join(root, 'packages', 'testing', 'dist', 'simulator', 'cli.js');
   let from = Number(values.from);

@@ -10,12 +10,13 @@
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { floors, judge } from '../../bench/floors.mjs';
+import { checkArguments, forms, readArguments } from '../../scripts/lib/arguments.mjs';
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({
+  const usage = 'usage: npm run verify -- speed [--only SUITE,...] [--rounds N] [--seconds S] [--soak S] [--write]';
+  const { values } = readArguments(usage, {
     args,
     options: {
       only: { type: 'string' },
@@ -25,6 +26,8 @@ export async function run({ root, args, log }) {
       write: { type: 'boolean', default: false },
     },
   });
+  checkArguments({ rounds: values.rounds }, forms.count, usage);
+  checkArguments({ seconds: values.seconds, soak: values.soak }, forms.positive, usage);
   const suites = values.only?.split(',') ?? [...new Set(floors.map(({ suite }) => suite))];
   /** @type {import('../../bench/floors.mjs').FloorResult[]} */
   const verdicts = [];

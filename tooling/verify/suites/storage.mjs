@@ -6,10 +6,10 @@
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { formatTable } from '../../bench/report/table.mjs';
 import { backendNames } from '../../bench/subjects/storage/backends.mjs';
 import { measureStorages, tableOf } from '../../bench/suites/storage.mjs';
+import { checkArguments, forms, readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
 import { finished } from '../lib/programs.mjs';
 import { bundleChildren } from '../storage/children.mjs';
 import { installWithoutCompiler } from '../storage/install.mjs';
@@ -24,7 +24,8 @@ const answers = { leveldb: /^world$/, lmdb: /^world$/, rocksdb: /npm install @nx
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} context */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({
+  const usage = 'usage: npm run verify -- storage [--kills N] [--seconds S] [--only STORE,...]';
+  const { values } = readArguments(usage, {
     args,
     options: {
       kills: { type: 'string', default: '200' },
@@ -32,6 +33,10 @@ export async function run({ root, args, log }) {
       only: { type: 'string', default: backendNames.join(',') },
     },
   });
+  checkArguments({ kills: values.kills }, forms.count, usage);
+  checkArguments({ seconds: values.seconds }, forms.positive, usage);
+  if (!values.only.split(',').every((name) => backendNames.some((known) => known === name)))
+    rejectArguments(`--only takes some of ${backendNames.join(',')}`, usage);
   const names = backendNames.filter((name) => values.only.split(',').includes(name));
   const folder = join(root, '.cache', 'verify-storage');
   const stores = await proveAll(names, { root, folder, kills: values.kills, log });
