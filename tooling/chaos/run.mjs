@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { SmallDisk, whyNoMount } from '../../packages/testing/dist/storage/mounts.js';
+import { readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { Cluster, ELECTION_TIMEOUT_MAX_MS } from './cluster.mjs';
 import { diskFaults } from './faults.mjs';
 import { judge } from './judge.mjs';
@@ -23,35 +23,30 @@ const STAGE_LIMIT_MS = 300_000;
 
 /** @param {string} problem @returns {never} */
 function reject(problem) {
-  console.error(`${problem}\n${USAGE}`);
-  process.exit(2);
+  return rejectArguments(problem, USAGE);
 }
 
 function readOptions() {
-  try {
-    const { values } = parseArgs({
-      options: {
-        seconds: { type: 'string' },
-        seed: { type: 'string', default: String(randomInt(1e6)) },
-        nodes: { type: 'string', default: '3' },
-        storage: { type: 'string', default: 'sqlite' },
-        faults: { type: 'string' },
-        mutant: { type: 'string' },
-        json: { type: 'boolean' },
-        'allow-cpu-wait': { type: 'boolean', default: false },
-      },
-    });
-    const seconds = Number(values.seconds);
-    if (!(seconds > 0 && seconds <= 86_400)) reject('--seconds must be a number above 0, at most 86400');
-    if (!/^\d{1,15}$/.test(values.seed)) reject('--seed must be a whole number');
-    if (!['3', '5'].includes(values.nodes)) reject('--nodes must be 3 or 5');
-    if (!['sqlite', 'level', 'rocksdb', 'lmdb'].includes(values.storage)) reject(`unknown storage '${values.storage}'`);
-    const faults = values.faults?.split(',');
-    for (const name of faults ?? []) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
-    return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
-  } catch (error) {
-    reject(/** @type {Error} */ (error).message);
-  }
+  const { values } = readArguments(USAGE, {
+    options: {
+      seconds: { type: 'string' },
+      seed: { type: 'string', default: String(randomInt(1e6)) },
+      nodes: { type: 'string', default: '3' },
+      storage: { type: 'string', default: 'sqlite' },
+      faults: { type: 'string' },
+      mutant: { type: 'string' },
+      json: { type: 'boolean' },
+      'allow-cpu-wait': { type: 'boolean', default: false },
+    },
+  });
+  const seconds = Number(values.seconds);
+  if (!(seconds > 0 && seconds <= 86_400)) reject('--seconds must be a number above 0, at most 86400');
+  if (!/^\d{1,15}$/.test(values.seed)) reject('--seed must be a whole number');
+  if (!['3', '5'].includes(values.nodes)) reject('--nodes must be 3 or 5');
+  if (!['sqlite', 'level', 'rocksdb', 'lmdb'].includes(values.storage)) reject(`unknown storage '${values.storage}'`);
+  const faults = values.faults?.split(',');
+  for (const name of faults ?? []) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
+  return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
 }
 
 /** @param {string} name */
