@@ -122,6 +122,9 @@ export const sessions = [
     file: 'sessions/outcome-journal.ts',
     find: 'outcomeKey(index + 1)',
     replace: 'outcomeKey(index + 2)',
+    only: ['crashes', 'stops'],
+    // The lost result is missed only if the log keeps no entry that the snapshot covers.
+    plan: { ...longMemory, tuning: { ...longMemory.tuning, snapshotThreshold: 20, trailingLogs: 0 } },
   },
   {
     name: 'an answer waits for the write before its own',
