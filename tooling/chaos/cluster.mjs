@@ -47,8 +47,9 @@ export class Cluster {
   #onElected;
 
   /**
-   * @param {{ size: number, storage: string, folder: string, smallDisks: string[], mutantUrl: string | undefined,
-   *   records: import('./records.mjs').Records }} options The first nodes have their data on `smallDisks`.
+   * @param {{ size: number, storage: string, transport: string, folder: string, smallDisks: string[],
+   *   mutantUrl: string | undefined, records: import('./records.mjs').Records }} options
+   *   The first nodes have their data on `smallDisks`.
    * @param {(id: string, term: number) => void} onElected
    */
   constructor(options, onElected) {
@@ -101,7 +102,7 @@ export class Cluster {
         trailing_logs: 20,
         trailing_bytes: '4MiB',
       },
-      transport: { type: 'tcp' },
+      transport: { type: this.options.transport },
       autopilot: { stabilization_time: '300ms', dead_server_cleanup: true },
       storage: { type: storage, path: node.data },
       security: withoutKey ? {} : { enable_encryption: true, encryption_key: this.encryptionKey },

@@ -15,7 +15,7 @@ const { host, config, restoreFrom, recover, registered, mutantUrl } = JSON.parse
 process.on('disconnect', () => process.exit(0));
 if (mutantUrl !== undefined) register('./mutant-hooks.mjs', import.meta.url, { data: mutantUrl });
 
-// The proxies identify the dialling node by its source address.
+// The proxies identify the dialling node by its source address. Both transports dial with `net.connect`.
 Object.assign(net, {
   connect: (/** @type {net.TcpNetConnectOpts} */ options, /** @type {() => void} */ onReady) =>
     net.createConnection({ ...options, localAddress: host }, onReady),

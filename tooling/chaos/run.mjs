@@ -15,7 +15,7 @@ import { Records } from './records.mjs';
 import { catalog, runRound } from './rounds.mjs';
 
 const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb] [--json]
-         [--faults NAME,...] [--mutant NAME] [--allow-cpu-wait]
+         [--transport grpc|tcp] [--faults NAME,...] [--mutant NAME] [--allow-cpu-wait]
 faults: ${Object.keys(catalog).join(', ')}`;
 const HEAL_LIMIT_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
 /** A stage that takes longer is stuck. */
@@ -33,6 +33,7 @@ function readOptions() {
       seed: { type: 'string', default: String(randomInt(1e6)) },
       nodes: { type: 'string', default: '3' },
       storage: { type: 'string', default: 'sqlite' },
+      transport: { type: 'string', default: 'grpc' },
       faults: { type: 'string' },
       mutant: { type: 'string' },
       json: { type: 'boolean' },
@@ -44,6 +45,7 @@ function readOptions() {
   if (!/^\d{1,15}$/.test(values.seed)) reject('--seed must be a whole number');
   if (!['3', '5'].includes(values.nodes)) reject('--nodes must be 3 or 5');
   if (!['sqlite', 'level', 'rocksdb', 'lmdb'].includes(values.storage)) reject(`unknown storage '${values.storage}'`);
+  if (!['grpc', 'tcp'].includes(values.transport)) reject('--transport must be grpc or tcp');
   const faults = values.faults?.split(',');
   for (const name of faults ?? []) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
   return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
@@ -73,7 +75,7 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
   process.on(signal, () => process.exit(128 + constants.signals[signal]));
 
 const options = readOptions();
-const { seed, seconds, nodes: size, storage } = options;
+const { seed, seconds, nodes: size, storage, transport } = options;
 if (process.platform !== 'linux') reject('chaos needs Linux, where all of 127.0.0.0/8 is loopback');
 const mutantUrl = options.mutant === undefined ? undefined : await buildMutant(options.mutant);
 const names = options.faults ?? Object.keys(catalog);
@@ -91,7 +93,7 @@ const smallDisks = Array.from({ length: needsDisks ? (size + 1) / 2 : 0 }, () =>
 const folder = mkdtempSync(join(tmpdir(), 'raft-chaos-'));
 const records = new Records(seed);
 const load = new Load(new Dice(`${seed}/load`));
-const cluster = new Cluster({ size, storage, folder, smallDisks, mutantUrl, records }, (id, term) => {
+const cluster = new Cluster({ size, storage, transport, folder, smallDisks, mutantUrl, records }, (id, term) => {
   load.epoch.leaders.push({ id, term });
 });
 cleanups.push(
@@ -148,7 +150,7 @@ async function run() {
   });
 }
 
-progress(`seed ${seed}, ${size} nodes, ${storage}, ${seconds} s; logs in ${records.folder}`);
+progress(`seed ${seed}, ${size} nodes, ${transport}, ${storage}, ${seconds} s; logs in ${records.folder}`);
 const aborted = await run().then(
   () => [],
   (/** @type {Error} */ error) => [error.message],
@@ -180,6 +182,7 @@ const report = {
   seed,
   seconds,
   nodes: size,
+  transport,
   storage,
   mutant: options.mutant,
   operations: history.length,

@@ -9,6 +9,7 @@ test.each([
   ['tooling/bench/run.mjs', '--suite cluster --rounds five', '--rounds must be an integer above 0, not "five"'],
   ['tooling/bench/run.mjs', '--suite cluster --seconds 0.0', '--seconds must be a number above 0'],
   ['tooling/bench/run.mjs', '--suite cluster --against missing', 'missing is not a built checkout'],
+  ['tooling/chaos/run.mjs', '--seconds 1 --transport udp', '--transport must be grpc or tcp'],
   ['tooling/verify/run.mjs', 'membership --seeds 1k', '--seeds must be an integer, not "1k"'],
   ['tooling/verify/run.mjs', 'storage --only sqlite,lmbd', '--only takes some of'],
   ['tooling/scripts/new-package.mjs', '--ap', "Unknown option '--ap'"],
