@@ -140,13 +140,19 @@ class WorkQueue<T> implements Queue<T> {
     this.#claiming.set(id, sent);
     const claimed = await sent.finally(() => this.#claiming.delete(id));
     if (!claimed.ok) return null;
-    return this.#delivery({ id, value: value as T, attempt: claimed.results[0].value }, { key, claim, attempts });
+    const { value: attempt, version } = claimed.results[0];
+    return this.#delivery({ id, value: value as T, attempt }, { key, claim, attempts }, version);
   }
 
-  #delivery(job: Pick<Job<T>, 'id' | 'value' | 'attempt'>, keys: Record<'key' | 'claim' | 'attempts', string>): Job<T> {
+  /** A delivery is known by the `version` of its attempt: a restore takes the number of attempts back, but no version. */
+  #delivery(
+    job: Pick<Job<T>, 'id' | 'value' | 'attempt'>,
+    keys: Record<'key' | 'claim' | 'attempts', string>,
+    version: number,
+  ): Job<T> {
     const { claim, attempts } = keys;
     const isCurrent = [
-      { key: attempts, value: job.attempt },
+      { key: attempts, version },
       { key: claim, exists: true },
       { key: claim, op: '!=', value: delayed },
     ] as const;

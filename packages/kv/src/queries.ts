@@ -38,8 +38,11 @@ export function answer(store: Store, query: WireQuery, meter: ReadMeter = { leng
       return leasesAfter(store, query.after);
     case 'etcd':
       return answerEtcd(store, query.request);
-    case 'history':
-      return { oldestRevision: store.history.start.watch, changes: store.history.length, ...store.history.limits };
+    case 'history': {
+      const { history, restoredRevision } = store;
+      const restored = restoredRevision > 0 && { restoredRevision };
+      return { oldestRevision: history.start.watch, changes: history.length, ...history.limits, ...restored };
+    }
   }
 }
 

@@ -112,6 +112,7 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
    */
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
     const store = await decodeSnapshot(snapshot);
+    if (context?.restoredIndex !== undefined) store.restoredAt(context.restoredIndex);
     const previousIndex = this.#index ?? 0;
     this.#store = this.#watched(store);
     this.#index = context?.index;

@@ -97,12 +97,15 @@ class Runner implements CronJob {
   async #step(signal: AbortSignal): Promise<void> {
     const { kv, prefix } = this;
     const revision = await kv.revision({ signal });
-    const { tick: claimed, running } = await this.#read({ consistency: 'local', minIndex: revision, signal });
+    const read = { consistency: 'local', minIndex: revision, signal } as const;
+    const { tick: claimed, running } = await this.#read(read);
     const now = kv.clock.wallNow();
     if (claimed === undefined) {
       await kv.cas(`${prefix}tick`, { version: 0 }, now, { signal });
       return;
     }
+    const { restoredRevision = 0 } = await kv.history(read);
+    if (claimed.version < restoredRevision) return this.#skipLostTicks(claimed, now, signal);
     const tick = this.#dueTick(claimed.value as number, now);
     if (tick <= now && running === undefined) return this.#claim(tick, claimed.version, signal);
     using scope = new Scope(signal);
@@ -111,6 +114,15 @@ class Runner implements CronJob {
     await nextEvent(kv, { prefix, from: revision + 1, signal: scope.signal }).catch((error: unknown) => {
       if (!scope.signal.aborted) throw error;
     });
+  }
+
+  /** The claims after the backup are gone, so the lost cluster may have run any tick up to now. */
+  async #skipLostTicks({ key, value, version }: KvEntry<unknown>, now: number, signal: AbortSignal): Promise<void> {
+    const claimed = value as number;
+    const { ok } = await this.kv.cas(key, { version }, Math.max(claimed, now), { signal });
+    if (!ok || this.options.missed === 'skip' || this.schedule.after(claimed) > now) return;
+    const what = `the cluster was restored, and the ticks after ${iso(claimed)} up to ${iso(now)} are skipped, because they may have run`;
+    this.#report(invalid(`${what}. To run them nevertheless, set ${key} to ${claimed}`));
   }
 
   /** The tick to run next; it may be in the future. */

@@ -189,6 +189,8 @@ export interface ClusterInfo {
   readonly warnings?: readonly ClusterWarning[];
   /** The cluster's application version, as far as this node has applied; see `StateMachine.version`. */
   readonly applicationVersion?: number;
+  /** In a cluster that was made from a backup or by a recovery: the index of its first state. Lower ones are the lost cluster's. */
+  readonly restoredIndex?: number;
 }
 
 export interface Stats {

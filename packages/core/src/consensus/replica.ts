@@ -13,6 +13,7 @@ import { compact, compactFurther } from './rules/compaction.js';
 import { campaignTimedOut, countOwnVote } from './rules/election.js';
 import { tickLeader } from './rules/heartbeats.js';
 import { hasOtherIncarnation } from './rules/incarnation-check.js';
+import { commitInherited, jump, pendingJump } from './rules/index-jump.js';
 import { snapshotChunkStored, snapshotInstalled } from './rules/install-snapshot.js';
 import { leaseUntil, tasksUntil } from './rules/lease.js';
 import {
@@ -47,6 +48,11 @@ export class Replica extends RaftState {
   /** Until when this node may run leader tasks; in the past when it may not. */
   tasksUntil(now: number): number {
     return tasksUntil(this, now);
+  }
+
+  /** The index that this node of a restored or recovered cluster has yet to jump to; 0 if none. */
+  get pendingJump(): number {
+    return pendingJump(this);
   }
 
   /** When `tick` has to be called next. */
@@ -88,6 +94,17 @@ export class Replica extends RaftState {
     this.setHardState(block.term, null);
     appendToLog(this, block);
     this.electionDeadline = time.now;
+  }
+
+  /** Before the jump: commits the log that was inherited from the lost cluster. */
+  commitInherited(): void {
+    commitInherited(this);
+  }
+
+  /** Replaces the inherited log by its snapshot, at the index of `pendingJump`. */
+  jump(snapshot: SnapshotMetadata, time: Time): void {
+    this.advance(time);
+    jump(this, snapshot);
   }
 
   receive(from: PeerIdentity, message: ConsensusMessage, time: Time): void {

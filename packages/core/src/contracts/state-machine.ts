@@ -27,6 +27,12 @@ export interface SnapshotContext {
   readonly version: number;
   /** The index of the last entry in the snapshot. A node sets it for `restore`. */
   readonly index?: number;
+  /**
+   * Set for every `restore` in a cluster that was made from a backup or by a recovery: the index of its first state. All lower
+   * indexes belong to the lost cluster. A state machine with counters of its own can raise them to this number, which is above any
+   * that counted fewer than two million a second.
+   */
+  readonly restoredIndex?: number;
 }
 
 /** What `StateMachine.watch` is told. */

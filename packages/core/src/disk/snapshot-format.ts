@@ -1,5 +1,8 @@
 import { RaftError } from '../contracts/errors.js';
+import type { SnapshotMetadata } from '../contracts/messages.js';
 import { newerFormat } from '../contracts/newer-format.js';
+import type { SnapshotContext } from '../contracts/state-machine.js';
+import { restoredIndexAt } from '../log/origin.js';
 
 /*
  * The bytes of a snapshot:
@@ -79,6 +82,12 @@ export async function* joinState(
   yield header;
   yield* pieces;
   yield* machine;
+}
+
+/** What the state machine is told when it restores a snapshot. */
+export function restoreContext(snapshot: SnapshotMetadata, applicationVersion: number): SnapshotContext {
+  const restoredIndex = restoredIndexAt(snapshot);
+  return { version: applicationVersion, index: snapshot.index, ...(restoredIndex > 0 && { restoredIndex }) };
 }
 
 /** Throws `RAFT_UNSUPPORTED_VERSION` when the snapshot that begins with these bytes has a newer format. */

@@ -8,10 +8,12 @@ export const FeatureLevel = Object.freeze({
   timeJump: 2,
   /** Control entries, and snapshots of version 3: application versions and wake-ups. */
   controlEntries: 3,
+  /** The log index jumps at a restore or recovery, and state machines are told: see `SnapshotContext.restoredIndex`. */
+  indexJump: 4,
 });
 
 /** The highest level that this release supports. */
-export const supportedLevel: number = FeatureLevel.controlEntries;
+export const supportedLevel: number = FeatureLevel.indexJump;
 
 export interface MemberCapabilities {
   readonly featureLevel: number;

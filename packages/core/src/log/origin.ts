@@ -1,15 +1,33 @@
 import { createHash } from 'node:crypto';
+import type { SnapshotMetadata } from '../contracts/messages.js';
 
 /*
- * The cluster UUID, `Configuration.origin`: `<random>[~<source>][@<birth>]`. The first release wrote the random part only,
+ * The cluster UUID, `Configuration.origin`: `<random>[+<restored index>][~<source>][@<birth>]`. The first release wrote the random part only,
  * and compares it as a whole.
  *
+ * - restored index: for a restored or recovered cluster, the log index that it jumps to. Older releases wrote none.
  * - source: for a restored or recovered cluster, what it was made from.
  * - birth: the wall-clock time at which its first ancestor was bootstrapped. Cluster time never exceeds the time since.
  */
 
-export function makeOrigin(random: string, birth: number, source?: string): string {
-  return `${random}${source === undefined ? '' : `~${source}`}@${Math.floor(birth)}`;
+export function makeOrigin(
+  random: string,
+  birth: number,
+  succession?: { readonly source: string; readonly restoredIndex: number },
+): string {
+  const inherited = succession === undefined ? '' : `+${succession.restoredIndex}~${succession.source}`;
+  return `${random}${inherited}@${Math.floor(birth)}`;
+}
+
+/** The index of a restored or recovered cluster's first state; 0 for any other cluster. */
+export function restoredIndexOf(origin: string | undefined): number {
+  return Number(/\+(\d+)~/.exec(origin ?? '')?.[1] ?? 0);
+}
+
+/** The restored index if the log has jumped to it by `index`; else 0. */
+export function restoredIndexAt({ index, configuration }: Pick<SnapshotMetadata, 'index' | 'configuration'>): number {
+  const restoredIndex = restoredIndexOf(configuration.origin);
+  return restoredIndex <= index ? restoredIndex : 0;
 }
 
 /** The birth time in a cluster UUID; 0 if unknown. */

@@ -1,4 +1,4 @@
-import { nextEpochTerm, wallTimeAbove } from '../consensus/rules/cluster-epoch.js';
+import { epochIndex, nextEpochTerm, wallTimeAbove } from '../consensus/rules/cluster-epoch.js';
 import type { Clock, Random } from '../contracts/clock.js';
 import { EntryBlock, EntryType } from '../contracts/entry-block.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
@@ -85,11 +85,9 @@ export async function forceNewCluster(
 ): Promise<Identity> {
   const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = cluster;
   const incarnation = drawName(random, 4);
-  const configuration = {
-    ...votersOnly([{ ...member, incarnation }], makeOrigin(incarnation, birth, succession?.source)),
-    removed,
-  };
   const index = last.index + 1;
+  const origin = makeOrigin(incarnation, birth, succession && { ...succession, restoredIndex: epochIndex(term, index) });
+  const configuration = { ...votersOnly([{ ...member, incarnation }], origin), removed };
   const entry = { type: EntryType.config, data: encodeConfiguration(configuration, succession?.timeJumpMs) };
   const block = EntryBlock.encode(index, term, { clusterTime, wallTime: 0 }, [entry]);
   const identity: Identity = {

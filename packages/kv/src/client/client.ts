@@ -48,6 +48,8 @@ export interface KvHistory {
   readonly maxChanges: number;
   /** Likewise for the length of their keys and replaced values. Default 4 MiB. */
   readonly maxBytes: number;
+  /** In a cluster that was restored or recovered: its first revision. Keys with a lower version were inherited. */
+  readonly restoredRevision?: number;
 }
 
 /**

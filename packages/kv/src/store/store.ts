@@ -19,6 +19,8 @@ export class Store {
   readonly clientUrls = new Map<string, string>();
   /** The number in the last appended key. */
   sequence = 0;
+  /** See `restoredAt`; 0 if the cluster was never restored. Core gives it with every snapshot, so it is in none. */
+  restoredRevision = 0;
   /** The sum of the records' checksums, modulo 2³². */
   fingerprint = 0;
   onChange: (change: Change) => void = () => {};
@@ -40,6 +42,19 @@ export class Store {
     if (this.isUpgraded) return;
     this.changeNumber = this.tree.size === 0 ? 1 : index;
     if (this.tree.size > 0) this.history.raiseStart(0, 0, index);
+  }
+
+  /**
+   * The cluster was restored or recovered at this log index. Clients may have kept numbers that the lost cluster gave out after this
+   * state, so the counters continue above them, and no earlier revision can be read or watched. Repeating it changes nothing.
+   */
+  restoredAt(index: number): void {
+    this.restoredRevision = index;
+    if (this.history.start.read >= index) return;
+    this.changeNumber = Math.max(this.changeNumber + 1, index);
+    this.sequence = Math.max(this.sequence, index);
+    this.history.compact(index);
+    this.history.raiseStart(index, index + 1, this.changeNumber);
   }
 
   /** Returns the previous record. */

@@ -19,6 +19,8 @@ const clockBase = 2 ** 50;
 const clockStart = 1_577_836_800_000;
 /** Faster than any cluster elects. Terms stay safe integers until the year 2140. */
 const termsPerMs = 2_048;
+/** How far the index jumps if the clock is evidently behind. */
+const indexesWithoutClock = 2 ** 32;
 
 export function isSameEpoch(a: number, b: number): boolean {
   if (a < firstEpochTerms || b < firstEpochTerms) return a < firstEpochTerms && b < firstEpochTerms;
@@ -28,6 +30,15 @@ export function isSameEpoch(a: number, b: number): boolean {
 /** The first term of an epoch that begins at wall-clock time `wall`, after the epoch of `term`. */
 export function nextEpochTerm(term: number, wall: number): number {
   return Math.max(term + 2 * epochWidth, clockBase + Math.max(0, Math.floor(wall - clockStart)) * termsPerMs);
+}
+
+/**
+ * The log index at which the epoch that begins with `term` continues a log that ends at `lastIndex`. Like the term, it follows the
+ * wall clock faster than any cluster appends entries, so it is above every index of the lost cluster and of earlier restores.
+ */
+export function epochIndex(term: number, lastIndex: number): number {
+  const byClock = term - clockBase;
+  return byClock > lastIndex + epochWidth ? byClock : lastIndex + indexesWithoutClock;
 }
 
 /** The wall-clock time from which on `nextEpochTerm` is above `term`, whatever it starts from. */

@@ -1,6 +1,7 @@
 import { electionResult } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
 import { precedesOwnData } from './incarnation-check.js';
+import { isJumping } from './index-jump.js';
 import { becomeFollower, becomeLeader } from './roles.js';
 
 /** The election timeout has passed without a leader. */
@@ -8,7 +9,7 @@ export function campaignTimedOut(replica: RaftState): void {
   if (replica.role === 'candidate') replica.emit({ type: 'electionFailed', term: replica.term });
   const startedAt = replica.campaign?.startedAt ?? replica.time.now;
   replica.resetElectionDeadline();
-  if (!replica.admitted || replica.repairing) {
+  if (!replica.admitted || replica.repairing || isJumping(replica)) {
     replica.electionDeadline = replica.time.now + replica.options.heartbeatIntervalMs;
     return;
   }

@@ -17,13 +17,18 @@ export function snapshotInstalled(replica: RaftState, from: string, snapshot: Sn
     respondToSnapshot(replica, from, index, size, true);
     return false;
   }
-  replica.log.reset(snapshot);
-  replica.writes.installSnapshot(snapshot);
-  commitTo(replica, index);
-  replica.installing = snapshot;
-  replica.emit({ type: 'configuration', index: replica.log.configurationIndex });
+  replaceLog(replica, snapshot);
   respondToSnapshot(replica, from, index, size, true);
   return true;
+}
+
+/** Replaces the whole log by a snapshot whose chunks are stored. */
+export function replaceLog(replica: RaftState, snapshot: SnapshotMetadata): void {
+  replica.log.reset(snapshot);
+  replica.writes.installSnapshot(snapshot);
+  commitTo(replica, snapshot.index);
+  replica.installing = snapshot;
+  replica.emit({ type: 'configuration', index: replica.log.configurationIndex });
 }
 
 /** Whether the entries of `snapshot` are in the log already: committed, or provably the same ones. */

@@ -4,7 +4,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
-import { joinState, splitState, startStream } from '../../disk/snapshot-format.js';
+import { joinState, restoreContext, splitState, startStream } from '../../disk/snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
@@ -346,7 +346,7 @@ export class Applier<C, R, Q, A> {
     await applied.holdAfterQueries();
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);
-    await stateMachine.restore(state.machine, { version: runner.version, index: snapshot.metadata.index });
+    await stateMachine.restore(state.machine, restoreContext(snapshot.metadata, runner.version));
     runner.outcomes.startAfter(snapshot.metadata.index);
     runner.readWakeTime();
     sessions.restore(state.sessions);

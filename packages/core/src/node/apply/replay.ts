@@ -3,7 +3,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { StoredState } from '../../disk/load.js';
-import { splitState } from '../../disk/snapshot-format.js';
+import { restoreContext, splitState } from '../../disk/snapshot-format.js';
 import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
@@ -55,7 +55,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   if (snapshot !== null) {
     const { sessions: clients, machine, applicationVersion: version } = await splitState(store.stream(snapshot));
     parts.runner.setVersion(version);
-    if (machineApplied < snapshotIndex) await stateMachine.restore(machine, { version, index: snapshotIndex });
+    if (machineApplied < snapshotIndex) await stateMachine.restore(machine, restoreContext(snapshot.metadata, version));
     sessions.restore(clients);
   }
   const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));

@@ -210,10 +210,16 @@ const learning: Explanation = ({ replica }) => {
   return `follows ${replica.leader} as a learner: it has no vote until it is promoted`;
 };
 
+const jumping: Explanation = ({ replica }) => {
+  if (replica.pendingJump === 0) return null;
+  return 'is starting a restored or recovered cluster: it applies the inherited log and takes a snapshot; wait';
+};
+
 const explanations: readonly Explanation[] = [
   ({ bootstrapper }) => bootstrapper.restoredStart.why,
   notFormed,
   diskStalled,
+  jumping,
   installing,
   outside,
   notAdmitted,

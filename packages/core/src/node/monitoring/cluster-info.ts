@@ -4,6 +4,7 @@ import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
 import type { Member, Role } from '../../contracts/configuration.js';
 import { FeatureLevel } from '../../log/feature-level.js';
+import { restoredIndexOf } from '../../log/origin.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
@@ -31,6 +32,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   const active = nodes.filter(({ status }) => status === 'active');
   const warnings = runtime?.bootstrapper.agreement.warnings ?? [];
   const leads = (replica?.leadership ?? null) !== null;
+  const restoredIndex = restoredIndexOf(configuration?.origin);
   return {
     id,
     leader: replica?.leader ?? null,
@@ -48,6 +50,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
     configurationIndex: replica?.log.configurationIndex ?? 0,
     featureLevel: runtime?.capabilities.level ?? FeatureLevel.initial,
     applicationVersion: runtime?.runner.version ?? 1,
+    ...(restoredIndex > 0 && { restoredIndex }),
     ...(warnings.length > 0 && { warnings }),
     inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
   };

@@ -1,6 +1,8 @@
+import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
+import { restoredIndexAt } from '../../log/origin.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { invalidCall } from '../loop/error-factories.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
@@ -21,6 +23,7 @@ export interface WatchBatch<E> {
 }
 
 interface WatchParts {
+  readonly replica: Pick<Replica, 'configuration' | 'pendingJump'>;
   readonly applied: AppliedIndex;
   readonly calls: Calls;
   readonly clock: Clock;
@@ -78,9 +81,11 @@ export function watchState<E>(
   { from: given, signal, progressIntervalMs }: WatchOptions,
 ): AsyncGenerator<WatchBatch<E>> {
   const parts = running();
-  const { applied, calls, clock } = parts;
+  const { replica, applied, calls, clock } = parts;
   const { stateMachine } = parts.options;
-  const from = given ?? applied.current + 1;
+  let from = given ?? Math.max(applied.current, replica.pendingJump) + 1;
+  /** The reader has chosen no start and got no events, so it has seen nothing that a restore could have undone. */
+  let isUnplaced = given === undefined;
   let watcher: Watcher | undefined;
   let call: TakeCall | undefined;
   let isClosed = false;
@@ -88,9 +93,21 @@ export function watchState<E>(
   /** No caller sees it, so one instance is enough. */
   const idle = (): RaftError => (idleError ??= new RaftError('RAFT_TIMEOUT', 'the watch had no events'));
 
+  const checkRestore = (): void => {
+    const restoredIndex = restoredIndexAt({ index: applied.current, configuration: replica.configuration });
+    if (restoredIndex === 0 || from > restoredIndex) return;
+    if (!isUnplaced) throw precedesRestore(from, restoredIndex);
+    from = restoredIndex + 1;
+    watcher?.close();
+    watcher = undefined;
+  };
+
   const take = (): ReturnType<Watcher['take']> => {
+    checkRestore();
     watcher ??= stateMachine.openWatch!(query, { from, notify: () => call?.takeAt(applied.current + 1) });
-    return watcher.take();
+    const taken = watcher.take();
+    if (taken.events.length > 0) isUnplaced = false;
+    return taken;
   };
 
   const next = (acceptsNone: boolean): Promise<Taken | null> =>
@@ -127,6 +144,11 @@ export function watchState<E>(
     return finish(value);
   };
   return batches;
+}
+
+function precedesRestore(revision: number, restoredIndex: number): RaftError {
+  const message = `index ${revision} belongs to a lost cluster: this one was restored or recovered at ${restoredIndex}, and changes may have been undone. Read the current state, and continue from its index`;
+  return new RaftError('RAFT_COMPACTED', message, { details: { revision, oldestRevision: restoredIndex + 1 } });
 }
 
 function checkWatch(machine: Pick<StateMachine, 'openWatch'>, from: number, progressIntervalMs = 1): void {

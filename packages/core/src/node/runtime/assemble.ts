@@ -30,6 +30,7 @@ import { IndexCall, ReadIndexes } from '../reads/read-index.js';
 import { indexIsLate } from '../reads/reader.js';
 import { RepairManager } from '../repair/manager.js';
 import { compactLog } from '../snapshots/compact-log.js';
+import { IndexJump } from '../snapshots/index-jump.js';
 import { Snapshots } from '../snapshots/manager.js';
 import { Instrumentation } from '../telemetry/instrumentation.js';
 import { ProposalMetrics } from '../telemetry/proposal-metrics.js';
@@ -150,7 +151,7 @@ function createRequests<C, R, Q, A>(
   };
 }
 
-type State = 'sessions' | 'repairManager' | 'applier' | 'applyTasks' | 'stickiness' | 'peerGate' | 'snapshots';
+type State = 'sessions' | 'repairManager' | 'applier' | 'applyTasks' | 'stickiness' | 'peerGate' | 'snapshots' | 'indexJump';
 
 /** The state machine, and the parts that keep this node's data intact. */
 function createState<C, R, Q, A>(
@@ -206,8 +207,9 @@ function createState<C, R, Q, A>(
       calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
     },
   });
-  const applyTasks = [consistencyCheck, outcomeCheck, controls, below.versionGate];
-  return { sessions, repairManager, applier, applyTasks, stickiness, peerGate, snapshots };
+  const indexJump = new IndexJump({ ...below, applier, snapshotter: snapshots.snapshotter });
+  const applyTasks = [consistencyCheck, outcomeCheck, controls, below.versionGate, indexJump];
+  return { sessions, repairManager, applier, applyTasks, stickiness, peerGate, snapshots, indexJump };
 }
 
 type Cluster = 'nodeMonitor' | 'leaderService' | 'bootstrapper' | 'elections' | 'events';

@@ -3,6 +3,7 @@ import type { Time } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Salvage } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
+import { restoredIndexAt } from '../../log/origin.js';
 import type { DriverHooks } from '../loop/driver.js';
 
 import { addressOf, type Parts } from './parts.js';
@@ -75,8 +76,12 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
 
   private committedTo(index: number): void {
     if (index === this.committed) return;
-    this.parts.emitter.emit('log.committed', { from: this.committed + 1, to: index });
-    this.parts.instrumentation.committed(this.committed + 1, index);
+    const { emitter, instrumentation, replica } = this.parts;
+    // The indexes that a restored cluster has jumped over are no entries, and must not be counted.
+    const restoredIndex = replica.installing === null ? 0 : restoredIndexAt(replica.installing);
+    const from = Math.max(this.committed + 1, restoredIndex);
+    emitter.emit('log.committed', { from, to: index });
+    instrumentation.committed(from, index);
     this.committed = index;
   }
 }

@@ -23,6 +23,7 @@ import type { RequestIds } from '../loop/request-ids.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { RepairManager } from '../repair/manager.js';
+import type { IndexJump } from '../snapshots/index-jump.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
@@ -72,6 +73,7 @@ export interface Parts<C, R, Q, A> extends Loop<C, R, Q, A> {
   readonly stickiness: PromisedStickiness;
   readonly peerGate: PeerGate;
   readonly snapshots: Snapshots;
+  readonly indexJump: IndexJump;
   readonly nodeMonitor: NodeMonitor;
   readonly leaderService: LeaderService;
   readonly bootstrapper: Bootstrapper;

@@ -79,6 +79,7 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
         parts.driver.stop(),
         parts.bootstrapper.stop(),
         parts.snapshots.stop(),
+        parts.indexJump.stop(),
         parts.peerGate.stop(),
         parts.repairManager.stop(),
         parts.stickiness.stop(),

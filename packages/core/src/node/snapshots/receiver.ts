@@ -25,7 +25,7 @@ export interface SnapshotReceiverParts {
 }
 
 /** The key under which the bytes of a received snapshot are kept. */
-export function receivedKey({ index, term }: SnapshotMetadata): SnapshotKey {
+export function receivedKey({ index, term }: Pick<SnapshotMetadata, 'index' | 'term'>): SnapshotKey {
   return { origin: 'received', index, term };
 }
 

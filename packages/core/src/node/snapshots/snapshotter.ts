@@ -112,7 +112,8 @@ export class Snapshotter {
     return { index, term, configuration, configurationIndex, clusterTime, size, checksum, created };
   }
 
-  private async writeChunks(key: SnapshotKey, { stream, close }: Capture): Promise<{ size: number; checksum: number }> {
+  /** Stores the bytes of a capture, without making them the latest snapshot. */
+  async writeChunks(key: SnapshotKey, { stream, close }: Capture): Promise<{ size: number; checksum: number }> {
     const { store, options } = this.parts;
     let size = 0;
     let checksum = 0;

@@ -1,0 +1,38 @@
+import type { SnapshotMetadata } from '../../contracts/messages.js';
+import { restoredIndexOf } from '../../log/origin.js';
+import type { RaftState } from '../state/raft-state.js';
+import { commitTo } from './commit.js';
+import { replaceLog } from './install-snapshot.js';
+
+/*
+ * The lost cluster has given out log indexes beyond the backup's, and clients keep them as revisions and versions. So the only voter
+ * of a restored or recovered cluster applies the inherited log, and replaces it by a snapshot at a much higher index, before it
+ * first campaigns. Every later member starts from that snapshot or a newer one, and no log ever has a gap.
+ */
+
+/** The index that this node has yet to jump to; 0 if none. */
+export function pendingJump({ log, id }: RaftState): number {
+  const { origin, members } = log.configuration;
+  // A log that goes on after the first configuration was started by an older release, which does not jump.
+  if (log.configurationIndex !== log.lastIndex || members.length !== 1 || members[0]!.id !== id) return 0;
+  const index = restoredIndexOf(origin);
+  return index > log.lastIndex && log.termAt(log.lastIndex - 1) !== log.lastTerm ? index : 0;
+}
+
+/** Whether the jump is pending, or the state machine has not got its snapshot yet. */
+export function isJumping(replica: RaftState): boolean {
+  const { installing } = replica;
+  if (installing === null) return pendingJump(replica) > 0;
+  return installing.index === restoredIndexOf(installing.configuration.origin) && replica.isVoter(replica.id);
+}
+
+/** The operator has chosen this log, so all of it counts as committed. */
+export function commitInherited(replica: RaftState): void {
+  if (pendingJump(replica) > 0) commitTo(replica, replica.log.lastIndex);
+}
+
+/** `snapshot` has the state after the inherited log, and the index of `pendingJump`. */
+export function jump(replica: RaftState, snapshot: SnapshotMetadata): void {
+  replaceLog(replica, snapshot);
+  replica.electionDeadline = replica.time.now;
+}

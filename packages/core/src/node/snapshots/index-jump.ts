@@ -1,0 +1,72 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import type { Logger } from '../../contracts/logger.js';
+import { FeatureLevel } from '../../log/feature-level.js';
+import type { Applier } from '../apply/applier.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Driver } from '../loop/driver.js';
+import { receivedKey } from './receiver.js';
+import type { Snapshotter } from './snapshotter.js';
+
+export interface IndexJumpParts {
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly clock: Clock;
+  readonly applied: { readonly current: number };
+  readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore'>;
+  readonly snapshotter: Pick<Snapshotter, 'busy' | 'writeChunks'>;
+  readonly capabilities: Pick<Capabilities, 'use'>;
+  readonly options: { readonly logger: Logger };
+  onFailure(error: unknown): void;
+}
+
+/**
+ * Carries out the jump of `consensus/rules/index-jump.ts`. One atomic write installs its snapshot, so a node that is stopped
+ * before that write begins again at its next start.
+ */
+export class IndexJump {
+  private running: Promise<void> | null = null;
+  private stopped = false;
+
+  constructor(private readonly parts: IndexJumpParts) {}
+
+  /** Call on every tick. */
+  poll(): void {
+    const { replica, driver, applied, snapshotter } = this.parts;
+    // A recovered node is not admitted while it checks whether a peer was recovered too.
+    if (this.running !== null || this.stopped || !replica.admitted || replica.pendingJump === 0) return;
+    if (replica.commit < replica.log.lastIndex) driver.input(() => replica.commitInherited());
+    else if (applied.current === replica.commit && !snapshotter.busy) {
+      this.running = this.jump(replica.pendingJump).catch((error: unknown) => this.fail(error));
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.stopped = true;
+    await this.running;
+  }
+
+  private async jump(index: number): Promise<void> {
+    const { replica, driver, clock, applier, snapshotter, capabilities, options } = this.parts;
+    // A member of an older release would not tell its state machine about the jump, and would diverge.
+    capabilities.use(FeatureLevel.indexJump);
+    const capture = (await applier.capture(() => true))!;
+    const { term, clusterTime } = capture;
+    const written = await snapshotter.writeChunks(receivedKey({ index, term }), capture);
+    const { configuration } = replica;
+    const position = { index, term, configuration, configurationIndex: index, clusterTime };
+    driver.input(() => {
+      replica.jump({ ...position, ...written, created: clock.wallNow() }, driver.time());
+      applier.holdForRestore();
+    });
+    options.logger.info({ from: capture.index, to: index }, 'the log continues above every index of the lost cluster');
+  }
+
+  private fail(cause: unknown): void {
+    if (this.stopped) return;
+    const what = `the first snapshot of the restored or recovered cluster failed: ${RaftError.from(cause).message}`;
+    const next = "Nothing was lost. Free disk space, or fix the state machine's snapshot(), and start the node again";
+    this.parts.onFailure(new RaftError('RAFT_SNAPSHOT_FAILED', `${what}. ${next}`, { cause, fatal: true }));
+  }
+}
