@@ -89,7 +89,7 @@ export function settingsOf(options: ConnectOptions): Settings {
     tls,
     token,
     clusterId,
-    codec: codec?.encode === jsonCodec().encode ? undefined : codec,
+    codec: codec?.encode === jsonCodec().encode ? undefined : (codec?.remote ?? codec),
   };
 }
 

@@ -1,4 +1,4 @@
-import { type ApplyOptions, RaftError, type ReadOptions } from '@raft/core';
+import { type ApplyOptions, type Codec, RaftError, type ReadOptions } from '@raft/core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { decode, encode } from './codec.js';
 import { type AnyDefinition, Machine, own } from './machine.js';
@@ -63,6 +63,9 @@ function encodeCommand(command: Message, schemas: SchemaTable): Uint8Array {
   }
 }
 
+/** Carries commands, queries and results between a client and a node. It runs no schema, because the node does. */
+const remote: Codec<unknown> = { encode, decode, encodesAnyValue: true };
+
 /**
  * Makes a state machine from plain functions. It brings snapshots, a digest, and a codec for `Map`, `Set`, `Date`, `BigInt`
  * and bytes.
@@ -83,7 +86,7 @@ export function defineStateMachine<S extends object, C, Q = unknown, V = unknown
   return {
     create: () => ({
       stateMachine: new Machine(untyped),
-      codec: { encode: (command) => encodeCommand(command, schemas), decode },
+      codec: { encode: (command) => encodeCommand(command, schemas), decode, remote },
       resultCodec: { encode, decode },
     }),
     client: (node) =>

@@ -37,7 +37,7 @@ export class ClientGateway {
     const { maxBodyBytes: maxPayload = defaultBodyBytes, maxClientWatches = 100_000 } = options;
     this.host = {
       node,
-      codec: node.codec,
+      codec: node.codec.remote ?? node.codec,
       watches: { limit: maxClientWatches, open: 0, starts: new Pacer() },
       status: () => statusOf(node, maxPayload),
       describe: (error) => this.describe(error),

@@ -152,4 +152,9 @@ export interface Codec<T> {
   decode(bytes: Uint8Array): T;
   /** True for a general-purpose format, which then also encodes results unless `resultCodec` is set. Default false. */
   readonly encodesAnyValue?: boolean;
+  /**
+   * The codec between remote clients and a node, if this one suits only the log, as when `encode` validates or transforms a
+   * command. The node still passes each command that it receives to `encode`. Default: this codec.
+   */
+  readonly remote?: Codec<unknown>;
 }

@@ -117,12 +117,21 @@ export class Sessions<R> {
 
   private outcomeOf(done: Position, result: R | Rejection): Outcome {
     if (result === undefined) return outcomeAt(done, 'nothing', '');
+    if (result instanceof Rejection) return outcomeAt(done, 'rejected', rejectionText(result));
     try {
-      if (result instanceof Rejection) return outcomeAt(done, 'rejected', JSON.stringify(result.error));
       return outcomeAt(done, 'value', resultToText(result, this.codec));
     } catch {
       return outcomeAt(done, 'unwritable', '');
     }
+  }
+}
+
+/** A reason that JSON cannot represent is left out, because the caller must still learn that the command was rejected. */
+function rejectionText({ error }: Rejection): string {
+  try {
+    return JSON.stringify(error);
+  } catch {
+    return JSON.stringify({ ...error.toJSON(), details: { index: error.details.index } });
   }
 }
 
