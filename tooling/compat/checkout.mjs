@@ -51,15 +51,29 @@ export async function builtCheckout(release, log) {
 }
 
 /**
+ * Whether a checkout has a package. The first release has no remote client, no recipes and no `defineStateMachine`.
+ * @param {string} checkout
+ * @param {string} name
+ */
+export const hasPackage = (checkout, name) => existsSync(join(checkout, 'packages', name, 'package.json'));
+
+/**
  * The modules that the compatibility tooling imports, by their path in a package.
  * @typedef {{
+ *   'admin-http/index': typeof import('@raft/admin-http'),
  *   'admin-http/routes/index': typeof import('../../packages/admin-http/src/routes/index.js'),
  *   'cli/index': typeof import('@raft/cli'),
+ *   'client/index': typeof import('@raft/client'),
  *   'config/index': typeof import('@raft/config'),
+ *   'coordination/index': typeof import('@raft/coordination'),
  *   'core/index': typeof import('@raft/core'),
+ *   'core/offline/backup-format': typeof import('../../packages/core/src/offline/backup-format.js'),
+ *   'core/sessions/sessions': typeof import('../../packages/core/src/sessions/sessions.js'),
+ *   'kv/etcd/index': typeof import('@raft/kv/etcd'),
  *   'kv/index': typeof import('@raft/kv'),
  *   'observability/index': typeof import('@raft/observability'),
  *   'security/index': typeof import('@raft/security'),
+ *   'state-machine/index': typeof import('@raft/state-machine'),
  *   'storage-level/index': typeof import('@raft/storage-level'),
  *   'storage-lmdb/index': typeof import('@raft/storage-lmdb'),
  *   'storage-postgres/index': typeof import('@raft/storage-postgres'),
@@ -69,6 +83,7 @@ export async function builtCheckout(release, log) {
  *   'transport-grpc/service': typeof import('../../packages/transport-grpc/src/service.js'),
  *   'transport-tcp/frame': typeof import('../../packages/transport-tcp/src/frame.js'),
  *   'transport-tcp/index': typeof import('@raft/transport-tcp'),
+ *   'wire/client/index': typeof import('@raft/wire/client'),
  *   'wire/index': typeof import('@raft/wire'),
  *   'wire/transport/index': typeof import('@raft/wire/transport'),
  * }} Modules

@@ -45,6 +45,10 @@ async function sampleMessages(load) {
     EntryBlock.encode(11, 6, times, proposals),
     EntryBlock.encode(11 + proposals.length, 7, times, [{ type: EntryType.normal, data, trace }]),
   ];
+  if ('control' in EntryType) {
+    const wake = { type: EntryType.control, data: Buffer.from('{"kind":"wake"}') };
+    blocks.push(EntryBlock.encode(12 + proposals.length, 7, times, [wake]));
+  }
   /** @param {number} n */
   const member = (n) => ({ id: `n${n}`, address: `10.0.0.${n}`, port: 7000 + n, incarnation: `incarnation-${n}` });
   const members = [member(1), { ...member(2), metadata: { zone: 'a' } }, { ...member(3), promote: true }];

@@ -5,18 +5,20 @@
  *   npm run pin -- DIR --name NAME     takes a built checkout
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runPostgresTool, startService } from '../services/index.mjs';
 import { readDeclarations } from './api/declarations.mjs';
-import { builtCheckout, loaderOf } from './checkout.mjs';
+import { builtCheckout, hasPackage, loaderOf } from './checkout.mjs';
+import { writeClientFrames } from './client-frames.mjs';
 import { writeFrames } from './frames.mjs';
 import { publicNames } from './names.mjs';
 import { pack, releasesFolder } from './releases.mjs';
 import { storeKinds } from './stores.mjs';
+import { workloads } from './workloads/index.mjs';
 
 const log = (/** @type {string} */ line) => void process.stdout.write(`${line}\n`);
 const scratch = mkdtempSync(join(tmpdir(), 'raft-pin-'));
@@ -47,6 +49,11 @@ async function pin() {
   await pack(join(scratch, 'declarations'), join(draft, 'declarations.tar.gz'));
   await writeStores(checkout, join(scratch, 'stores'));
   await pack(join(scratch, 'stores'), join(draft, 'stores.tar.gz'));
+  if (hasPackage(checkout, 'client')) {
+    write(join(draft, 'client-frames.json'), json(await writeClientFrames(checkout, load)));
+    writeWorkloads(checkout, join(scratch, 'workloads'));
+    await pack(join(scratch, 'workloads'), join(draft, 'workloads.tar.gz'));
+  }
   cpSync(draft, target, { recursive: true });
   log(`pinned ${name} in ${target}`);
 }
@@ -75,9 +82,31 @@ async function writeStores(checkout, folder) {
   } finally {
     await postgres.stop();
   }
-  // The diagnostic logs of LevelDB and RocksDB are no data, and describe the machine that wrote them.
+  trim(folder);
+}
+
+/**
+ * @param {string} checkout
+ * @param {string} folder
+ */
+function writeWorkloads(checkout, folder) {
+  const writer = fileURLToPath(new URL('./workloads/write.mjs', import.meta.url));
+  for (const name of Object.keys(workloads)) {
+    log(`writing the workload ${name}`);
+    const args = [writer, checkout, name, join(folder, name)];
+    const child = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 60_000 });
+    if (child.signal !== 'SIGKILL') throw new Error(`${name} failed:\n${child.stderr}`);
+  }
+  trim(folder);
+}
+
+/** Removes what is no data from the stores in a folder. @param {string} folder */
+function trim(folder) {
   for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    // The diagnostic logs of LevelDB and RocksDB describe the machine that wrote them.
     if (/^LOG(\.old.*)?$/.test(basename(path))) rmSync(join(folder, path));
+    // The ballast is random, so it does not compress.
+    if (/ballast$/i.test(path)) truncateSync(join(folder, path), 64);
   }
 }
 

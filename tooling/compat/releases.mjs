@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../scripts/lib/workspace.mjs';
 import { outputOf } from './checkout.mjs';
@@ -11,6 +11,9 @@ export const pinnedReleases = () =>
   readdirSync(releasesFolder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name);
+
+/** The pinned releases that have a file: an older one lacks the files of later features. @param {string} file */
+export const releasesWith = (file) => pinnedReleases().filter((name) => existsSync(join(releasesFolder, name, file)));
 
 /**
  * @param {string} release

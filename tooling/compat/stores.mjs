@@ -2,6 +2,9 @@ import { join } from 'node:path';
 
 /** @typedef {import('./checkout.mjs').Loader} Loader */
 /** @typedef {import('@raft/core').Storage} Storage */
+/** @typedef {import('@raft/kv').KvCommand} KvCommand */
+/** @typedef {import('@raft/kv').KvQuery} KvQuery */
+/** @typedef {import('@raft/core').RaftNodeOptions<KvCommand, import('@raft/kv').KvResult, KvQuery, import('@raft/kv').KvAnswer>} KvNodeOptions */
 
 /**
  * One golden store.
@@ -49,9 +52,9 @@ export async function storageOf(load, { name, engine, encrypted }, place) {
  * A node of the golden cluster. `n1` is its only voter, so that its store starts alone; the others join as learners.
  * @param {Loader} load
  * @param {Storage} storage
- * @param {{ number?: number, network?: import('@raft/core').MemoryNetwork }} [options]
+ * @param {{ number?: number, network?: import('@raft/core').MemoryNetwork } & Partial<KvNodeOptions>} [options]
  */
-export async function goldenNode(load, storage, { number = 1, network } = {}) {
+export async function goldenNode(load, storage, { number = 1, network, ...options } = {}) {
   const { MemoryNetwork, memoryTransport, RaftNode } = await load('core/index');
   const { KvStateMachine } = await load('kv/index');
   return new RaftNode({
@@ -69,5 +72,6 @@ export async function goldenNode(load, storage, { number = 1, network } = {}) {
     // These default to the election timeout, and a busy machine must not make the leader step down.
     diskStallTimeoutMs: 60_000,
     loopStallTimeoutMs: 60_000,
+    ...options,
   });
 }

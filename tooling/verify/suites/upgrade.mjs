@@ -9,7 +9,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { builtCheckout } from '../../compat/checkout.mjs';
+import { builtCheckout, hasPackage } from '../../compat/checkout.mjs';
 import { pinnedReleases } from '../../compat/releases.mjs';
 import { freePorts } from '../../services/ports.mjs';
 import { Cluster } from '../upgrade/cluster.mjs';
@@ -38,7 +38,7 @@ export async function run({ root, args, log }) {
       const ports = await freePorts(ids.length);
       const peers = ids.map((id, i) => ({ id, address: '127.0.0.1', port: ports[i] ?? 0 }));
       const folder = await mkdtemp(join(tmpdir(), 'raft-upgrade-'));
-      const cluster = new Cluster({ ...variant, peers, folder });
+      const cluster = new Cluster({ ...variant, peers, folder, usesLeases: hasPackage(old, 'coordination') });
       try {
         await upgrade(cluster, { old, current: root }, log);
         runs[name] = { acknowledged: cluster.acknowledged.size, unacknowledged: cluster.unacknowledged };

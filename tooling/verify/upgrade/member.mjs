@@ -11,14 +11,18 @@ import { storageOf } from '../../compat/stores.mjs';
  * @property {string} folder
  * @property {'tcp' | 'grpc'} transport
  * @property {import('../../compat/stores.mjs').StoreKind['engine']} engine
+ * @property {boolean} usesLeases  Whether the release has transactions and leases.
  */
 
 /** @type {Awaited<ReturnType<typeof create>>} */
 let member;
 let restoredSnapshots = 0;
+let writes = 0;
+/** The prefix of keys that expire at once, which two members read at different times. */
+const expiring = 'expiring/';
 
 /** @param {MemberPlan} plan */
-async function create({ checkout, self, peers, folder, transport, engine }) {
+async function create({ checkout, self, peers, folder, transport, engine, usesLeases }) {
   const load = loaderOf(checkout);
   const { RaftNode } = await load('core/index');
   const { KvClient, KvStateMachine } = await load('kv/index');
@@ -36,7 +40,7 @@ async function create({ checkout, self, peers, folder, transport, engine }) {
     trailingLogs: 2,
     snapshotChunkBytes: 4_096,
   });
-  return { node, kv: new KvClient(node), session: node.session() };
+  return { node, kv: new KvClient(node), session: node.session(), usesLeases };
 }
 
 const methods = {
@@ -48,7 +52,16 @@ const methods = {
   },
   stop: () => member.node.stop(),
   /** Writes in a client session, and returns the version of the key. @param {string} key */
-  set: async (key) => (await member.kv.set(key, key, { session: member.session, timeoutMs: 3_000 })).version,
+  async set(key) {
+    const options = { session: member.session, timeoutMs: 3_000 };
+    if (!member.usesLeases || writes++ % 2 === 0) return (await member.kv.set(key, key, options)).version;
+    // Members of both releases must end the short lease at the same entry, or their digests differ and one stops.
+    const then = /** @type {const} */ ([
+      { type: 'set', key, value: key, ttlMs: 3_600_000 },
+      { type: 'append', prefix: expiring, value: key, ttlMs: 200 },
+    ]);
+    return (await member.kv.txn({ then }, options)).index;
+  },
   status() {
     const { node } = member;
     const snapshotChunks = node.transportStats()?.received.snapshotRequest?.messages ?? 0;
@@ -66,7 +79,7 @@ const methods = {
     /** @type {import('@raft/kv').KvEntry[]} */
     const entries = [];
     for await (const { key, value, version } of member.kv.scan({}, { consistency: 'local' })) {
-      entries.push({ key, value, version });
+      if (!key.startsWith(expiring)) entries.push({ key, value, version });
     }
     return entries;
   },

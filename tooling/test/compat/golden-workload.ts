@@ -1,0 +1,51 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { systemClock } from '@raft/core';
+import { afterAll, beforeAll, onTestFinished } from 'vitest';
+import { loaderOf } from '../../compat/checkout.mjs';
+import { unpackPinned } from '../../compat/releases.mjs';
+import { goldenNode } from '../../compat/stores.mjs';
+import { workloadStorage, workloads } from '../../compat/workloads/index.mjs';
+import { recordCalls } from '../../compat/workloads/recording.mjs';
+import type { ExpectedWorkload } from '../../compat/workloads/write.mjs';
+import { root } from '../../scripts/lib/workspace.mjs';
+
+export const load = loaderOf(root, 'src');
+
+/** Unpacks a release's workloads for the tests of a `describe`. Each test gets a copy of its own. */
+export function goldenWorkloads(release: string) {
+  let unpacked: string;
+  beforeAll(async () => {
+    unpacked = mkdtempSync(join(tmpdir(), 'raft-workloads-'));
+    await unpackPinned(release, 'workloads.tar.gz', unpacked);
+  });
+  afterAll(() => rmSync(unpacked, { recursive: true, force: true }));
+
+  function copy(name: string) {
+    const folder = mkdtempSync(join(unpacked, 'copy-'));
+    cpSync(join(unpacked, name), folder, { recursive: true });
+    const expected: ExpectedWorkload = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'));
+    return { folder, expected, storage: () => workloadStorage(load, folder) };
+  }
+
+  /** Starts today's code on the store. `skip` lets time pass at once. */
+  async function start(name: string, { storage, expected } = copy(name)) {
+    let skipped = 0;
+    const clock = { ...systemClock, now: () => systemClock.now() + skipped };
+    const machine = await workloads[name]!.machine(load);
+    const calls = recordCalls(machine.stateMachine);
+    const patient = { diskStallTimeoutMs: 3_600_000, loopStallTimeoutMs: 3_600_000 };
+    const node = await goldenNode(load, await storage(), { ...machine, ...patient, clock });
+    onTestFinished(() => node.stop());
+    await node.start();
+    await node.barrier();
+    const skip = async (ms: number): Promise<void> => {
+      skipped += ms;
+      await node.barrier();
+    };
+    return { node, calls, expected, skip };
+  }
+
+  return { copy, start };
+}

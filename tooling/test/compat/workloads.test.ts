@@ -1,0 +1,115 @@
+import { createReadStream, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { counter, lock, queue } from '@raft/coordination';
+import { EntryType, memoryStorage, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { describe, expect, test } from 'vitest';
+import { releasesWith } from '../../compat/releases.mjs';
+import { bookOnce, defineBank } from '../../compat/workloads/bank.mjs';
+import { workloads } from '../../compat/workloads/index.mjs';
+import { recordCalls, tagged } from '../../compat/workloads/recording.mjs';
+import { goldenWorkloads, load } from './golden-workload.js';
+
+const names = Object.keys(workloads);
+
+describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {
+  const { copy, start } = goldenWorkloads(release);
+
+  async function startRestored(name: string) {
+    const golden = copy(name);
+    const storage = memoryStorage();
+    const options = { nodeId: 'n1', clusterId: 'golden', address: 'memory', port: 1 };
+    await RaftNode.restore(createReadStream(join(golden.folder, 'backup')), storage, options);
+    return start(name, { ...golden, storage: async () => storage });
+  }
+
+  test.each([
+    { name: 'map', snapshotVersion: 3, types: [EntryType.normal, EntryType.session, EntryType.control] },
+    { name: 'bank', snapshotVersion: 3, types: [EntryType.normal, EntryType.session] },
+    { name: 'sessions', snapshotVersion: 2, types: [EntryType.session] },
+  ])('$name has a snapshot of version $snapshotVersion, and entries behind it', async (wanted) => {
+    const { storage, expected } = copy(wanted.name);
+    const { snapshotIndex: index, lastIndex } = expected;
+    expect(expected.snapshotVersion).toBe(wanted.snapshotVersion);
+    expect(await RaftNode.inspect(await storage())).toMatchObject({ lastIndex, snapshot: { index }, damaged: [] });
+    const types = new Set<number>();
+    for await (const { type, data } of RaftNode.readStoredLog(await storage(), { from: index + 1 })) {
+      types.add(type);
+      if (type === EntryType.session) expect(data[0]).toBe(2);
+    }
+    expect(types).toEqual(new Set(wanted.types));
+  });
+
+  test.each(names)('%s replays from its snapshot with the same results, digests and answers', async (name) => {
+    const { node, calls, expected } = await start(name);
+    const replayed = calls.filter(({ entry }) => entry.index <= expected.lastIndex);
+    expect(replayed).toMatchObject(expected.calls.filter(({ entry }) => entry.index > expected.snapshotIndex));
+    for (const { query, answer } of expected.answers) {
+      expect({ query, answer: tagged((await node.read(query as never)).value) }).toMatchObject({ query, answer });
+    }
+  });
+
+  test.each(names)("%s has the same answers after today's snapshot and a restart", async (name) => {
+    const golden = copy(name);
+    const first = await start(name, golden);
+    await first.node.snapshot();
+    await first.node.stop();
+    const { node } = await start(name, golden);
+    for (const { query, answer } of golden.expected.answers) {
+      expect({ query, answer: tagged((await node.read(query as never)).value) }).toMatchObject({ query, answer });
+    }
+  });
+
+  test('the map replays from the first entry with the same results and digests', () => {
+    const { expected } = copy('map');
+    const machine = new KvStateMachine();
+    const calls = recordCalls(machine);
+    for (const { method, entry, outcome } of expected.calls) {
+      const call = () => machine[method](structuredClone(entry) as never);
+      if ('rejected' in (outcome as object)) expect(call).toThrow();
+      else call();
+    }
+    expect(calls).toMatchObject(expected.calls);
+  });
+
+  test('a repeated session command gets its first response', async () => {
+    const { node, expected } = await start('sessions');
+    for (const { session, command, result } of Object.values(expected.rounds)) {
+      expect((await node.apply(command, { session })).value).toEqual(result);
+    }
+  });
+
+  test('the bank repeats cached results, takes commands, and rolls one back', async () => {
+    const { node, expected } = await start('bank');
+    const bank = (await defineBank(load)).client(node);
+    for (const [id, { session, result }] of Object.entries(expected.rounds)) {
+      expect(tagged((await node.apply(bookOnce(id), { session })).value)).toEqual(result);
+      await expect(bank.apply('book', { id, cents: -(2n ** 65n) })).rejects.toThrow('overdrawn');
+      expect((await bank.apply('book', { id, cents: 1n })).value.balance).toBe(2n ** 64n + 6n);
+    }
+  });
+
+  test('the sync mark reveals that the end of the log is lost', async () => {
+    const { folder, storage } = copy('map');
+    truncateSync(join(folder, 'raft.db-wal'), 50_000);
+    await expect((await storage()).open()).rejects.toMatchObject({ details: { lostWrites: true } });
+  });
+
+  test("the bank's backup restores", async () => {
+    const { node, expected } = await startRestored('bank');
+    const { value } = await (await defineBank(load)).client(node).read('state');
+    expect(tagged(value.accounts.get('snapshot'))).toEqual(expected.rounds.snapshot.result);
+  });
+
+  test("the map's backup restores with its values and jobs, and a lock gets a greater token", async () => {
+    const { node, expected } = await startRestored('map');
+    const kv = new KvClient(node);
+    expect((await kv.get('snapshot/bytes'))?.value).toEqual(Buffer.of(0, 255, 10));
+    expect((await kv.get('snapshot/etcd/json'))?.value).toEqual({ spaced: 1 });
+    expect(await kv.get('log/bytes')).toBeNull();
+    expect(await counter(kv, 'snapshot/100%').add()).toBe(42);
+    expect(await queue(kv, 'snapshot').size()).toBe(4);
+    await using held = await lock(kv, 'log');
+    expect(held.token).toBeGreaterThan(expected.rounds.snapshot.lock.token);
+  });
+});
