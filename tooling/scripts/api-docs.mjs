@@ -1,4 +1,5 @@
-/** `npm run docs`: builds the API reference of every entry point of every package into docs/api. */
+/** `npm run docs`: builds the API reference of every package into docs/api, without what is marked as internal. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Application, Converter, TSConfigReader } from 'typedoc';
 import { packages } from './lib/packages.mjs';
@@ -10,6 +11,7 @@ for (const { path, manifest } of packages.values()) {
   for (const [subpath, target] of Object.entries(manifest.publishConfig.exports)) {
     if (typeof target === 'string') continue;
     const source = target.default.replace('/dist/', '/src/').replace(/\.js$/, '.ts');
+    if (/^ \* @internal\n \* @module$/m.test(readFileSync(join(path, source), 'utf8'))) continue;
     entryPoints.set(join(path, source).replaceAll('\\', '/'), manifest.name + subpath.slice(1));
   }
 }

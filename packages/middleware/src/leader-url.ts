@@ -25,6 +25,7 @@ function hasSeparateAdminServer(node: ConsensusNode, members: readonly NodeInfo[
  * The origin of the leader's application, or null if there is no leader or its URL is unknown.
  *
  * @param urlOf default: the leader's `appUrl`, or else the origin of its `adminUrl` unless that is a separate server
+ * @internal
  */
 export function leaderUrlOf(node: ConsensusNode, urlOf?: UrlOf): string | null {
   const { nodes } = node.clusterInfo();

@@ -1,5 +1,6 @@
 /**
- * The launcher behind `raft dev` and this repository's `npm start`. Internal: the compatibility promises do not cover it.
+ * The launcher behind `raft dev` and this repository's `npm start`.
+ * @internal
  * @module
  */
 

@@ -55,7 +55,10 @@ const phrases: readonly (readonly [string, string])[] = [
 /** A method call, or a camelCase word that is not quoted and not part of a path. */
 const names = /(?:\b(?:RaftNode|node)\.)?\b(\w+)\((?:'([^']*)')?\)|(?<![\w'"./-])[a-z]+(?:[A-Z][a-z]*)+(?![\w'"/-])/g;
 
-/** Rewrites a message of the library for operators: methods become `raft` commands, and options configuration keys. */
+/**
+ * Rewrites a message of the library for operators: methods become `raft` commands, and options configuration keys.
+ * @internal
+ */
 export function forOperators(message: string): string {
   const rephrased = phrases.reduce((text, [library, operator]) => text.replaceAll(library, operator), message);
   return rephrased.replace(names, (text, method: string | undefined, id: string | undefined) => {

@@ -44,6 +44,7 @@ const consoleLogger: LoggerLike = {
 /**
  * Returns the logger if it has `child`, or else a wrapper that adds it. For `console`, only `info`, `warn` and `error`
  * are used.
+ * @internal
  */
 export function toLogger(given: LoggerLike): Logger {
   if (given === console) return withBindings(consoleLogger, {});

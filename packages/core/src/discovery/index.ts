@@ -1,3 +1,9 @@
+/**
+ * What the discovery packages share. For another registry, implement `Discovery` of `@raft/core`.
+ * @internal
+ * @module
+ */
+
 export { registration } from './registration.js';
 export {
   pause,

@@ -13,6 +13,7 @@ function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || isUint8Array(value);
 }
 
+/** @internal */
 export function checkKey(key: Uint8Array, errors: StoreErrors): void {
   if (!isBytes(key)) throw errors.refused('a key must be a Uint8Array');
   if (key.length === 0) throw errors.refused('a key must not be empty');
@@ -20,10 +21,12 @@ export function checkKey(key: Uint8Array, errors: StoreErrors): void {
     throw errors.refused(`a key of ${key.length} bytes is too long: at most ${maxKeyBytes}`);
 }
 
+/** @internal */
 export function checkRange(start: Uint8Array, end: Uint8Array, errors: StoreErrors): void {
   if (!isBytes(start) || !isBytes(end)) throw errors.refused('the ends of a range must be Uint8Arrays');
 }
 
+/** @internal */
 export function checkLimit({ limit }: RangeOptions, errors: StoreErrors): void {
   if (limit === undefined || (Number.isSafeInteger(limit) && limit > 0)) return;
   throw errors.refused(`limit must be a positive integer, not ${String(limit)}`);
@@ -45,7 +48,10 @@ export interface BatchSize {
   readonly hasRange: boolean;
 }
 
-/** Validates all operations before any is applied, and measures the batch. */
+/**
+ * Validates all operations before any is applied, and measures the batch.
+ * @internal
+ */
 export function checkBatch(ops: readonly BatchOp[], errors: StoreErrors): BatchSize {
   let bytes = 0;
   let hasRange = false;

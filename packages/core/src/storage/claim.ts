@@ -12,7 +12,10 @@ import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
  */
 const claimed = new Set<string>();
 
-/** Makes the names in a directory durable. Windows neither needs it nor can open a directory. */
+/**
+ * Makes the names in a directory durable. Windows neither needs it nor can open a directory.
+ * @internal
+ */
 export function syncDirectory(directory: string): void {
   if (process.platform === 'win32') return;
   const descriptor = openSync(directory, 'r');
@@ -23,7 +26,10 @@ export function syncDirectory(directory: string): void {
   }
 }
 
-/** Makes the content and the name of a file durable. */
+/**
+ * Makes the content and the name of a file durable.
+ * @internal
+ */
 export function syncFile(path: string): void {
   const descriptor = openSync(path, 'r+');
   try {
@@ -64,21 +70,30 @@ function rejectOtherShape(path: string, kind: 'file' | 'directory', errors: Stor
   if (type !== undefined) throw otherStoreType(type, errors);
 }
 
-/** A store's right to its file or directory, in this process. */
+/**
+ * A store's right to its file or directory, in this process.
+ * @internal
+ */
 export interface Claim {
   /** The real path, with links resolved. */
   readonly path: string;
   readonly release: () => void;
 }
 
-/** Claims a location that is not a file, by a unique name. Returns a function that releases it. */
+/**
+ * Claims a location that is not a file, by a unique name. Returns a function that releases it.
+ * @internal
+ */
 export function claimName(name: string, errors: StoreErrors): () => void {
   if (claimed.has(name)) throw errors.inUse();
   claimed.add(name);
   return () => claimed.delete(name);
 }
 
-/** Creates what is missing of `path` and claims it. Throws `RAFT_STORAGE_UNAVAILABLE` when that cannot be done. */
+/**
+ * Creates what is missing of `path` and claims it. Throws `RAFT_STORAGE_UNAVAILABLE` when that cannot be done.
+ * @internal
+ */
 export function claim(path: string, kind: 'file' | 'directory', errors: StoreErrors): Claim {
   try {
     rejectOtherShape(path, kind, errors);

@@ -1,12 +1,18 @@
 /** The result of a synchronous or an asynchronous library. */
 export type MaybePromise<T> = T | Promise<T>;
 
-/** Passes a result to `next`: synchronously, unless it is a promise. */
+/**
+ * Passes a result to `next`: synchronously, unless it is a promise.
+ * @internal
+ */
 export function chainResult<T, U>(result: MaybePromise<T>, next: (value: T) => MaybePromise<U>): MaybePromise<U> {
   return result instanceof Promise ? result.then(next) : next(result);
 }
 
-/** Runs `task`, and replaces any error that it throws or rejects with by the result of `translate`. */
+/**
+ * Runs `task`, and replaces any error that it throws or rejects with by the result of `translate`.
+ * @internal
+ */
 export function translateErrors<T>(
   task: () => MaybePromise<T>,
   translate: (error: unknown) => unknown,
@@ -19,8 +25,14 @@ export function translateErrors<T>(
   }
 }
 
-/** @deprecated Use `chainResult`. */
+/**
+ * @deprecated Use `chainResult`.
+ * @internal
+ */
 export const andThen: typeof chainResult = chainResult;
 
-/** @deprecated Use `translateErrors`. */
+/**
+ * @deprecated Use `translateErrors`.
+ * @internal
+ */
 export const explained: typeof translateErrors = translateErrors;

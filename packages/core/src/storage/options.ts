@@ -1,11 +1,18 @@
 import { RaftError } from '../contracts/errors.js';
 
-/** Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`. */
+/**
+ * Returns what the option must be if the value is invalid; otherwise `undefined`. Never called with `undefined`.
+ * @internal
+ */
 export type OptionRule = (value: unknown) => string | undefined;
 
+/** @internal */
 export const isBoolean: OptionRule = (value) => (typeof value === 'boolean' ? undefined : 'must be true or false');
 
-/** An integer number of `unit` from `min` to `max`, inclusive. */
+/**
+ * An integer number of `unit` from `min` to `max`, inclusive.
+ * @internal
+ */
 export function between(min: number, max: number, unit = 'bytes'): OptionRule {
   return (value) => {
     if (Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max) return undefined;
@@ -13,7 +20,10 @@ export function between(min: number, max: number, unit = 'bytes'): OptionRule {
   };
 }
 
-/** A file or directory path. Rejects names that libraries treat specially, such as `:memory:`. */
+/**
+ * A file or directory path. Rejects names that libraries treat specially, such as `:memory:`.
+ * @internal
+ */
 export const isPath: OptionRule = (value) => {
   if (typeof value !== 'string' || value === '') return 'must be a path';
   if (value !== value.trim()) return 'must not begin or end with white space';
@@ -21,6 +31,7 @@ export const isPath: OptionRule = (value) => {
   return `must be a path, not ${JSON.stringify(value)}; for a store in memory use memoryStorage() of @raft/core`;
 };
 
+/** @internal */
 export const isLogger: OptionRule = (value) =>
   typeof value === 'object' && value !== null && 'warn' in value ? undefined : 'must be a Logger';
 
@@ -31,7 +42,10 @@ export interface OptionRules {
   readonly required: Readonly<Record<string, string>>;
 }
 
-/** Throws `RAFT_INVALID_CONFIG`, listing all problems. `factory` names the function that received the options. */
+/**
+ * Throws `RAFT_INVALID_CONFIG`, listing all problems. `factory` names the function that received the options.
+ * @internal
+ */
 export function checkOptions(factory: string, options: object, { rules, required }: OptionRules): void {
   const given = new Map<string, unknown>(Object.entries(options).filter(([, value]) => value !== undefined));
   const problems = Object.entries(required).flatMap(([name, what]) =>
@@ -46,7 +60,10 @@ export function checkOptions(factory: string, options: object, { rules, required
   throw new RaftError('RAFT_INVALID_CONFIG', `${factory}: ${problems.join('; ')}`, { details: { problems } });
 }
 
-/** Merges the options over their defaults, ignoring those that are `undefined`. */
+/**
+ * Merges the options over their defaults, ignoring those that are `undefined`.
+ * @internal
+ */
 export function withDefaults<Options extends object, Defaults extends object>(
   options: Options,
   defaults: Defaults,

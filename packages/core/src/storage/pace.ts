@@ -15,7 +15,10 @@ const maxDistrustMs = 60_000;
 /** The share of the time for which trials of a slow disk may block. */
 const trialShare = 0.005;
 
-/** Whether one kind of operation has been quick enough lately to block the event loop for it. */
+/**
+ * Whether one kind of operation has been quick enough lately to block the event loop for it.
+ * @internal
+ */
 export class Pace {
   /** The longest time that counts as quick. */
   static readonly quickMs: number = quickMs;

@@ -2,7 +2,10 @@ import { BaseStorage } from './base.js';
 import type { StorageEngine } from './engine.js';
 import type { SideFiles } from './side-files.js';
 
-/** A store that detects lost writes with `SideFiles`, and can be opened without them. */
+/**
+ * A store that detects lost writes with `SideFiles`, and can be opened without them.
+ * @internal
+ */
 export abstract class RecoverableStorage<
   Engine extends StorageEngine & { readonly sideFiles: SideFiles | undefined },
 > extends BaseStorage<Engine> {

@@ -1,10 +1,16 @@
 import type { BatchOp } from '../contracts/storage.js';
 import { checksum } from './checksum.js';
 
-/** What is bound to the parameters of a statement. */
+/**
+ * What is bound to the parameters of a statement.
+ * @internal
+ */
 export type SqlValue = Uint8Array | number;
 
-/** One statement of a batch, for a table with the columns key, sum and value. */
+/**
+ * One statement of a batch, for a table with the columns key, sum and value.
+ * @internal
+ */
 export interface SqlStep {
   /** The number of records written; 0 for a deletion. */
   readonly rows: number;
@@ -39,7 +45,10 @@ function planUpsert(ops: readonly SetOp[], from: number, rows: number): SqlStep 
   return { type: 'upsert', rows, params };
 }
 
-/** The statements for a batch. Consecutive `set` operations share one, which halves their cost. */
+/**
+ * The statements for a batch. Consecutive `set` operations share one, which halves their cost.
+ * @internal
+ */
 export function planSql(ops: readonly BatchOp[]): SqlStep[] {
   const steps: SqlStep[] = [];
   for (let at = 0; at < ops.length; ) {

@@ -4,7 +4,10 @@ import type { RaftError } from '../contracts/errors.js';
 import type { StoreErrors } from './errors.js';
 import { readAt } from './inspection.js';
 
-/** The embedded stores, as `storage.type` names them. */
+/**
+ * The embedded stores, as `storage.type` names them.
+ * @internal
+ */
 export type StoreType = 'sqlite' | 'level' | 'rocksdb' | 'lmdb';
 
 const libraries: Readonly<Record<StoreType, string>> = {
@@ -21,6 +24,7 @@ const lmdbMagicAt = 24;
 /**
  * Detects the type from the first bytes. Passing a path opens and closes the file, which drops this process's POSIX
  * locks on it.
+ * @internal
  */
 export function storeTypeOfFile(file: string | number): StoreType | undefined {
   const descriptor = typeof file === 'number' ? file : openSync(file, 'r');
@@ -33,7 +37,10 @@ export function storeTypeOfFile(file: string | number): StoreType | undefined {
   }
 }
 
-/** The stores that have data in a node's directory, by the names of the files. None when it cannot be listed. */
+/**
+ * The stores that have data in a node's directory, by the names of the files. None when it cannot be listed.
+ * @internal
+ */
 export function storeTypesIn(directory: string): StoreType[] {
   let names: string[];
   try {
@@ -52,7 +59,10 @@ export function storeTypesIn(directory: string): StoreType[] {
   return types;
 }
 
-/** The error of a store that is pointed at the data of another. */
+/**
+ * The error of a store that is pointed at the data of another.
+ * @internal
+ */
 export function otherStoreType(found: StoreType, errors: StoreErrors): RaftError {
   const message = `the path holds data of ${libraries[found]}. Nothing was changed. Open it with that store, or choose another path`;
   return errors.make('RAFT_INVALID_CONFIG', message, { details: { found } });

@@ -1,4 +1,9 @@
-/** What `@raft/etcd-api` needs of the map. Not for applications: it may change with any release. */
+/**
+ * What `@raft/etcd-api` needs of the map. Not for applications.
+ * @internal
+ * @module
+ */
+
 export { WatchIndex, type WatchScope } from '../watch/watch-index.js';
 export { bytesOfText, textOfBytes } from './bytes.js';
 export { isMap, readEtcd, writeEtcd } from './calls.js';

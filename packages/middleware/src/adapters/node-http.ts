@@ -83,7 +83,10 @@ function headersOf(response: ServerResponse): Headers {
   return headers;
 }
 
-/** Writes a web `Response` to Node's response. */
+/**
+ * Writes a web `Response` to Node's response.
+ * @internal
+ */
 export async function send(result: Response, response: ServerResponse): Promise<void> {
   response.statusCode = result.status;
   result.headers.forEach((value, name) => {

@@ -1,3 +1,9 @@
+/**
+ * The messages that `@raft/client` and `@raft/admin-http` share.
+ * @internal
+ * @module
+ */
+
 export {
   type ApplyFields,
   type ClientMessage,

@@ -167,6 +167,7 @@ export class Entrance {
   }
 }
 
+/** @internal */
 export function remoteOf(socket: Socket): string {
   return hostAndPort(socket.remoteAddress ?? '', socket.remotePort ?? 0);
 }

@@ -1,6 +1,9 @@
 import type { Frame } from './carrier.js';
 
-/** Splits a byte stream into frames. */
+/**
+ * Splits a byte stream into frames.
+ * @internal
+ */
 export interface FrameSource {
   /** The largest payload to accept. */
   maxPayloadBytes: number;
@@ -10,7 +13,10 @@ export interface FrameSource {
   next(): Frame | undefined;
 }
 
-/** Delivers frames one by one. Can be paused. */
+/**
+ * Delivers frames one by one. Can be paused.
+ * @internal
+ */
 export class FramePump {
   private paused = false;
   private stopped = false;

@@ -1,6 +1,9 @@
 import type { Socket } from 'node:net';
 
-/** Tracks open sockets, so that a stop can wait for them. */
+/**
+ * Tracks open sockets, so that a stop can wait for them.
+ * @internal
+ */
 export class OpenSockets {
   private readonly sockets = new Set<Socket>();
 

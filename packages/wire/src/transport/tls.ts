@@ -69,7 +69,10 @@ export function clientOptions(tls: TlsOptions, peerId: string): ConnectionOption
   };
 }
 
-/** The error for a certificate that belongs to another node than `peerId`; undefined when it is the right one. */
+/**
+ * The error for a certificate that belongs to another node than `peerId`; undefined when it is the right one.
+ * @internal
+ */
 export function wrongName(
   certificate: PeerCertificate,
   peerId: string,

@@ -7,7 +7,10 @@ import {
   resolveOptions,
 } from './options.js';
 
-/** Which options a running node can change. The others need a restart. */
+/**
+ * Which options a running node can change. The others need a restart.
+ * @internal
+ */
 export const isHotOption: Readonly<Record<keyof RaftTuning, boolean>> = Object.freeze({
   heartbeatIntervalMs: true,
   electionTimeoutMinMs: true,

@@ -1,4 +1,7 @@
-/** Counters of what a run exercised. A run with too little coverage does not count. */
+/**
+ * Counters of what a run exercised. A run with too little coverage does not count.
+ * @internal
+ */
 export const coverageNames = [
   'elections',
   'leaderChanges',
@@ -82,6 +85,7 @@ export const coverageNames = [
 export type CoverageName = (typeof coverageNames)[number];
 export type Coverage = Record<CoverageName, number>;
 
+/** @internal */
 export function emptyCoverage(): Coverage {
   return Object.fromEntries(coverageNames.map((name) => [name, 0])) as Coverage;
 }
