@@ -1,20 +1,17 @@
 /** Runs benchmarks. */
 import { existsSync, readdirSync } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
+import { statusOf } from '../processes/family.mjs';
 import { checkArguments, forms, readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { describeCommit } from '../scripts/lib/commit.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
-import { statusOf } from '../services/processes.mjs';
-import { describeProfile } from './lib/profiling.mjs';
 import { describeDisk } from './report/disk.mjs';
 import { describeMachine } from './report/machine.mjs';
 import { formatTable } from './report/table.mjs';
-import { writeQuotes, writeReport } from './report/write.mjs';
 
 /**
  * @typedef {object} Context what a suite is given
- * @property {string} suite its name
  * @property {string} folder for data; empty, and removed afterwards
  * @property {{ suffix: string, root: string }[]} checkouts whose builds are measured, this one first
  * @property {string[] | undefined} transports from the command line; otherwise the suite decides
@@ -24,7 +21,6 @@ import { writeQuotes, writeReport } from './report/write.mjs';
  * @property {number[] | undefined} keys in the state, likewise
  * @property {import('./subjects/cluster.mjs').Conditions} conditions those from the command line
  * @property {boolean} quick a smoke test
- * @property {number | undefined} seconds as asked for
  * @property {number} rounds
  * @property {number} windowMs
  * @property {string | undefined} profiles the folder for CPU profiles when they are asked for
@@ -33,15 +29,12 @@ import { writeQuotes, writeReport } from './report/write.mjs';
  * @typedef {object} Result what a suite gives
  * @property {Record<string, unknown>} data for `--json`
  * @property {import('./report/table.mjs').Table[]} tables
- * @property {import('./report/chart.mjs').Chart[]} [charts]
- * @property {{ file: string, table: import('./report/table.mjs').Table }[]} [quotes]  Pages of the workspace that show a table, too.
- * @property {import('./lib/profiling.mjs').MemberProfile[]} [profiles]
  */
 
 const usage = `npm run bench                                    lists the suites
 npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
   --json                                         prints one object instead
-  --write                                        saves results, a page and charts in .cache/bench/reports
+  --write                                        saves both forms in .cache/bench/reports
   --quick                                        a few short windows: a smoke test, not a measurement
   --clients 1,64  --bytes 16,256                 other loads
   --rounds 5  --seconds 2                        how many windows each, and how long
@@ -50,7 +43,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --keys 1000000                                 the sizes of the state in the suite large-state
   --data /mnt/disk                               where the members keep their data: the disk to measure
   --against ../other                             the build of another checkout beside this one
-  --profile                                      CPU time by file and by function`;
+  --profile                                      CPU time by file and by function, and allocations`;
 
 const cache = join(root, '.cache', 'bench');
 const { values } = readArguments(usage, {
@@ -81,7 +74,7 @@ checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'
 checkArguments({ seconds }, forms.positive, usage);
 const checkouts = [{ suffix: '', root }, ...values.against.map(otherCheckout)];
 
-const suitesWithConditions = ['cluster', 'conditions', 'event-loop', 'large-state', 'matrix', 'sizes', 'stacks'];
+const suitesWithConditions = ['cluster', 'conditions', 'large-state', 'stacks'];
 const conditions = Object.fromEntries(
   Object.entries({ nodes: values.nodes, syncMs: values['sync-ms'], networkMs: values['network-ms'] }).flatMap(
     ([name, value]) => numbers(value)?.map((number) => [name, number]) ?? [],
@@ -98,7 +91,7 @@ if (unknown.length > 0) {
   process.stderr.write(`--nodes, --sync-ms and --network-ms work only with: ${suitesWithConditions.join(', ')}\n`);
   process.exitCode = 1;
 } else if (wanted.length === 0) {
-  for (const suite of suites) process.stdout.write(`${suite.padEnd(11)} ${(await load(suite)).about}\n`);
+  for (const suite of suites) process.stdout.write(`${suite.padEnd(12)} ${(await load(suite)).about}\n`);
 } else {
   for (const suite of wanted) await measure(suite);
 }
@@ -112,25 +105,19 @@ async function measure(suite) {
     const { about, run } = await load(suite);
     const machine = { ...describeMachine(folder), ...(await describeDisk(folder)) };
     const commit = describeCommit();
-    const result = await run(await contextOf(suite, folder));
+    const result = await run(await contextOf(folder));
     const report = { suite, about, date: new Date().toISOString(), commit, command: commandFor(suite), machine };
+    const json = `${JSON.stringify({ ...report, ...result.data, tables: result.tables })}\n`;
+    const text = `${result.tables.map(formatTable).join('\n\n')}\n`;
     if (values.write) {
-      await writeReport(join(root, '.cache', 'bench', 'reports'), { ...report, data: result.data }, result);
-      await writeQuotes(root, result);
+      await mkdir(join(cache, 'reports'), { recursive: true });
+      await writeFile(join(cache, 'reports', `${suite}.json`), json);
+      await writeFile(join(cache, 'reports', `${suite}.md`), text);
     }
-    print({ ...report, ...result.data }, result);
+    process.stdout.write(values.json ? json : text);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-}
-
-/**
- * @param {Record<string, unknown>} report
- * @param {Result} result
- */
-function print(report, { tables, profiles = [] }) {
-  if (values.json) process.stdout.write(`${JSON.stringify({ ...report, profiles })}\n`);
-  else process.stdout.write(`${[...tables.map(formatTable), ...profiles.map(describeProfile)].join('\n\n')}\n`);
 }
 
 /**
@@ -160,15 +147,13 @@ function commandFor(suite) {
 }
 
 /**
- * @param {string} suite
  * @param {string} folder
  * @returns {Promise<Context>}
  */
-async function contextOf(suite, folder) {
+async function contextOf(folder) {
   const profiles = values.profile ? join(cache, 'profiles') : undefined;
   if (profiles !== undefined) await mkdir(profiles, { recursive: true });
   return {
-    suite,
     folder,
     checkouts,
     transports: values.transport?.split(','),
@@ -178,7 +163,6 @@ async function contextOf(suite, folder) {
     keys: numbers(values.keys),
     conditions,
     quick: values.quick,
-    seconds: values.seconds === undefined ? undefined : Number(values.seconds),
     rounds: Number(values.rounds ?? (values.quick ? 1 : 5)),
     windowMs: 1_000 * Number(values.seconds ?? (values.quick ? 0.2 : 2)),
     profiles,

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually } from './cluster.mjs';
+import { until } from '../processes/until.mjs';
 
 /** @typedef {import('./faults.mjs').Fault} Fault @typedef {import('./cluster.mjs').Cluster} Cluster */
 
@@ -33,7 +33,7 @@ const wrongStart =
   async ({ cluster, victim }) => {
     await victim.stop();
     await cluster.start(victim, mistake(cluster));
-    const { message } = await eventually(`${victim.id} refuses to start`, () => cluster.failureOf(victim));
+    const { message } = await until(`${victim.id} refuses to start`, () => cluster.failureOf(victim));
     await victim.kill();
     return async () => {
       await cluster.start(victim);
@@ -80,7 +80,7 @@ export const accidents = {
     await cluster.start(victim);
     await cluster.settle();
     // The copy lacks a write that this very node has acknowledged.
-    await eventually(`${victim.id} writes`, async () => (await load.append(victim)).value);
+    await until(`${victim.id} writes`, async () => (await load.append(victim)).value);
     await victim.kill();
     rmSync(victim.data, { recursive: true });
     cpSync(copy, victim.data, { recursive: true });
@@ -110,7 +110,7 @@ export const accidents = {
 
   async 'unreachable-member'({ cluster, victim }) {
     const port = await cluster.network.deadEnd(victim.host);
-    await eventually('addNode names the unreachable node as the cause', async () => {
+    await until('addNode names the unreachable node as the cause', async () => {
       const { error } = await victim.call('addNode', ['absent', victim.host, port], 40_000);
       return error?.code === 'RAFT_CATCH_UP_TIMEOUT' && /cannot be reached/.test(error.message);
     });
@@ -124,7 +124,7 @@ export const accidents = {
     const { id, host } = victim;
     const wrongPort = await cluster.network.deadEnd(host);
     // A running node may correct its address at any time, so the response is the only evidence.
-    await eventually(`${id} gets a wrong address`, async () => {
+    await until(`${id} gets a wrong address`, async () => {
       return (await (await cluster.leader()).call('updateNode', [id, host, wrongPort])).value;
     });
     return async () => async () => {
@@ -144,10 +144,10 @@ export const accidents = {
     await cluster.relocate(node);
     await cluster.start(node, { registered: cluster.peers() });
     if (node.refusal) throw new Error(`${node.id} refuses to start: ${node.refusal.message}`);
-    await eventually(`${node.id} writes`, async () => (await load.append(node)).value);
+    await until(`${node.id} writes`, async () => (await load.append(node)).value);
     await load.audit(node);
     return async () => async () => {
-      await eventually(`${node.id} votes`, async () => (await node.call('status', [])).value?.voters.includes(node.id));
+      await until(`${node.id} votes`, async () => (await node.call('status', [])).value?.voters.includes(node.id));
       await cluster.remove(node.id);
       await node.kill();
       cluster.wipe(node);
@@ -158,7 +158,7 @@ export const accidents = {
   async 'large-values'({ victim }) {
     /** @param {number} bytes */
     const write = (bytes) =>
-      eventually('a large write succeeds', async () => (await victim.call('setLarge', [bytes])).value);
+      until('a large write succeeds', async () => (await victim.call('setLarge', [bytes])).value);
     for (let i = 0; i < LARGE_WRITES; i++) await write(LARGE_BYTES);
     await write(0);
     return async () => true;

@@ -1,27 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../processes/until.mjs';
 import { Network } from './network.mjs';
 import { NodeProcess } from './node-process.mjs';
 
 export const ELECTION_TIMEOUT_MAX_MS = 2_000;
 const BIND_PORT = 17_946;
-
-/**
- * Polls for the first truthy result of `check`. The timeout only ends a stuck run; it does not test speed.
- * @template T
- * @param {string} what
- * @param {() => Promise<T>} check
- * @returns {Promise<NonNullable<T>>}
- */
-export async function eventually(what, check) {
-  for (const end = performance.now() + 60_000; performance.now() < end; await sleep(100)) {
-    const found = await check();
-    if (found) return found;
-  }
-  throw new Error(`timed out after 60 s waiting for: ${what}`);
-}
 
 /** The nodes, their network, and the operator's actions. */
 export class Cluster {
@@ -108,7 +93,10 @@ export class Cluster {
       security: withoutKey ? {} : { enable_encryption: true, encryption_key: this.encryptionKey },
       admin_api: { enabled: false },
     };
-    await node.start({ config, ...preparation, mutantUrl: this.options.mutantUrl });
+    await node.start(
+      { config: /** @type {import('@raft/config').Config} */ (config), ...preparation },
+      this.options.mutantUrl,
+    );
     this.note(node.refusal ? `${node.id} refuses to start: ${node.refusal.message}` : `${node.id} is up`);
   }
 
@@ -135,7 +123,7 @@ export class Cluster {
    * @param {(configuration: ReturnType<import('./member.mjs').Methods['status']>) => boolean} isDone
    */
   async change(what, request, isDone) {
-    await eventually(what, async () => {
+    await until(what, async () => {
       const leader = await this.leader();
       await request(leader);
       // The configuration is committed if an entry after it is.
@@ -166,7 +154,7 @@ export class Cluster {
   }
 
   leader() {
-    return eventually('a leader is elected', async () => {
+    return until('a leader is elected', async () => {
       for (const node of this.processes)
         if (node.isResponsive && (await node.call('status', [])).value?.isLeader) return node;
       return undefined;
@@ -181,7 +169,7 @@ export class Cluster {
 
   /** Waits until every node serves reads and knows all nodes as voters at their addresses. Repairs nodes as they advise. */
   async settle() {
-    await eventually('every node is a voter and serves reads', async () => {
+    await until('every node is a voter and serves reads', async () => {
       for (const node of this.nodes) {
         const failure = await this.failureOf(node);
         if (failure !== undefined) await this.#repair(node, failure);
@@ -202,7 +190,7 @@ export class Cluster {
     );
   }
 
-  /** @param {NodeProcess} node @param {import('./node-process.mjs').Failure} failure */
+  /** @param {NodeProcess} node @param {import('../processes/serve.mjs').Failure} failure */
   async #repair(node, { code, message }) {
     this.note(`${node.id} has failed: ${code}: ${message}`);
     await node.kill();

@@ -1,7 +1,7 @@
 // Faults of processes, network and disks.
 import { appendFileSync, readdirSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from './cluster.mjs';
+import { until } from '../processes/until.mjs';
 
 /**
  * A fault begins when it is called, and returns its heal. The heal resolves to whether the fault's effect was observed,
@@ -39,7 +39,7 @@ const partition = (modes, extent) => async (scene) => {
   if (extent === 'all' && (await Promise.all(nodes.map((node) => load.append(node)))).some(({ value }) => value))
     throw new Error('a write was acknowledged without a quorum');
   return async () => {
-    await eventually('the partition stops traffic', async () => network.blocked > before);
+    await until('the partition stops traffic', async () => network.blocked > before);
     network.heal();
     return true;
   };
@@ -147,13 +147,13 @@ export const faults = {
   /** A majority is below its reserve: writes must be rejected with a typed error, while reads go on. */
   async 'low-disks'({ cluster, load, victim }) {
     const low = cluster.nodes.filter(({ disk }) => disk);
-    await eventually('a write is rejected for lack of disk space', async () => {
+    await until('a write is rejected for lack of disk space', async () => {
       // Refill each time, because a node that is low on space compacts its storage.
       for (const node of low) fill(node, BELOW_RESERVE_BYTES);
       const { error } = await load.append(victim);
       return error?.code === 'RAFT_STORAGE_UNAVAILABLE' && !error.indeterminate;
     });
-    await eventually('a read succeeds on low disks', async () => !(await victim.call('get', ['settled'])).error);
+    await until('a read succeeds on low disks', async () => !(await victim.call('get', ['settled'])).error);
     return async () => {
       for (const node of low) makeRoom(node);
       return true;

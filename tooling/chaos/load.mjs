@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HistoryRecorder } from '@raft/testing/linearizability';
-import { eventually } from './cluster.mjs';
+import { until } from '../processes/until.mjs';
 import { lostWrites } from './judge.mjs';
 import { Recipes } from './recipes.mjs';
 
@@ -65,7 +65,7 @@ export class Load {
   async timeToWrite(nodes) {
     const startedAt = performance.now();
     let writtenAt = Number.POSITIVE_INFINITY;
-    await eventually('a write succeeds after the heal', async () => {
+    await until('a write succeeds after the heal', async () => {
       for (const node of nodes)
         void this.append(node).then(({ value }) => {
           if (value) writtenAt = Math.min(writtenAt, performance.now());
@@ -83,7 +83,7 @@ export class Load {
   async audit(node, round) {
     const prefix = round === undefined ? 'ledger/' : `ledger/${round}/`;
     const expected = this.ledger.filter(({ key }) => key.startsWith(prefix));
-    const found = await eventually(`${node.id} is read`, async () => (await node.call('scan', [prefix], 60_000)).value);
+    const found = await until(`${node.id} is read`, async () => (await node.call('scan', [prefix], 60_000)).value);
     const lost = lostWrites(expected, found);
     if (lost.length > 0)
       throw new Error(`${lost.length} acknowledged writes are lost or changed on ${node.id}, first ${lost[0]?.key}`);

@@ -4,36 +4,30 @@ import { register, syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { failureOf, notify, serve } from '../processes/serve.mjs';
 
 /**
  * What an operator does to the storage before the start, and the nodes that a registry lists in place of `peers`.
  * @typedef {{ restoreFrom?: string, recover?: boolean, registered?: import('@raft/core').DiscoveredNode[] }} Preparation
+ * @typedef {Preparation & { host: string, config: import('@raft/config').Config }} Spec
  */
 
-/** @type {Preparation & { host: string, config: import('@raft/config').Config, mutantUrl?: string }} */
-const { host, config, restoreFrom, recover, registered, mutantUrl } = JSON.parse(process.argv[2] ?? '');
-process.on('disconnect', () => process.exit(0));
-if (mutantUrl !== undefined) register('./mutant-hooks.mjs', import.meta.url, { data: mutantUrl });
-
-// The proxies identify the dialling node by its source address. Both transports dial with `net.connect`.
-Object.assign(net, {
-  connect: (/** @type {net.TcpNetConnectOpts} */ options, /** @type {() => void} */ onReady) =>
-    net.createConnection({ ...options, localAddress: host }, onReady),
-});
-syncBuiltinESMExports();
+// The engine is imported after this, so that a mutant can take its place.
+const mutantUrl = process.env.CHAOS_MUTANT_URL;
+if (mutantUrl) register('./mutant-hooks.mjs', import.meta.url, { data: mutantUrl });
 
 const { MemoryRegistry, memoryDiscovery, RaftNode } = await import('@raft/core');
 const { createNode, createStorage } = await import('@raft/config');
 const { KvClient, KvStateMachine } = await import('@raft/kv');
 const { recipeMethods } = await import('./member-recipes.mjs');
 
-/** @param {import('./node-process.mjs').Message} message */
-const send = (message) => process.send?.(message, undefined, {}, () => {});
-
-/** An error that does not say whether the call took effect is indeterminate. @param {unknown} thrown */
-function failureOf(thrown) {
-  const { code = 'UNKNOWN', message, indeterminate = true } = /** @type {import('@raft/core').RaftError} */ (thrown);
-  return { code, message, indeterminate };
+/** The proxies identify the dialling node by its source address. Both transports dial with `net.connect`. @param {string} host */
+function dialFrom(host) {
+  Object.assign(net, {
+    connect: (/** @type {net.TcpNetConnectOpts} */ options, /** @type {() => void} */ onReady) =>
+      net.createConnection({ ...options, localAddress: host }, onReady),
+  });
+  syncBuiltinESMExports();
 }
 
 /** A registry that takes a second to answer. @param {import('@raft/core').DiscoveredNode[]} nodes */
@@ -48,7 +42,9 @@ async function slowRegistry(nodes) {
   return { ...discovery, start: () => sleep(1_000).then(discovery.start) };
 }
 
-async function start() {
+/** @param {Spec} spec */
+async function startNode({ host, config, restoreFrom, recover, registered }) {
+  dialFrom(host);
   if (restoreFrom !== undefined || recover) {
     const { storage, config: resolved, reachedAt } = await createStorage(config, { env: {} });
     const self = { nodeId: resolved.node_id, ...reachedAt };
@@ -61,13 +57,13 @@ async function start() {
     logTo: process.stderr,
     ...(registered && { discovery: await slowRegistry(registered) }),
   });
-  node.on('role.leader', ({ data }) => send({ leaderIn: data.term }));
+  node.on('role.leader', ({ data }) => notify({ leaderIn: data.term }));
   await node.start();
-  node.on('snapshot.restored', () => send({ installedSnapshot: true }));
+  node.on('snapshot.restored', () => notify({ installedSnapshot: true }));
   return node;
 }
 
-/** @param {Awaited<ReturnType<typeof start>>} node */
+/** @param {Awaited<ReturnType<typeof startNode>>} node */
 function methodsOf(node) {
   const kv = new KvClient(node);
   const options = { timeoutMs: 2_000 };
@@ -75,7 +71,7 @@ function methodsOf(node) {
   const uuid = () => (node.isLeader ? node.configuration().configuration.origin : undefined);
   const origin = () => (node.state === 'running' ? node.configuration().configuration.origin : undefined);
   return {
-    ...recipeMethods(kv, origin, (violation) => send({ violation })),
+    ...recipeMethods(kv, origin, (violation) => notify({ violation })),
     /** @param {string} key */
     get: (key) => kv.get(key, options),
     /** @param {string} key @param {number} value */
@@ -112,18 +108,13 @@ function methodsOf(node) {
   };
 }
 
-/** @typedef {ReturnType<typeof methodsOf>} Methods */
+const methods = {
+  /** The other methods are there once the node has started. @param {Spec} spec */
+  async start(spec) {
+    Object.assign(methods, methodsOf(await startNode(spec)));
+  },
+};
 
-try {
-  const methods = methodsOf(await start());
-  process.on('message', async (/** @type {{ id: number, method: keyof Methods, args: unknown[] }} */ call) => {
-    try {
-      send({ id: call.id, value: await Reflect.apply(methods[call.method], undefined, call.args) });
-    } catch (error) {
-      send({ id: call.id, error: failureOf(error) });
-    }
-  });
-  send({ id: 0 });
-} catch (error) {
-  send({ id: 0, error: failureOf(error) });
-}
+/** @typedef {typeof methods & ReturnType<typeof methodsOf>} Methods */
+
+serve(methods);

@@ -1,23 +1,13 @@
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { openSync } from 'node:fs';
+import { Worker } from '../processes/worker.mjs';
 
-/**
- * @typedef {import('./member.mjs').Methods} Methods
- * @typedef {{ code: string, message: string, indeterminate: boolean }} Failure
- * @typedef {{ id?: number, value?: unknown, error?: Failure, leaderIn?: number, installedSnapshot?: true,
- *   violation?: string }} Message
- */
-/**
- * @template T
- * @typedef {{ value: T, error?: undefined } | { value?: undefined, error: Failure }} Reply
- */
+/** @typedef {import('./member.mjs').Methods} Methods */
 
 /** The parent's handle on a node, across its restarts. */
 export class NodeProcess {
-  /** @type {import('node:child_process').ChildProcess | undefined} */
-  child;
-  /** Why the last start was refused. @type {Failure | undefined} */
+  /** @type {Worker<Methods> | undefined} */
+  worker;
+  /** Why the last start was refused. @type {import('../processes/serve.mjs').Failure | undefined} */
   refusal;
   isUp = false;
   isPaused = false;
@@ -26,10 +16,6 @@ export class NodeProcess {
   violations = [];
   /** The port of its proxy, which the other nodes dial. */
   port = 0;
-  /** @type {Map<number, (message: Message) => void>} */
-  #pending = new Map();
-  #lastId = 0;
-
   #log;
 
   /**
@@ -50,27 +36,21 @@ export class NodeProcess {
     return this.isUp && !this.isPaused;
   }
 
-  /** Resolves when the node is up or has refused to start. @param {object} spec see member.mjs */
-  async start(spec) {
-    const args = [JSON.stringify({ host: this.host, ...spec })];
-    const child = fork(new URL('./member.mjs', import.meta.url), args, {
-      stdio: ['ignore', 'ignore', this.#log, 'ipc'],
-    });
-    this.child = child;
-    child.on('message', (/** @type {Message} */ message) => {
-      if (message.leaderIn !== undefined) this.onElected(message.leaderIn);
-      if (message.installedSnapshot) this.installedSnapshots++;
-      if (message.violation !== undefined) this.violations.push(`${this.id}: ${message.violation}`);
-      if (message.id !== undefined) this.#pending.get(message.id)?.(message);
-    });
-    child.on('close', (code, signal) => {
+  /** Resolves when the node is up or has refused to start. @param {Omit<import('./member.mjs').Spec, 'host'>} spec */
+  async start(spec, mutantUrl = '') {
+    const env = { CHAOS_MUTANT_URL: mutantUrl };
+    this.worker = new Worker(this.id, new URL('./member.mjs', import.meta.url), { env, log: this.#log });
+    this.worker.onNotice = ({ leaderIn, installedSnapshot, violation }) => {
+      if (typeof leaderIn === 'number') this.onElected(leaderIn);
+      if (installedSnapshot) this.installedSnapshots++;
+      if (violation !== undefined) this.violations.push(`${this.id}: ${violation}`);
+    };
+    void this.worker.exited.then(() => {
       this.isUp = false;
       this.isPaused = false;
-      this.child = undefined;
-      const error = { code: 'EXITED', message: `the process ended with ${signal ?? code}`, indeterminate: true };
-      for (const resolve of this.#pending.values()) resolve({ error });
+      this.worker = undefined;
     });
-    this.refusal = (await this.#reply(0, 60_000)).error;
+    this.refusal = (await this.worker.attempt('start', [{ host: this.host, ...spec }], 60_000)).error;
     if (this.refusal === undefined) this.isUp = true;
     else await this.kill();
   }
@@ -80,47 +60,28 @@ export class NodeProcess {
    * @template {keyof Methods} M
    * @param {M} method
    * @param {Parameters<Methods[M]>} args
-   * @returns {Promise<Reply<Awaited<ReturnType<Methods[M]>>>>}
+   * @returns {Promise<import('../processes/worker.mjs').Reply<Awaited<ReturnType<Methods[M]>>>>}
    */
   async call(method, args, timeoutMs = 10_000) {
-    if (!this.isUp) return { error: { code: 'DOWN', message: `${this.id} is down`, indeterminate: false } };
-    const id = ++this.#lastId;
-    this.child?.send({ id, method, args }, () => {});
-    return /** @type {Reply<Awaited<ReturnType<Methods[M]>>>} */ (await this.#reply(id, timeoutMs));
+    if (this.isUp && this.worker !== undefined) return this.worker.attempt(method, args, timeoutMs);
+    return { error: { code: 'DOWN', message: `${this.id} is down`, indeterminate: false } };
   }
 
   /** Resolves to whether a running process was ended by the signal. */
   async kill() {
-    if (this.child === undefined) return false;
     this.isUp = false;
-    const closed = once(this.child, 'close');
-    this.child.kill('SIGKILL');
-    return (await closed)[1] === 'SIGKILL';
+    return (await this.worker?.kill())?.signal === 'SIGKILL';
   }
 
   /** @param {boolean} isPaused */
   setPaused(isPaused) {
     this.isPaused = isPaused;
-    this.child?.kill(isPaused ? 'SIGSTOP' : 'SIGCONT');
+    this.worker?.signal(isPaused ? 'SIGSTOP' : 'SIGCONT');
   }
 
   /** A graceful shutdown. */
   async stop() {
     await this.call('stop', []);
     return this.kill();
-  }
-
-  /** @param {number} id @param {number} timeoutMs @returns {Promise<Message>} */
-  #reply(id, timeoutMs) {
-    return new Promise((resolve) => {
-      const finish = (/** @type {Message} */ message) => {
-        clearTimeout(timer);
-        this.#pending.delete(id);
-        resolve(message);
-      };
-      const error = { code: 'NO_REPLY', message: `${this.id} did not reply`, indeterminate: true };
-      const timer = setTimeout(finish, timeoutMs, { error });
-      this.#pending.set(id, finish);
-    });
   }
 }

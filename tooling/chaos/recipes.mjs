@@ -1,5 +1,5 @@
 // The load and the fault for transactions, watches, leases and locks.
-import { eventually } from './cluster.mjs';
+import { until } from '../processes/until.mjs';
 
 /** @typedef {import('./node-process.mjs').NodeProcess} NodeProcess */
 
@@ -42,7 +42,7 @@ export class Recipes {
 
   /** The node's watch must reach the last acknowledged write. @param {NodeProcess} node @param {number} version */
   async auditWatch(node, version) {
-    await eventually(
+    await until(
       `the watch on ${node.id} is current`,
       async () => (await node.call('auditWatch', [version], 60_000)).value,
     );
@@ -51,7 +51,7 @@ export class Recipes {
 
   /** After the load has stopped. @param {NodeProcess} node */
   auditLeases(node) {
-    return eventually('all leases end', async () => (await node.call('countExpiring', [])).value === 0);
+    return until('all leases end', async () => (await node.call('countExpiring', [])).value === 0);
   }
 
   /** In the order of the log, and across restores, tokens must grow. */
@@ -71,7 +71,7 @@ export const recipeFaults = {
     const name = `paused/${load.round}`;
     /** @param {NodeProcess} node */
     const acquire = (node) =>
-      eventually(`${node.id} gets the lock`, async () => (await node.call('lock', [name, 8_000])).value);
+      until(`${node.id} gets the lock`, async () => (await node.call('lock', [name, 8_000])).value);
     const stale = await acquire(victim);
     victim.setPaused(true);
     const next = cluster.nodes.find((node) => node !== victim) ?? victim;

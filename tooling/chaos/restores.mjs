@@ -1,6 +1,6 @@
 // Procedures that replace the cluster by a new one.
 import { join } from 'node:path';
-import { eventually } from './cluster.mjs';
+import { until } from '../processes/until.mjs';
 
 /** @typedef {import('./faults.mjs').Scene} Scene @typedef {import('./faults.mjs').NodeProcess} NodeProcess */
 
@@ -8,11 +8,11 @@ import { eventually } from './cluster.mjs';
 async function takeBackup({ cluster, load, victim }, name) {
   const path = join(cluster.options.folder, name);
   const kept = load.ledger.length;
-  await eventually('a backup is taken', async () => (await victim.call('backup', [path])).value);
+  await until('a backup is taken', async () => (await victim.call('backup', [path])).value);
   const marker = `after/${name}/${load.round}`;
-  await eventually('a write follows the backup', async () => (await victim.call('set', [marker, 1])).value);
+  await until('a write follows the backup', async () => (await victim.call('set', [marker, 1])).value);
   const isRestored = async () => {
-    const { value } = await eventually('the restored cluster is read', async () => {
+    const { value } = await until('the restored cluster is read', async () => {
       const reply = await victim.call('get', [marker]);
       return reply.error === undefined ? reply : undefined;
     });
@@ -78,7 +78,7 @@ export const restores = {
         cluster.nodes.map((node) => cluster.start(node, { restoreFrom: (node === odd ? older : backup).path })),
       );
       return async () => {
-        await eventually(`${odd.id} says that it cannot start`, async () =>
+        await until(`${odd.id} says that it cannot start`, async () =>
           /cannot start, because .*another/.test((await odd.call('status', [])).value?.why ?? ''),
         );
         await odd.kill();

@@ -44,7 +44,7 @@ export async function runRound(cluster, load, names, seed) {
     effects.push({ name, effect: await heal() });
     cluster.note(`${name} is healed`);
   }
-  const cpuWait = measureCpuWait(cluster.nodes.flatMap(({ child }) => child?.pid ?? []));
+  const cpuWait = measureCpuWait(cluster.nodes.flatMap(({ worker }) => worker?.child.pid ?? []));
   const healMs = await load.timeToWrite(cluster.nodes);
   const cpuWaitMs = Math.min(healMs, cpuWait());
   cluster.note(`first write after ${healMs} ms`);

@@ -96,12 +96,8 @@ const load = new Load(new Dice(`${seed}/load`));
 const cluster = new Cluster({ size, storage, transport, folder, smallDisks, mutantUrl, records }, (id, term) => {
   load.epoch.leaders.push({ id, term });
 });
-cleanups.push(
-  () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }),
-  () => {
-    for (const { child } of cluster.processes) child?.kill('SIGKILL');
-  },
-);
+// The nodes are killed before this runs: `Program` has registered for the exit first.
+cleanups.push(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
 /** With --json, standard output is the report alone. */
 const progress = options.json ? console.error : console.log;

@@ -1,12 +1,13 @@
-import { execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { chmodSync, chownSync, closeSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { familyOf, gone, isAlive, killFamily, signal, statusOf } from '../processes/family.mjs';
+import { Program } from '../processes/program.mjs';
 import { catalog } from './catalog.mjs';
 import { locate } from './install.mjs';
 import { nobody, privileges } from './privileges.mjs';
-import { familyOf, gone, isAlive, killFamily, signal, statusOf } from './processes.mjs';
 
 /** @typedef {import('./catalog.mjs').Place} Place */
 /** @typedef {import('./catalog.mjs').ServiceName} ServiceName */
@@ -30,7 +31,7 @@ export class Service {
   folder;
   /** All that it listens on. @type {readonly number[]} */
   ports;
-  /** Its process, also of one that has ended. @type {import('./processes.mjs').ProcessStatus | undefined} */
+  /** Its process, also of one that has ended. @type {import('../processes/family.mjs').ProcessStatus | undefined} */
   process;
   /** @type {ServiceOptions} */
   #options;
@@ -69,16 +70,14 @@ export class Service {
     const { file, env, loader = [] } = locate(this.name);
     const command = [...loader, file, ...this.#server.args(this), ...(args?.(this) ?? [])];
     const [first = file, ...rest] = [...privileges({ drop: this.#dropsRoot, outlives }), ...command];
-    const child = spawn(first, rest, {
+    const { child } = new Program(first, rest, {
       cwd: this.folder,
       env: { ...process.env, ...env, ...this.#options.env },
       stdio: ['ignore', log, log],
       detached: outlives,
+      outlives,
     });
     closeSync(log);
-    child.once('error', () => {
-      // A spawn error shows as an exited process.
-    });
     child.unref();
     this.process = child.pid === undefined ? undefined : statusOf(child.pid);
     await this.#ready();

@@ -1,9 +1,9 @@
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePorts } from '../processes/ports.mjs';
 import { catalog } from './catalog.mjs';
 import { Service } from './instance.mjs';
-import { freePorts } from './ports.mjs';
 
 /**
  * A server of its own for the caller, in a new folder and on free ports, ready to answer.

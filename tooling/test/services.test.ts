@@ -1,5 +1,4 @@
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -7,9 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { familyOf, isAlive } from '../processes/family.mjs';
+import { Program } from '../processes/program.mjs';
 import { serveRecords, startService, whyNoService } from '../services/index.mjs';
 import { locate } from '../services/install.mjs';
-import { familyOf, isAlive } from '../services/processes.mjs';
 
 const missing = (await whyNoService('postgres')) ?? (await whyNoService('dns'));
 const patience = 120_000;
@@ -69,13 +69,11 @@ describe.skipIf(missing !== undefined)('a server for tests', () => {
         const { process, folder } = await startService('dns');
         console.log(JSON.stringify({ process, folder }));
         setInterval(() => {}, 1000);`;
-      const parent = spawn(process.execPath, ['--input-type=module', '-e', program], {
-        stdio: ['ignore', 'pipe', 'inherit'],
-      });
-      const [line] = await once(parent.stdout, 'data');
-      const { process: server, folder } = JSON.parse(String(line));
+      const parent = new Program(process.execPath, ['--input-type=module', '-e', program]);
+      const [line] = await parent.prints(/^\{.*\n/m);
+      const { process: server, folder } = JSON.parse(line);
       expect(isAlive(server)).toBe(true);
-      parent.kill('SIGKILL');
+      await parent.kill('SIGKILL');
       while (isAlive(server)) await sleep(20);
       rmSync(folder, { recursive: true });
     },

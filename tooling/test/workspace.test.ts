@@ -91,6 +91,12 @@ test('no file of the root names a package registry', () => {
   }
 });
 
+test("the tooling's README names every folder, and no other", () => {
+  const files = execFileSync('git', ['ls-files'], { cwd: join(root, 'tooling'), encoding: 'utf8' });
+  const named = readFileSync(join(root, 'tooling/README.md'), 'utf8').match(/(?<=^\| `)[^`/]+\/(?=`)/gm);
+  expect(new Set(named)).toEqual(new Set(files.match(/^[^/\n]+\//gm)));
+});
+
 function membersOf(folder: string): string[] {
   return readdirSync(join(root, folder))
     .map((name) => `${folder}/${name}`)

@@ -1,9 +1,8 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
+import { Program } from '../../../tooling/processes/program.mjs';
 import { freeBase } from '../dist/launcher/ports.js';
 import { inFolder } from './programs.ts';
 
@@ -12,18 +11,15 @@ const program = fileURLToPath(new URL('../dist/node.js', import.meta.url));
 function startNode(folder: string, text: string) {
   const file = join(folder, 'node.yaml');
   writeFileSync(file, text);
-  const child = spawn(process.execPath, [program, file], { cwd: folder, env: {}, timeout: 50_000 });
-  let log = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (log += chunk));
-  return { child, log: () => log, closed: once(child, 'close') };
+  return new Program(process.execPath, [program, file], { cwd: folder, env: {}, timeout: 50_000 });
 }
 
 it('a syntax error is logged with its line, and without the secret next to it', async () => {
   await inFolder(async (folder) => {
     const node = startNode(folder, 'consensus:\n  admin_api:\n    api_key: TOPSECRET\n   bind_port: 1\n');
-    expect((await node.closed)[0]).toBe(1);
-    expect(node.log()).toContain('node.yaml:4: the file has a syntax error');
-    expect(node.log()).not.toContain('TOPSECRET');
+    expect((await node.exited).code).toBe(1);
+    expect(node.output).toContain('node.yaml:4: the file has a syntax error');
+    expect(node.output).not.toContain('TOPSECRET');
   });
 }, 60_000);
 
@@ -35,16 +31,16 @@ it('the http section may use variables, and SIGHUP reloads the configuration', a
       folder,
       `http:\n  port: \${PORT:-${port}}\nconsensus: { ${consensus}, admin_api: { enabled: no } }`,
     );
-    const reloads = (): number => node.log().split('the configuration was reloaded').length - 1;
+    const reloads = (): number => node.output.split('the configuration was reloaded').length - 1;
     try {
-      await vi.waitFor(() => expect(node.log()).toContain(`http://127.0.0.1:${port}`), 40_000);
+      await vi.waitFor(() => expect(node.output).toContain(`http://127.0.0.1:${port}`), 40_000);
       // The file watch reloads once after the start.
       await vi.waitFor(() => expect(reloads()).toBe(1), 10_000);
-      node.child.kill('SIGHUP');
+      node.signal('SIGHUP');
       await vi.waitFor(() => expect(reloads()).toBe(2), 10_000);
     } finally {
-      node.child.kill();
+      node.signal('SIGTERM');
     }
-    expect((await node.closed)[0]).toBe(0);
+    expect((await node.exited).code).toBe(0);
   });
 }, 60_000);

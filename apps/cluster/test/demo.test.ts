@@ -30,7 +30,7 @@ describe('npm run demo', () => {
     const program = run('demo', []);
     await program.prints(/20 %/);
     const [folder] = (await demoFolders()).filter((name) => !before.includes(name));
-    program.kill('SIGINT');
+    program.signal('SIGINT');
     expect((await program.exited).code).toBe(130);
     expect(program.stderr).toMatch(/ended by SIGINT/);
     expect(await demoFolders()).not.toContain(folder);

@@ -3,9 +3,10 @@ import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { until } from '@raft/cli/launcher';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Program } from '../../../tooling/processes/program.mjs';
 import { requestJson } from '../dist/launcher/http-client.js';
 import { freeBase } from '../dist/launcher/ports.js';
-import { inFolder, nodesOn, noProcessOn, type Program, run, runInShell } from './programs.ts';
+import { inFolder, nodesOn, noProcessOn, run, runInShell } from './programs.ts';
 
 const serving = /Ctrl-C stops all nodes/;
 let base: number;
@@ -48,7 +49,7 @@ describe('npm start', () => {
       await requestJson(`${url(1)}/kv/a%2Fkey`, { method: 'PUT', body: { kept: true } });
       expect(await requestJson(`${url(2)}/kv/a%2Fkey`)).toMatchObject({ key: 'a/key', value: { kept: true } });
       expect(await warningsOfStart(folder)).toEqual([]);
-      first.kill('SIGINT');
+      first.signal('SIGINT');
       expect(await first.exited).toEqual({ code: 0, signal: null });
       expect(await nodesOn(folder)).toEqual([]);
       for (const id of ['node-1', 'node-2', 'node-3']) {
@@ -60,13 +61,13 @@ describe('npm start', () => {
       expect(second.stdout).toMatch(/of an earlier run, 2 keys/);
       expect(await requestJson(`${url(3)}/kv/a%2Fkey`)).toMatchObject({ value: { kept: true } });
       expect(await warningsOfStart(folder)).toEqual([]);
-      second.kill('SIGTERM');
+      second.signal('SIGTERM');
       expect(await second.exited).toEqual({ code: 0, signal: null });
 
       const fresh = startNew(folder, '--fresh');
       await fresh.prints(serving);
       await expect(requestJson(`${url(1)}/kv/a%2Fkey`)).rejects.toThrow(/KEY_NOT_FOUND/);
-      fresh.kill('SIGINT');
+      fresh.signal('SIGINT');
       expect((await fresh.exited).code).toBe(0);
     });
   });
@@ -119,7 +120,7 @@ describe('npm start', () => {
       const program = startNew(folder);
       await program.prints(serving);
       expect(await nodesOn(folder)).toHaveLength(3);
-      program.kill('SIGKILL');
+      program.signal('SIGKILL');
       await program.exited;
       await noProcessOn(folder);
       // What they had acknowledged is there.
@@ -133,7 +134,7 @@ describe('npm start', () => {
     await inFolder(async (folder) => {
       const program = runInShell('start', ['--data', join(folder, 'data'), '--port', String(base)]);
       await program.prints(serving);
-      program.kill('SIGTERM');
+      program.signal('SIGTERM');
       await noProcessOn(folder);
       await program.exited;
       expect(program.stdout).toMatch(/stopped; the data is kept/);
@@ -145,7 +146,7 @@ describe('npm start', () => {
       const program = startNew(folder);
       await program.prints(/starting 3 nodes/);
       await expect.poll(() => nodesOn(folder), { timeout: 10_000, interval: 5 }).not.toEqual([]);
-      program.kill('SIGINT');
+      program.signal('SIGINT');
       expect((await program.exited).code).toBe(130);
       expect(await nodesOn(folder)).toEqual([]);
     });
@@ -155,7 +156,7 @@ describe('npm start', () => {
     await inFolder(async (folder) => {
       const first = startNew(folder);
       await first.prints(serving);
-      first.kill('SIGINT');
+      first.signal('SIGINT');
       await first.exited;
       const database = join(folder, 'data', 'node-2', 'raft.db');
       await writeFile(database, 'this is no database'.repeat(1_000));
@@ -168,7 +169,7 @@ describe('npm start', () => {
     await inFolder(async (folder) => {
       const first = startNew(folder);
       await first.prints(serving);
-      first.kill('SIGINT');
+      first.signal('SIGINT');
       await first.exited;
       expect(await refused(start(folder, '--port', String(base + 50)), folder)).toMatch(/belongs to 3 nodes at --port/);
     });

@@ -1,4 +1,4 @@
-import { createReadStream, writeFileSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
 import { adminClient } from '@raft/admin-http';
 import { RaftNode } from '@raft/core';
 import type { Locator, Page } from 'playwright-core';
@@ -25,7 +25,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
   }, 180_000);
 
   afterAll(async () => {
-    for (const { process } of members) process.kill('SIGKILL');
+    await Promise.all(members.map(({ process }) => process.kill()));
     await browser?.[Symbol.asyncDispose]();
   });
 
@@ -181,7 +181,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
 
   it('a voter that has lost its data is replaced by click, and votes again', async () => {
     const lost = members[2]!;
-    lost.process.kill('SIGKILL');
+    await lost.process.kill();
     await go('');
     await shows(row('node-3'), 'unreachable');
     await row('node-3').locator('a').click();
@@ -189,7 +189,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await page.getByLabel('Type node-3 to confirm').fill('node-3');
     await button('Confirm').click();
     await shows('.notice', 'Start it with an empty data directory');
-    await lost.startAgain();
+    await lost.start();
     const state = async () => (await home.client.cluster()).members.find(({ id }) => id === 'node-3');
     await expect.poll(state, patience).toMatchObject({ suffrage: 'voter', isAvailable: true });
     expect((await lost.client.read({ type: 'get', key: html })).value).toMatchObject({ value: 'mine' });
@@ -198,18 +198,15 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
   it('a killed leader shows, and then its successor', async () => {
     await go('');
     await shows(row('node-2'), 'leader');
-    const killedAt = performance.now();
-    members[1]!.process.kill('SIGKILL');
+    await members[1]!.process.kill();
     await shows(row('node-2'), 'unreachable');
-    const file = process.env.RAFT_CONSOLE_FIGURES;
-    if (file) writeFileSync(file, JSON.stringify({ killedLeaderShownMs: Math.round(performance.now() - killedAt) }));
     await shows('h1', 'if one more voter fails, nothing can be written');
     await shows('.events', /became leader after node-2 stopped answering: [\d.]+\ss without a leader/);
     expect(await row('node-2').textContent()).toMatch(/unreachable.*old.*unknownvoterunknown/);
   });
 
   it('with the quorum lost, nothing claims otherwise', async () => {
-    members[2]!.process.kill('SIGKILL');
+    await members[2]!.process.kill();
     await shows('h1', 'No quorum: nothing can be written');
     await shows(row('node-3'), 'unreachable');
     expect(await page.locator('.figures').textContent()).toContain('LeadernoneVoters available1 of 3');
@@ -235,7 +232,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
 
   it('when its own node dies, the page says so, greys the rest and offers the others', async () => {
     await go('');
-    home.process.kill('SIGKILL');
+    await home.process.kill();
     await shows('h1', 'node-1 does not answer');
     await shows('.stale', 'as last seen');
     expect(await page.locator('.headline a').first().getAttribute('href')).toBe(`${members[1]!.url}/dashboard`);

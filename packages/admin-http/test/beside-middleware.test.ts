@@ -1,7 +1,7 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { requireLeader } from '@raft/middleware';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { freePorts } from '../../../tooling/services/ports.mjs';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { adminServer } from '../src/index.js';
 
 async function redirectBy({ hasAdminUrl, hasAdminServer, hasAppUrl }) {

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
@@ -6,8 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '@raft/cli';
-import { busyPorts, freeBaseFor, until } from '@raft/cli/launcher';
+import { busyPorts, freeBaseFor } from '@raft/cli/launcher';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { Program } from '../../../tooling/processes/program.mjs';
 import { devCluster } from '../src/dev/cluster.js';
 
 /** As it is built, because it starts its nodes from files; `npm test` builds first. */
@@ -20,14 +20,12 @@ beforeEach(() => {
 afterEach(() => rmSync(data, { recursive: true, force: true }));
 
 function startDev(args: string[], env: NodeJS.ProcessEnv = {}) {
-  const child = spawn(process.execPath, [program, 'dev', ...args], { env: { ...process.env, ...env } });
-  let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
-  onTestFinished(() => void child.kill('SIGKILL'));
+  const dev = new Program(process.execPath, [program, 'dev', ...args], { env: { ...process.env, ...env } });
+  onTestFinished(() => dev.signal('SIGKILL'));
   return {
-    child,
-    ended: once(child, 'close').then(([code]) => ({ code, output })),
-    serving: () => until('the start', () => (output.includes('Ctrl-C stops') ? output : undefined)),
+    dev,
+    ended: dev.exited.then(({ code }) => ({ code, output: dev.output })),
+    serving: () => dev.prints(/Ctrl-C stops/),
   };
 }
 
@@ -55,7 +53,7 @@ test('serves until Ctrl-C, and keeps data and ports between runs with --data', a
   await first.serving();
   expect(await raft(...endpoint, 'apply', 'set', '{"key":"k","value":"kept"}')).toMatchObject({ code: 0 });
   expect((await raft('dev', '--data', data, '--fresh')).output).toContain('another cluster runs on');
-  first.child.kill('SIGINT');
+  first.dev.signal('SIGINT');
   expect(await first.ended).toMatchObject({ code: 0, output: expect.stringContaining('the data is kept') });
   expect((await first.ended).output).toContain(`console: ${endpoint[1]}/dashboard`);
   expect(await busyPorts(devCluster.layout(1, base))).toEqual([]);
@@ -68,7 +66,7 @@ test('serves until Ctrl-C, and keeps data and ports between runs with --data', a
   await second.serving();
   expect((await raft(...endpoint, 'read', '{"type":"get","key":"k"}')).output).toContain('"kept"');
   // Its nodes stop even when it cannot tell them to.
-  second.child.kill('SIGKILL');
+  second.dev.signal('SIGKILL');
   await expect.poll(() => busyPorts(devCluster.layout(1, base)), { timeout: 15_000 }).toEqual([]);
 }, 60_000);
 

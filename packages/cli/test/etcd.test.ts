@@ -1,9 +1,8 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { freeBaseFor } from '@raft/cli/launcher';
 import { Etcd3 } from 'etcd3';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { Program } from '../../../tooling/processes/program.mjs';
 import { startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { devCluster } from '../src/dev/cluster.js';
 import { raft } from './support/shell.js';
@@ -20,14 +19,8 @@ function clientOf(hosts: string): Etcd3 {
 it.skipIf(noEtcd)('kv import copies an etcd into dev --etcd, whose nodes serve it', { timeout: 120_000 }, async () => {
   // The ports of a third and fourth node serve etcd's protocol.
   const base = await freeBaseFor(devCluster.layout, 4);
-  const dev = spawn(process.execPath, [program, ...`dev --nodes 2 --port ${base} --etcd ${base + 2}`.split(' ')]);
-  const closed = once(dev, 'close');
-  let output = '';
-  for (const stream of [dev.stdout, dev.stderr]) stream.on('data', (text) => (output += text));
-  onTestFinished(async () => {
-    dev.kill('SIGINT');
-    await closed;
-  });
+  const dev = new Program(process.execPath, [program, ...`dev --nodes 2 --port ${base} --etcd ${base + 2}`.split(' ')]);
+  onTestFinished(async () => void (await dev.kill('SIGINT')));
   await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync'] });
   const source = clientOf(etcd.url);
   for (let batch = 0; batch < 6; batch++) {
@@ -36,7 +29,7 @@ it.skipIf(noEtcd)('kv import copies an etcd into dev --etcd, whose nodes serve i
   }
   const { ID } = await source.leaseClient.leaseGrant({ TTL: 600 });
   await source.kv.put({ key: Buffer.of(255, 0), value: Buffer.alloc(1_500_000, 200), lease: ID });
-  await vi.waitFor(() => expect(output).toContain('Ctrl-C stops'), 90_000);
+  await dev.prints(/Ctrl-C stops/, 90_000);
 
   const run = (line: string, env = {}) => raft(line.split(' '), { RAFT_ENDPOINT: `127.0.0.1:${base}`, ...env });
   const command = `kv import --from-etcd ${etcd.url}`;

@@ -1,5 +1,4 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +6,7 @@ import { promisify } from 'node:util';
 import { createNode } from '@raft/config';
 import { KvStateMachine } from '@raft/kv';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Program } from '../../../tooling/processes/program.mjs';
 import { type Bundle, bundle } from '../../../tooling/vitest/bundle.mjs';
 import { Cluster } from './support/cluster.js';
 
@@ -26,17 +26,6 @@ afterAll(async () => {
   await cluster[Symbol.asyncDispose]();
 });
 
-/** Waits until the program's output satisfies `isEnough`. */
-async function until(child: ChildProcess, isEnough: (text: string) => boolean): Promise<void> {
-  let text = '';
-  for (const stream of [child.stdout, child.stderr]) {
-    stream?.setEncoding('utf8').on('data', (chunk: string) => {
-      text += chunk;
-    });
-  }
-  await expect.poll(() => isEnough(text), { timeout: 60_000 }).toBe(true);
-}
-
 interface Finished {
   readonly code: number;
   readonly text: string;
@@ -44,15 +33,9 @@ interface Finished {
 
 /** Runs the program to its end: output and notes together. */
 async function finished(file: string, args: readonly string[], more: NodeJS.ProcessEnv = {}): Promise<Finished> {
-  const child = spawn(file, args, { env: { ...env, ...more } });
-  let text = '';
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding('utf8').on('data', (chunk: string) => {
-      text += chunk;
-    });
-  }
-  const [code] = await once(child, 'close');
-  return { code, text: text.replaceAll('\r', '') };
+  const running = new Program(file, args, { env: { ...env, ...more }, stdio: 'pipe' });
+  const { code } = await running.exited;
+  return { code, text: running.output.replaceAll('\r', '') };
 }
 
 const inPipe = (args: readonly string[], more?: NodeJS.ProcessEnv): Promise<Finished> => {
@@ -91,12 +74,12 @@ it('in a pipe: prints a table without colours, and ignores a closed pipe', async
 it('in a terminal: status --watch refreshes until Ctrl-C', async () => {
   // exec: a shell in between would answer Ctrl-C itself.
   const command = `exec "${process.execPath}" "${program.file}" status --watch 0.2`;
-  const terminal = spawn('script', ['-qefc', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'pipe'] });
+  const terminal = new Program('script', ['-qefc', command, '/dev/null'], { env, stdio: ['pipe', 'pipe', 'pipe'] });
   // Each refresh clears the screen.
-  await until(terminal, (text) => text.split('\u001b[2J').filter((screen) => screen.includes('leader')).length >= 2);
-  terminal.stdin.write('\u0003');
-  const [code] = await once(terminal, 'exit');
-  expect(code).toBe(0);
+  const screens = () => terminal.output.split('\u001b[2J').filter((screen) => screen.includes('leader')).length;
+  await expect.poll(screens, { timeout: 60_000 }).toBeGreaterThanOrEqual(2);
+  terminal.child.stdin.write('\u0003');
+  expect((await terminal.exited).code).toBe(0);
 }, 120_000);
 
 it('start runs a node from a configuration file, and stops it gracefully', async () => {
@@ -110,11 +93,9 @@ it('start runs a node from a configuration file, and stops it gracefully', async
   admin_api: { enabled: false }
 `;
   writeFileSync(file, text);
-  const node = spawn(process.execPath, [program.file, 'start', '-c', file], { env });
-  await until(node, (text) => text.includes('started'));
-  node.kill('SIGTERM');
-  const [code] = await once(node, 'exit');
-  expect(code).toBe(0);
+  const node = new Program(process.execPath, [program.file, 'start', '-c', file], { env });
+  await node.prints(/started/);
+  expect((await node.kill('SIGTERM')).code).toBe(0);
 }, 120_000);
 
 it('the log of a stopped node is shown and verified, and corruption is reported', async () => {

@@ -1,8 +1,8 @@
 import { type Config, createNode } from '@raft/config';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { serveRecords, startService, whyNoService } from '../../../tooling/services/index.mjs';
-import { freePorts } from '../../../tooling/services/ports.mjs';
 import { besideOthers } from './support/environment.js';
 import { fileWith } from './support/files.js';
 import { registryWith } from './support/registries.js';

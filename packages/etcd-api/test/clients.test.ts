@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { EtcdLockFailedError } from 'etcd3';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Program } from '../../../tooling/processes/program.mjs';
 import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
 import { locate } from '../../../tooling/services/install.mjs';
 import { startCluster } from './cluster.ts';
@@ -24,10 +24,8 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
   const json = async (line: string) => JSON.parse(await ctl(`${line} -w json`));
 
   function background(line: string) {
-    const child = spawn(locate('etcdctl').file, argsOf(line));
-    const running = { output: '', interrupt: () => child.kill('SIGINT') };
-    child.stdout.on('data', (chunk) => (running.output += chunk));
-    onTestFinished(() => void child.kill('SIGKILL'));
+    const running = new Program(locate('etcdctl').file, argsOf(line));
+    onTestFinished(() => running.signal('SIGKILL'));
     return running;
   }
 
@@ -38,7 +36,7 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
     expect(await ctl('get k/ --prefix --order DESCEND')).toBe('k/2\ntwo\nk/1\none\n');
     expect(await ctl('del k/1')).toBe('1\n');
     expect(await ctl(`get k/1 --rev ${revision}`)).toBe('k/1\none\n');
-    await eventually(() => expect(watch.output).toBe('PUT\nk/1\none\nPUT\nk/2\ntwo\nDELETE\nk/1\n\n'));
+    await eventually(() => expect(watch.stdout).toBe('PUT\nk/1\none\nPUT\nk/2\ntwo\nDELETE\nk/1\n\n'));
     expect(await ctl(`compaction ${revision + 1}`)).toBe(`compacted revision ${revision + 1}\n`);
     await expect(ctl(`get k/1 --rev ${revision}`)).rejects.toThrow('required revision has been compacted');
   });
@@ -61,12 +59,12 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
     ['elect', 'elect chair me', 'chair/'],
   ])('%s admits one at a time', async (_, line, prefix) => {
     const first = background(line);
-    await eventually(() => expect(first.output).toContain(prefix));
+    await eventually(() => expect(first.stdout).toContain(prefix));
     const second = background(line);
     await eventually(async () => expect(await a.getAll().prefix(prefix).count()).toBe(2));
-    expect(second.output).toBe('');
-    first.interrupt();
-    await eventually(() => expect(second.output).toContain(prefix));
+    expect(second.stdout).toBe('');
+    first.signal('SIGINT');
+    await eventually(() => expect(second.stdout).toContain(prefix));
   });
 
   it('lists the members, and reports their status and health', async () => {

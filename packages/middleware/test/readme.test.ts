@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { freePorts } from '../../../tooling/services/ports.mjs';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { quickStartTest } from '../../../tooling/vitest/readme.js';
 
 const [port] = await freePorts(1);

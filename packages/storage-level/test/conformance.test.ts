@@ -14,7 +14,7 @@ afterAll(() => child.remove());
 for (const engine of ['leveldb', 'rocksdb'] as const) {
   const subject = levelSubject(engine, () => child.file);
   storageConformance(subject, { describe, it });
-  storageKillTest(subject, { kills: 8 }, { describe, it });
+  storageKillTest(subject, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
   storageSyncTest(subject, { describe, it });
 }
 

@@ -11,5 +11,5 @@ afterAll(() => child.remove());
 
 const subject = lmdbSubject(() => child.file);
 storageConformance(subject, { describe, it });
-storageKillTest(subject, { kills: 8 }, { describe, it });
+storageKillTest(subject, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
 storageSyncTest(subject, { describe, it });

@@ -22,6 +22,6 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
     () => child.file,
   );
   storageConformance(subject, { describe, it });
-  storageKillTest(subject, { kills: 8 }, { describe, it });
+  storageKillTest(subject, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
   storageSyncTest(subject, { describe, it });
 });

@@ -17,6 +17,6 @@ for (const subject of [
   sqliteSubject('sqlite3', script),
 ]) {
   storageConformance(subject, { describe, it });
-  storageKillTest(subject, { kills: 8 }, { describe, it });
+  storageKillTest(subject, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
   storageSyncTest(subject, { describe, it });
 }

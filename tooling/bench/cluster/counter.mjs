@@ -1,4 +1,5 @@
 /** @typedef {import('@raft/core').StateMachine<Uint8Array, number, null, number>} CounterMachine */
+/** @typedef {import('@raft/core').RaftNode<Uint8Array, number, null, number>} CounterNode */
 
 /**
  * A state machine that only counts, so that its own cost is negligible.

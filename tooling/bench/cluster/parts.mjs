@@ -11,9 +11,6 @@ import { pathToFileURL } from 'node:url';
 /** @param {string} root @returns {Promise<Core>} */
 export const loadCore = (root) => load(root, 'core');
 
-/** @param {string} root @returns {Promise<typeof import('@raft/observability')>} */
-export const loadObservability = (root) => load(root, 'observability');
-
 /** @param {string} root @returns {Promise<typeof import('@raft/kv')>} */
 export const loadKv = (root) => load(root, 'kv');
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** @typedef {import('./driving.mjs').CounterNode} CounterNode */
+/** @typedef {import('./counter.mjs').CounterNode} CounterNode */
 
 const command = Buffer.alloc(256, 7);
 const everyMs = 5;

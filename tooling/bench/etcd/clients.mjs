@@ -1,8 +1,9 @@
 /** The clients of an etcd cluster, in a process of their own, as a Node service would call it. */
 import { once } from 'node:events';
 import { Etcd3, EtcdLockFailedError } from 'etcd3';
+import { serve } from '../../processes/serve.mjs';
+import { instruments } from '../lib/instruments.mjs';
 import { runLoad } from '../lib/load.mjs';
-import { serve } from '../lib/worker.mjs';
 import { runWatchLoad } from '../service/operations.mjs';
 
 /** @typedef {import('../service/operations.mjs').ServiceLoad} ServiceLoad */
@@ -12,6 +13,7 @@ let leader;
 let leaderUrl = '';
 
 const methods = {
+  ...instruments,
   /**
    * Connects to the leader, because a follower would add a hop to each write. Returns its URL.
    * @param {string[]} urls
@@ -29,8 +31,9 @@ const methods = {
     }
     throw new Error('the etcd cluster has no leader');
   },
-  /** @param {Omit<ServiceLoad, 'operation'> & { operation?: ServiceLoad['operation'] | 'election' | 'get' }} load */
-  async load({ operation, ...load }) {
+  /** @param {ServiceLoad} load */
+  async load(load) {
+    const { operation } = load;
     const client = /** @type {Etcd3} */ (leader);
     const value = Buffer.alloc(load.bytes, 7);
     const put = (/** @type {string} */ key) => client.put(key).value(value).exec();

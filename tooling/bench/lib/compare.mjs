@@ -7,12 +7,10 @@ import { prepare } from './warm-up.mjs';
  * @typedef {import('./measure.mjs').Point} Point
  * @typedef {import('./measure.mjs').Sample} Sample
  *
- * @typedef {object} Row medians over the rounds, for one subject under one load
+ * @typedef {Point & Figures} Row
+ *
+ * @typedef {object} Figures medians over the rounds, for one subject under one load
  * @property {string} subject
- * @property {Point} load that all subjects were asked for
- * @property {number} clients
- * @property {number} bytes
- * @property {number} [batch]
  * @property {number} rounds
  * @property {Sample} median
  * @property {Record<string, Ratios>} against by the name of each other subject; medians of the pairs' ratios
@@ -36,7 +34,7 @@ export async function compare(subjects, points, { log, ...turns }) {
   /** @type {Row[]} */
   const rows = [];
   for (const point of points) {
-    log(`${point.clients} clients, ${point.bytes} B`);
+    log(`${point.operation}, ${point.clients} clients, ${point.bytes} B`);
     const samples = await takeTurns(subjects, point, turns);
     rows.push(...subjects.map((subject) => rowOf(subject, point, samples)));
   }
@@ -51,7 +49,7 @@ export async function compare(subjects, points, { log, ...turns }) {
  * @param {Turns} options
  * @returns {Promise<Map<Subject, Sample[]>>}
  */
-export async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
+async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
   const durationMs = quick ? windowMs : await prepare(subjects, point, windowMs, rounds);
   /** @type {Map<Subject, Sample[]>} */
   const samples = new Map(subjects.map((subject) => [subject, []]));
@@ -74,9 +72,7 @@ function rowOf(subject, point, samples) {
   const others = [...samples].filter(([other]) => other !== subject);
   return {
     subject: subject.name,
-    load: point,
     ...point,
-    bytes: subject.bytes ?? point.bytes,
     rounds: own.length,
     median: medians(own),
     against: Object.fromEntries(others.map(([other, theirs]) => [other.name, ratios(own, theirs)])),

@@ -1,4 +1,4 @@
-import { Histogram } from './histogram.mjs';
+import { createHistogram } from 'node:perf_hooks';
 
 /**
  * @typedef {object} Load
@@ -13,29 +13,6 @@ import { Histogram } from './histogram.mjs';
  * @property {{ p50: number, p99: number, p999: number }} latencyMicros
  */
 
-/**
- * Yields to the event loop every few hundred operations, as a service with real requests would. Without it, operations
- * that need no I/O would starve the timers.
- */
-export function yielder() {
-  const operationsPerTurn = 256;
-  let operations = 0;
-  /** @type {Promise<void> | undefined} */
-  let turn;
-  return () => {
-    operations += 1;
-    if (operations % operationsPerTurn === 0) {
-      turn ??= new Promise((resolve) => {
-        setImmediate(() => {
-          turn = undefined;
-          resolve();
-        });
-      });
-    }
-    return turn;
-  };
-}
-
 /** With many clients, only one operation in this many is timed, because reading the clock is as costly as a client. */
 const maxTimedEvery = 8;
 
@@ -46,7 +23,7 @@ const maxTimedEvery = 8;
  * @returns {Promise<Window>}
  */
 export async function runLoad({ clients, durationMs }, operation) {
-  const latencies = new Histogram();
+  const nanos = createHistogram();
   const timedEvery = Math.min(clients, maxTimedEvery);
   let operations = 0;
   let failures = 0;
@@ -68,20 +45,17 @@ export async function runLoad({ clients, durationMs }, operation) {
         failures += 1;
         failure ??= String(error);
       }
-      if (from !== 0) latencies.record(1_000 * (performance.now() - from));
+      if (from !== 0) nanos.record(Math.max(1, Math.round(1e6 * (performance.now() - from))));
     }
   };
   const started = performance.now();
   await Promise.all(Array.from({ length: clients }, (_, client) => runClient(client)));
+  const micros = (/** @type {number} */ percent) => nanos.percentile(percent) / 1_000;
   return {
     operations,
     failures,
     failure,
     durationMs: performance.now() - started,
-    latencyMicros: {
-      p50: latencies.percentile(0.5),
-      p99: latencies.percentile(0.99),
-      p999: latencies.percentile(0.999),
-    },
+    latencyMicros: { p50: micros(50), p99: micros(99), p999: micros(99.9) },
   };
 }

@@ -3,7 +3,6 @@
  *
  * @typedef {object} Subject
  * @property {string} name
- * @property {number} [bytes] of a command, where it is not what the others get
  * @property {boolean} [hasNoJit] so it needs no warm-up
  * @property {readonly Member[]} members its processes, the leader's first
  * @property {(load: Point & { durationMs: number }) => Promise<import('./load.mjs').Window>} load
@@ -12,13 +11,16 @@
  *
  * @typedef {object} Member
  * @property {string} name
- * @property {() => Promise<import('./worker.mjs').Usage>} usage
- * @property {import('./worker-process.mjs').WorkerProcess<{}>} [worker] where it is one of ours: it can be profiled
+ * @property {() => Promise<import('./instruments.mjs').Usage>} usage
+ * @property {import('./instruments.mjs').MeasuredWorker} [worker] where it is one of ours: it can be profiled
+ *
+ * @typedef {'put' | 'get' | 'lock' | 'election' | 'watch'} Operation `election` is etcd's lock that waits, and our lock
+ *   again. `watch` writes a key and waits until a watcher has seen it, with one client
  *
  * @typedef {object} Point one load
+ * @property {Operation} operation
  * @property {number} clients
  * @property {number} bytes of a command
- * @property {number} [batch] how many commands an operation has, where that is not up to the subject
  *
  * @typedef {object} Sample one window
  * @property {number} operationsPerSecond
@@ -39,7 +41,7 @@
  * @returns {Promise<Sample>}
  */
 export async function measure(subject, point, durationMs) {
-  const load = { ...point, bytes: subject.bytes ?? point.bytes, durationMs };
+  const load = { ...point, durationMs };
   await subject.load({ ...load, durationMs: durationMs / 5 });
   const before = await usageOf(subject);
   const { operations, failures, failure, durationMs: took, latencyMicros } = await subject.load(load);

@@ -1,65 +1,34 @@
-import { elsewhere, stageOfFrame } from './stages.mjs';
-
 /**
- * @typedef {{ functionName: string, url: string, lineNumber: number }} CallFrame
- * @typedef {object} CpuProfile as the inspector writes it
- * @property {{ id: number, callFrame: CallFrame, children?: number[] }[]} nodes
- * @property {number[]} samples the node that ran at each sample
- * @property {number[]} timeDeltas microseconds from the sample before to this one
+ * @typedef {import('node:inspector').Runtime.CallFrame} CallFrame
  *
  * @typedef {{ name: string, amount: number }} Cost microseconds, or bytes
  *
  * @typedef {object} Summary self times of one process's main thread, the most expensive first
- * @property {number} busyMicros
  * @property {Cost[]} functions
  * @property {Cost[]} files
- * @property {Cost[]} stages of a write: what Node and native code do counts for who called them
  */
 
 /**
  * Where the time went, without what was spent idle.
- * @param {CpuProfile} profile
+ * @param {import('node:inspector').Profiler.Profile} profile
  * @returns {Summary}
  */
-export function summarise({ nodes, samples, timeDeltas }) {
+export function summarise({ nodes, samples = [], timeDeltas = [] }) {
   const frames = new Map(nodes.map(({ id, callFrame }) => [id, callFrame]));
-  const stageOf = stagesOf(nodes);
-  /** @type {Map<string, number>} */
-  const stages = new Map();
   /** @type {Map<string, number>} */
   const functions = new Map();
   /** @type {Map<string, number>} */
   const files = new Map();
-  let busyMicros = 0;
   for (const [index, id] of samples.entries()) {
     const frame = frames.get(id);
     // What ran at a sample is taken to have run until the next.
     const micros = timeDeltas[index + 1] ?? 0;
     if (frame === undefined || frame.functionName === '(idle)') continue;
-    busyMicros += micros;
     const file = fileOf(frame);
     add(files, file, micros);
     add(functions, nameOf(frame, file), micros);
-    add(stages, stageOf.get(id) ?? '', micros);
   }
-  return { busyMicros, functions: sorted(functions), files: sorted(files), stages: sorted(stages) };
-}
-
-/**
- * The stage of every node: its own, or else that of the nearest caller that has one.
- * @param {CpuProfile['nodes']} nodes
- */
-function stagesOf(nodes) {
-  /** @type {Map<number, string>} */
-  const stages = new Map();
-  /** @type {Map<number, number>} */
-  const callers = new Map();
-  // Callers come before those that they call.
-  for (const { id, callFrame, children = [] } of nodes) {
-    for (const child of children) callers.set(child, id);
-    stages.set(id, stageOfFrame(callFrame) ?? stages.get(callers.get(id) ?? 0) ?? elsewhere);
-  }
-  return stages;
+  return { functions: sorted(functions), files: sorted(files) };
 }
 
 /**

@@ -6,7 +6,7 @@ const tickMicros = 10_000;
 /**
  * The resource usage of any process, from `/proc`.
  * @param {number} pid
- * @returns {Promise<import('./worker.mjs').Usage>}
+ * @returns {Promise<import('./instruments.mjs').Usage>}
  */
 export async function usageOfProcess(pid) {
   const line = await readFile(`/proc/${pid}/stat`, 'utf8');

@@ -48,8 +48,8 @@ export async function prepare(subjects, point, windowMs, rounds = leastWindow.ro
  * @returns {AsyncGenerator<void, number>}
  */
 async function* warmingUp(subject, point) {
-  const load = { ...point, bytes: subject.bytes ?? point.bytes, durationMs: pieceMs };
-  const kind = `${point.clients} clients, batches of ${point.batch}`;
+  const load = { ...point, durationMs: pieceMs };
+  const kind = `${point.clients} clients, ${point.operation}`;
   const kinds = warmFor.get(subject) ?? new Set();
   const isWarm = kinds.has(kind) || subject.hasNoJit === true;
   warmFor.set(subject, kinds.add(kind));

@@ -15,19 +15,6 @@ export function formatTable({ title, head, rows }) {
 }
 
 /**
- * Replaces the page's table that has the same title.
- * @param {string} page
- * @param {Table} table
- */
-export function replaceTable(page, table) {
-  const title = `**${table.title}**\n`;
-  const start = page.indexOf(title);
-  if (start === -1) throw new Error(`the page has no table "${table.title}"`);
-  const after = page.slice(start + title.length).replace(/^\n(\|.*\n)+/, '');
-  return `${page.slice(0, start)}${formatTable(table)}\n${after}`;
-}
-
-/**
  * Names to the left, numbers to the right.
  * @param {string} cell
  * @param {number} width

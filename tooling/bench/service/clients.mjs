@@ -1,7 +1,8 @@
 /** Remote clients, in a process of their own. The watcher has its own connection. */
 import { connect } from '@raft/client';
 import { KvClient } from '@raft/kv';
-import { serve } from '../lib/worker.mjs';
+import { serve } from '../../processes/serve.mjs';
+import { instruments } from '../lib/instruments.mjs';
 import { runOnMap } from './operations.mjs';
 
 /** @type {KvClient} */
@@ -10,6 +11,7 @@ let kv;
 let watcher;
 
 const methods = {
+  ...instruments,
   /** @param {string[]} endpoints */
   async start(endpoints) {
     kv = new KvClient(await connect({ endpoints }));

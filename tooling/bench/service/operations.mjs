@@ -1,10 +1,7 @@
 import { lock } from '@raft/coordination';
 import { runLoad } from '../lib/load.mjs';
 
-/**
- * `watch` writes a key and waits until a watcher has seen it, with one client.
- * @typedef {import('../lib/load.mjs').Load & { bytes: number, operation?: 'put' | 'lock' | 'watch' }} ServiceLoad
- */
+/** @typedef {import('../lib/load.mjs').Load & import('../lib/measure.mjs').Point} ServiceLoad */
 
 /**
  * Times from the call of a write to its event, and not to its response.
@@ -27,7 +24,8 @@ export async function runWatchLoad(load, write, nextEvent) {
 /** @param {ServiceLoad} load @param {import('@raft/kv').KvClient} kv @param {import('@raft/kv').KvClient} watcher */
 export async function runOnMap(load, kv, watcher = kv) {
   const value = 'x'.repeat(load.bytes);
-  if (load.operation === 'lock') return runLoad(load, async () => (await lock(kv, 'contended')).release());
+  if (load.operation === 'lock' || load.operation === 'election')
+    return runLoad(load, async () => (await lock(kv, 'contended')).release());
   if (load.operation !== 'watch') return runLoad(load, (client) => kv.set(`client-${client}`, value));
   const events = watcher.watch({ key: 'watched', from: (await kv.revision()) + 1 });
   const window = await runWatchLoad(

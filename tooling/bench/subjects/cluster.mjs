@@ -1,214 +1,94 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
+import { Cluster } from '../../processes/cluster.mjs';
+import { until } from '../../processes/until.mjs';
 import { startService } from '../../services/index.mjs';
-import { freePorts } from '../../services/ports.mjs';
+import { execArgv, memberOf } from '../lib/instruments.mjs';
 import { SlowDisk } from '../lib/slow-disk.mjs';
-import { until } from '../lib/until.mjs';
-import { WorkerProcess } from '../lib/worker-process.mjs';
-import { undisturbed } from './undisturbed.mjs';
-import { killAll, membersOf } from './workers.mjs';
 
 /**
- * @typedef {WorkerProcess<import('../cluster/member.mjs').MemberMethods>} MemberProcess
- * @typedef {import('@raft/core').PeerAddress} PeerAddress
+ * @typedef {Cluster<import('../cluster/member.mjs').MemberMethods>} MeasuredCluster
  *
  * @typedef {object} Conditions
  * @property {number} [nodes] default 3
- * @property {number} [syncMs] added to each sync of a member. With 0, `disk` can add it later
+ * @property {number} [syncMs] added to each sync of a member
  * @property {number} [networkMs] added to each round trip between members
  *
- * @typedef {Conditions & ClusterParts} ClusterPlan
- *
- * @typedef {object} ClusterParts
- * @property {string} name
- * @property {string} root the checkout whose build is measured
- * @property {string} folder
- * @property {string} [transport] default `tcp`
- * @property {string} [storage] default `sqlite`, with its fastest driver
- * @property {Partial<import('@raft/core').RaftTuning>} [tuning] what is not at its default
- * @property {number} [snapshotBytes] the size of the state; by default a number
- * @property {'counter' | 'kv'} [machine] default `counter`, with raw bytes; `kv` has JSON
- * @property {string[]} [execArgv] of the members
+ * @typedef {Conditions & import('../cluster/member.mjs').Stack & { folder: string, flags?: string[] }} Plan
  */
 
 /** What a user gets who follows the manual. */
 export const defaultStack = /** @type {const} */ ({ transport: 'grpc', storage: 'sqlite', machine: 'kv' });
 
-/**
- * The fastest stack and the default one, for each checkout and each storage that is asked for.
- * @param {import('../run.mjs').Context} context
- * @returns {Omit<ClusterParts, 'folder'>[]}
- */
-export function stacksOf({ checkouts, transports, storages = [defaultStack.storage] }) {
-  const stacks = /** @type {const} */ ([{ transport: 'tcp', machine: 'counter' }, defaultStack]).flatMap((stack) =>
-    (transports ?? [stack.transport]).flatMap((transport) =>
-      storages.map((storage) => ({ ...stack, transport, storage })),
-    ),
-  );
-  return stacks.flatMap((stack) =>
-    checkouts.map(({ suffix, root }) => ({
-      ...stack,
-      root,
-      name: `${stack.transport} + ${stack.storage} + ${stack.machine}${suffix}`,
-    })),
-  );
+/** The fastest. */
+export const counterStack = /** @type {const} */ ({ transport: 'tcp', storage: 'sqlite', machine: 'counter' });
+
+const maxAttempts = 10;
+
+/** @param {Plan} plan @returns {Promise<MeasuredCluster>} */
+export function startCluster({ nodes = 3, syncMs, folder, flags = [], ...settings }) {
+  const disk = syncMs === undefined ? undefined : new SlowDisk(mkdtempSync(join(folder, 'disk-')));
+  disk?.delay(syncMs ?? 0);
+  const options = { size: nodes, folder, settings, execArgv: [...execArgv, ...flags], env: disk?.env ?? {} };
+  return Cluster.start(new URL('../cluster/member.mjs', import.meta.url), options);
 }
 
-/** Members in a process each. */
-export class Cluster {
-  #plan;
-  /**
-   * The initial members.
-   * @type {PeerAddress[]}
-   */
-  #peers;
-  /** @type {import('../../services/index.mjs').Service | undefined} */
-  #server;
-  /** @type {SlowDisk | undefined} */
-  #disk;
-  /** By id, those that run. @type {Map<string, MemberProcess>} */
-  #processes = new Map();
+/** Resolves once all running members have the same applied index. @param {MeasuredCluster} cluster */
+export function settled(cluster) {
+  const applied = () => Promise.all(cluster.ids.map((id) => cluster.member(id).call('applied')));
+  // Applying a large state takes minutes.
+  const patience = { timeoutMs: 600_000, everyMs: 10 };
+  return until('the members catch up', async () => new Set(await applied()).size === 1, patience);
+}
 
-  /**
-   * @param {ClusterPlan} plan
-   * @param {PeerAddress[]} peers
-   */
-  constructor(plan, peers) {
-    this.#plan = plan;
-    this.#peers = peers;
-  }
-
-  /** Resolves when there is a leader. @param {ClusterPlan} plan @returns {Promise<Cluster>} */
-  static async start(plan) {
-    for (let attempt = 1; ; attempt++) {
-      const ports = await freePorts(plan.nodes ?? 3);
-      const peers = ports.map((port, index) => ({ id: `n${index + 1}`, address: '127.0.0.1', port }));
-      const cluster = new Cluster({ ...plan, folder: join(plan.folder, String(attempt)) }, peers);
-      try {
-        await cluster.#open();
-        return cluster;
-      } catch (error) {
-        await cluster.stop();
-        // Another process may have taken a port since it was found free.
-        if (attempt === 3 || !String(error).includes('RAFT_TRANSPORT_UNAVAILABLE')) throw error;
+/**
+ * A cluster for each stack and checkout, with the parts and conditions that the command line asks for. The builds of one stack
+ * are neighbours, so that the machine changes least between their windows.
+ * @param {import('../run.mjs').Context} context
+ * @param {(Omit<Plan, 'root' | 'folder'> & { name?: string })[]} stacks
+ */
+export async function* startStacks({ checkouts, transports, storages, conditions, folder }, stacks) {
+  for (const { name, ...stack } of stacks) {
+    for (const transport of transports ?? [stack.transport]) {
+      for (const storage of storages ?? [stack.storage]) {
+        for (const { suffix, root } of checkouts) {
+          const title = `${transport} + ${storage} + ${stack.machine}${name ? `, ${name}` : ''}${suffix}`;
+          yield await startSubject(title, { ...conditions, ...stack, transport, storage, root, folder });
+        }
       }
     }
   }
+}
 
-  async #open() {
-    const { syncMs, folder, storage } = this.#plan;
-    if (syncMs !== undefined) {
-      if (storage === 'postgres') throw new Error("PostgreSQL's syncs cannot be slowed: choose an embedded store");
-      this.#disk = new SlowDisk(folder);
-      this.#disk.delay(syncMs);
-    }
-    if (this.#plan.storage === 'postgres') this.#server = await startService('postgres');
-    await Promise.all(this.#peers.map((peer) => this.run(peer)));
-    await this.leader();
-  }
-
-  /** The members' disk, if the plan has `syncMs`. */
-  get disk() {
-    if (this.#disk === undefined) throw new Error('the cluster was started without syncMs');
-    return this.#disk;
-  }
-
-  get ids() {
-    return [...this.#processes.keys()];
-  }
-
-  /** The process of a member that runs. @param {string} id */
-  member(id) {
-    const member = this.#processes.get(id);
-    if (member === undefined) throw new Error(`${id} is not running`);
-    return member;
-  }
-
-  /** Waits for a leader and returns its id. */
-  leader() {
-    return until('the election of a leader', async () => {
-      const leads = await Promise.all(this.ids.map((id) => this.member(id).call('leads')));
-      return this.ids[leads.indexOf(true)];
-    });
-  }
-
-  /**
-   * Starts or restarts an initial member, or starts one that is about to be added.
-   * @param {PeerAddress} peer
-   */
-  async run({ id, port }) {
-    const { name, root, folder, transport = 'tcp', storage = 'sqlite', tuning, snapshotBytes } = this.#plan;
-    const { machine = 'counter', networkMs = 0, execArgv = [] } = this.#plan;
-    const options = { execArgv, env: this.#disk?.env ?? {} };
-    /** @type {MemberProcess} */
-    const member = new WorkerProcess(`${id} of ${name}`, new URL('../cluster/member.mjs', import.meta.url), options);
-    this.#processes.set(id, member);
-    const own = join(folder, id);
-    await mkdir(own, { recursive: true });
-    const peers = this.#peers.some((peer) => peer.id === id) ? this.#peers : [];
-    await member.call('start', {
-      ...{ root, id, port, peers, folder: own, transport, storage, machine, networkMs },
-      ...(this.#server !== undefined && { dsn: this.#server.url }),
-      ...(tuning !== undefined && { tuning }),
-      ...(snapshotBytes !== undefined && { snapshotBytes }),
-    });
-  }
-
-  /** Ends a member at once, as a crash would. @param {string} id */
-  async kill(id) {
-    const member = this.member(id);
-    this.#processes.delete(id);
-    await member.kill();
-  }
-
-  /**
-   * Restarts an initial member.
-   * @param {string} id
-   */
-  async restart(id) {
-    const peer = this.#peers.find((one) => one.id === id);
-    if (peer === undefined) throw new Error(`${id} is not an initial member`);
-    await this.run(peer);
-  }
-
-  /** Resolves once all running members have the same applied index. @param {number} [timeoutMs] */
-  async settled(timeoutMs) {
-    await until(
-      'catching up',
-      async () => {
-        const applied = await Promise.all(this.ids.map((id) => this.member(id).call('applied')));
-        return new Set(applied).size === 1 ? true : undefined;
-      },
-      timeoutMs,
-    );
-  }
-
-  async stop() {
-    await killAll([...this.#processes.values()]);
-    await this.#server?.stop();
-  }
-
-  /**
-   * The cluster as something that takes one kind of operation, from clients in the process of one member.
-   * @param {{ name?: string, operation?: import('../cluster/driving.mjs').Operation, on?: 'leader' | 'follower' }} [view]
-   * @returns {import('../lib/measure.mjs').Subject}
-   */
-  subject({ name = this.#plan.name, operation = 'write', on = 'leader' } = {}) {
-    const cluster = this;
-    let leading = this.ids[0] ?? '';
-    return {
-      name,
-      get members() {
-        const ids = [leading, ...cluster.ids.filter((id) => id !== leading)];
-        return membersOf(ids.map((id) => cluster.member(id)));
-      },
-      load: (load) =>
-        undisturbed(async () => {
-          leading = await cluster.leader();
-          const target = on === 'leader' ? leading : cluster.ids.find((id) => id !== leading);
-          return cluster.member(target ?? leading).call('load', { ...load, operation });
-        }),
-      stop: () => cluster.stop(),
-    };
-  }
+/**
+ * A cluster with clients in the process of its leader.
+ * @param {string} name
+ * @param {Plan} plan
+ * @returns {Promise<import('../lib/measure.mjs').Subject>}
+ */
+async function startSubject(name, plan) {
+  const isPostgres = plan.storage === 'postgres';
+  if (isPostgres && plan.syncMs) throw new Error("PostgreSQL's syncs cannot be slowed: choose an embedded store");
+  const server = isPostgres ? await startService('postgres') : undefined;
+  const cluster = await startCluster({ ...plan, ...(server && { dsn: server.url }) });
+  let leader = await cluster.leader();
+  return {
+    name,
+    get members() {
+      const ids = [leader, ...cluster.ids.filter((id) => id !== leader)];
+      return ids.map((id, i) => memberOf(i === 0 ? 'leader' : `follower ${i}`, cluster.member(id)));
+    },
+    async load(load) {
+      for (let attempt = 0; attempt < maxAttempts; attempt++) {
+        leader = await cluster.leader();
+        const window = await cluster.member(leader).call('load', load);
+        if (window !== null) return window;
+      }
+      throw new Error(`leadership moved in each of ${maxAttempts} windows: this machine is too busy to measure`);
+    },
+    async stop() {
+      await cluster.stop();
+      await server?.stop();
+    },
+  };
 }

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
+import { freePorts } from '../../processes/ports.mjs';
+import { Worker } from '../../processes/worker.mjs';
 import { runProgram, startService } from '../../services/index.mjs';
-import { freePorts } from '../../services/ports.mjs';
+import { execArgv, memberOf } from '../lib/instruments.mjs';
 import { usageOfProcess } from '../lib/system-usage.mjs';
-import { WorkerProcess } from '../lib/worker-process.mjs';
 
 /** Fewer and larger commits of the backend, a faster free list, and less garbage collection. */
 const tuning = {
@@ -37,8 +38,8 @@ export async function startEtcd(folder, settings = 'defaults') {
       }),
     ),
   );
-  /** @type {WorkerProcess<import('../etcd/clients.mjs').EtcdClientMethods>} */
-  const clients = new WorkerProcess('the clients of etcd', new URL('../etcd/clients.mjs', import.meta.url));
+  /** @type {Worker<import('../etcd/clients.mjs').EtcdClientMethods>} */
+  const clients = new Worker('the clients of etcd', new URL('../etcd/clients.mjs', import.meta.url), { execArgv });
   const leaderUrl = await clients.call(
     'start',
     services.map(({ url }) => url),
@@ -51,7 +52,7 @@ export async function startEtcd(folder, settings = 'defaults') {
         name: `server ${index + 1}`,
         usage: () => usageOfProcess(process?.pid ?? 0),
       })),
-      { name: 'clients', usage: () => clients.call('usage'), worker: clients },
+      memberOf('clients', clients),
     ],
     load: (load) => clients.call('load', load),
     async stop() {

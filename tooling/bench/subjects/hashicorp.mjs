@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { freePorts } from '../../services/ports.mjs';
+import { LineProgram } from '../../processes/line-program.mjs';
+import { freePorts } from '../../processes/ports.mjs';
+import { until } from '../../processes/until.mjs';
 import { buildMember } from '../hashicorp/build.mjs';
-import { LineProcess } from '../lib/line-process.mjs';
-import { until } from '../lib/until.mjs';
+import { usageOfProcess } from '../lib/system-usage.mjs';
 
 /**
  * Three members of hashicorp/raft with Bolt and TCP; the clients call the leader's
@@ -20,7 +20,7 @@ export async function startHashicorp(folder, settings) {
     addresses.map(async (_, id) => {
       const own = join(folder, String(id));
       await mkdir(own, { recursive: true });
-      return new LineProcess(program, [String(id), own, addresses.join(','), settings]);
+      return new LineProgram(program, [String(id), own, addresses.join(','), settings]);
     }),
   );
   const leader = await until('the election of a leader of hashicorp/raft', async () => {
@@ -33,13 +33,12 @@ export async function startHashicorp(folder, settings) {
     hasNoJit: true,
     members: ordered.map((member, index) => ({
       name: index === 0 ? 'leader' : `follower ${index}`,
-      usage: () => member.usage(),
+      usage: () => usageOfProcess(member.child.pid ?? 0),
     })),
     async load(load) {
       const window = await leader.ask({ method: 'load', ...load });
-      while (new Set(await Promise.all(members.map((member) => member.ask({ method: 'lastIndex' })))).size > 1) {
-        await sleep(1);
-      }
+      const lastIndexes = () => Promise.all(members.map((member) => member.ask({ method: 'lastIndex' })));
+      await until('the followers catch up', async () => new Set(await lastIndexes()).size === 1, { everyMs: 1 });
       return /** @type {import('../lib/load.mjs').Window} */ (window);
     },
     async stop() {

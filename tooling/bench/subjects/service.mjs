@@ -1,57 +1,47 @@
-import { join } from 'node:path';
-import { freePorts } from '../../services/ports.mjs';
-import { WorkerProcess } from '../lib/worker-process.mjs';
+import { Cluster } from '../../processes/cluster.mjs';
+import { Worker } from '../../processes/worker.mjs';
+import { execArgv, memberOf } from '../lib/instruments.mjs';
 
 /** @typedef {import('../lib/measure.mjs').Subject} Subject */
 
 /**
  * Three members as `@raft/node` starts them, with the admin API and metrics, and a process of remote clients.
  * @param {string} folder
- * @param {{ throughEtcd3?: boolean }} [options] whether the clients use etcd's protocol instead of `@raft/client`
+ * @param {{ servesEtcd?: boolean }} [settings] whether the clients use etcd's protocol instead of `@raft/client`
+ * @returns {Promise<{ remote: Subject, local: Subject }>}
  */
-export async function startMapService(folder, { throughEtcd3 = false } = {}) {
-  const ports = await freePorts(9);
-  const peers = ports.slice(0, 3).map((port, i) => `n${i}=127.0.0.1:${port}`);
-  const adminPorts = ports.slice(3, 6);
-  const etcdPorts = throughEtcd3 ? ports.slice(6) : [];
-  const members = await Promise.all(
-    adminPorts.map(async (adminPort, i) => {
-      /** @type {WorkerProcess<import('../service/member.mjs').MemberMethods>} */
-      const member = new WorkerProcess(`n${i}`, new URL('../service/member.mjs', import.meta.url), {
-        execArgv: ['--expose-gc'],
-      });
-      await member.call('start', { id: `n${i}`, peers, dir: join(folder, `n${i}`), adminPort, etcdPort: etcdPorts[i] });
-      return member;
-    }),
-  );
-  const program = throughEtcd3 ? '../etcd/clients.mjs' : '../service/clients.mjs';
-  /** @type {WorkerProcess<import('../service/clients.mjs').ClientMethods>} */
-  const clients = new WorkerProcess('clients', new URL(program, import.meta.url));
-  await clients.call(
-    'start',
-    (throughEtcd3 ? etcdPorts : adminPorts).map((port) => `127.0.0.1:${port}`),
-  );
-  const leader = async () => {
-    for (const member of members) if (await member.call('isLeader')) return member;
-    throw new Error('the cluster has no leader');
-  };
-  const first = await leader();
-  const processes = [first, ...members.filter((member) => member !== first), clients];
+export async function startMapService(folder, settings = {}) {
+  const { servesEtcd } = settings;
+  /** @type {Cluster<import('../service/member.mjs').MemberMethods>} */
+  const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), {
+    folder,
+    settings,
+    execArgv,
+  });
+  const program = new URL(servesEtcd ? '../etcd/clients.mjs' : '../service/clients.mjs', import.meta.url);
+  /** @type {Worker<import('../service/clients.mjs').ClientMethods>} */
+  const clients = new Worker('clients', program, { execArgv });
+  const endpoints = cluster.places.map(({ adminPort, etcdPort }) => `127.0.0.1:${servesEtcd ? etcdPort : adminPort}`);
+  await clients.call('start', endpoints);
+  const leader = await cluster.leader();
+  const ids = [leader, ...cluster.ids.filter((id) => id !== leader)];
   const common = {
-    members: processes.map((worker) => ({ name: worker.name, worker, usage: () => worker.call('usage') })),
+    members: [...ids.map((id) => memberOf(id, cluster.member(id))), memberOf('clients', clients)],
     async stop() {
-      await Promise.all(processes.map((worker) => worker.kill()));
+      await clients.kill();
+      await cluster.stop();
     },
   };
   return {
-    leader,
-    /** @type {Subject} */
     remote: {
       ...common,
-      name: `through ${throughEtcd3 ? 'etcd3' : '@raft/client'}`,
+      name: `through ${servesEtcd ? 'etcd3' : '@raft/client'}`,
       load: (load) => clients.call('load', load),
     },
-    /** @type {Subject} */
-    local: { ...common, name: "in the leader's process", load: async (load) => (await leader()).call('load', load) },
+    local: {
+      ...common,
+      name: "in the leader's process",
+      load: async (load) => cluster.member(await cluster.leader()).call('load', load),
+    },
   };
 }

@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { distributionOf, distributionTable } from '../lib/distribution.mjs';
-import { Cluster } from '../subjects/cluster.mjs';
+import { counterStack, settled, startCluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about = "How long writes pause when the leader's process is killed, and during a leadership transfer.";
@@ -10,7 +9,7 @@ export const about = "How long writes pause when the leader's process is killed,
 export async function run({ folder, checkouts, quick, log }) {
   const times = quick ? 1 : 30;
   const root = checkouts[0]?.root ?? '';
-  const cluster = await Cluster.start({ name: 'cluster', root, folder: join(folder, 'cluster') });
+  const cluster = await startCluster({ ...counterStack, root, folder });
   try {
     log(`${times} transfers`);
     const transfers = await transfer(cluster, times);
@@ -33,7 +32,7 @@ export async function run({ folder, checkouts, quick, log }) {
 
 /**
  * Kills the leader, writes through a survivor, and restarts the killed member.
- * @param {Cluster} cluster
+ * @param {import('../subjects/cluster.mjs').MeasuredCluster} cluster
  */
 async function killLeader(cluster) {
   const leader = await cluster.leader();
@@ -42,14 +41,14 @@ async function killLeader(cluster) {
   await cluster.kill(leader);
   await cluster.member(survivor).call('firstWrite');
   const took = performance.now() - started;
-  await cluster.restart(leader);
-  await cluster.settled();
+  await cluster.start(leader);
+  await settled(cluster);
   return took;
 }
 
 /**
  * Transfers leadership while clients write on the old leader and on a follower.
- * @param {Cluster} cluster
+ * @param {import('../subjects/cluster.mjs').MeasuredCluster} cluster
  * @param {number} times
  */
 async function transfer(cluster, times) {

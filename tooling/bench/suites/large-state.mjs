@@ -1,14 +1,11 @@
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { mebibytes, whole } from '../lib/numbers.mjs';
-import { Cluster, defaultStack } from '../subjects/cluster.mjs';
+import { defaultStack, settled, startCluster } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about =
   'The default stack with 1 and 10 million keys of 32 B values: memory, the time of a snapshot, and of a restart after `kill -9`. Needs some 12 GiB, and ten minutes or more on a slow machine.';
 
 const bytes = 32;
-const patienceMs = 600_000;
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, conditions, keys, quick, log }) {
@@ -17,15 +14,13 @@ export async function run({ folder, checkouts, conditions, keys, quick, log }) {
     for (const { suffix, root } of checkouts) {
       const name = `${whole(count)} keys${suffix}`;
       log(name);
-      const place = join(folder, 'cluster');
-      const execArgv = ['--expose-gc', '--max-old-space-size=16384'];
-      const cluster = await Cluster.start({ ...defaultStack, ...conditions, name, root, folder: place, execArgv });
+      const flags = ['--expose-gc', '--max-old-space-size=16384'];
+      const cluster = await startCluster({ ...defaultStack, ...conditions, root, folder, flags });
       try {
         rows.push({ subject: name, keys: count, ...(await measure(cluster, count)) });
         log(JSON.stringify(rows.at(-1)));
       } finally {
         await cluster.stop();
-        await rm(place, { recursive: true });
       }
     }
   }
@@ -50,14 +45,14 @@ async function millisecondsOf(work) {
 }
 
 /**
- * @param {Cluster} cluster
+ * @param {import('../subjects/cluster.mjs').MeasuredCluster} cluster
  * @param {number} count of keys
  */
 async function measure(cluster, count) {
   const leader = async () => cluster.member(await cluster.leader());
   const empty = await (await leader()).call('memory');
   await (await leader()).call('fill', { from: 0, to: count - 1, bytes });
-  await cluster.settled(patienceMs);
+  await settled(cluster);
   // Waits for automatic snapshots. The last key then makes the measured one necessary.
   for (const id of cluster.ids) await cluster.member(id).call('snapshot');
   const leading = await leader();
@@ -67,8 +62,8 @@ async function measure(cluster, count) {
   const follower = cluster.ids.find((id) => cluster.member(id) !== leading) ?? '';
   await cluster.kill(follower);
   const restartMs = await millisecondsOf(async () => {
-    await cluster.restart(follower);
-    await cluster.settled(patienceMs);
+    await cluster.start(follower);
+    await settled(cluster);
   });
   return { residentBytes, liveBytes: liveBytes - empty.liveBytes, snapshotMs, restartMs };
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { hashicorpVersion } from '../hashicorp/build.mjs';
 import { runComparison } from '../lib/comparison.mjs';
-import { Cluster, defaultStack } from '../subjects/cluster.mjs';
+import { counterStack, defaultStack, startStacks } from '../subjects/cluster.mjs';
 import { startHashicorp } from '../subjects/hashicorp.mjs';
 
 /** For the list of suites and the report. */
@@ -9,22 +9,10 @@ export const about = `Libraries, with clients in the leader's process: the defau
 
 /** @param {import('../run.mjs').Context} context */
 export function run(context) {
-  const { folder, checkouts } = context;
-  return runComparison(context, { clients: [1, 64, 256, 1_024], bytes: [256] }, async function* () {
+  const { folder, clients = [1, 64, 256, 1_024] } = context;
+  return runComparison(context, { put: clients }, async function* () {
     yield await startHashicorp(join(folder, 'tuned'), 'tuned');
     yield await startHashicorp(join(folder, 'defaults'), 'defaults');
-    for (const [stack, parts] of Object.entries({ 'tcp + sqlite': {}, 'default stack': defaultStack })) {
-      // The builds of one stack are neighbours, so that the machine changes least between their windows.
-      for (const { suffix, root } of checkouts) {
-        const name = `${stack}${suffix}`;
-        const cluster = await Cluster.start({
-          ...parts,
-          name,
-          root,
-          folder: join(folder, name.replaceAll(/\W+/g, '-')),
-        });
-        yield cluster.subject();
-      }
-    }
+    yield* startStacks(context, [counterStack, defaultStack]);
   });
 }

@@ -9,11 +9,11 @@ export const about =
 
 /** @param {import('../run.mjs').Context} context */
 export async function run(context) {
-  const { folder, log } = context;
+  const { folder, log, clients = [1, 64, 256] } = context;
   log(`etcd ${await etcdVersion()}`);
-  return runComparison(context, { clients: [1, 64, 256], bytes: [256] }, async function* () {
+  return runComparison(context, { put: clients }, async function* () {
     yield await startEtcd(join(folder, 'defaults'), 'defaults');
-    yield (await startMapService(join(folder, 'map'))).remote;
+    yield (await startMapService(folder)).remote;
     yield await startEtcd(join(folder, 'tuned'), 'tuned');
   });
 }

@@ -1,6 +1,5 @@
-import { join } from 'node:path';
 import { runComparison } from '../lib/comparison.mjs';
-import { Cluster, stacksOf } from '../subjects/cluster.mjs';
+import { counterStack, defaultStack, startStacks } from '../subjects/cluster.mjs';
 
 /** For the list of suites and the report. */
 export const about =
@@ -8,14 +7,6 @@ export const about =
 
 /** @param {import('../run.mjs').Context} context */
 export function run(context) {
-  return runComparison(context, { clients: [1, 64, 1_024], bytes: [256] }, async function* () {
-    for (const [index, stack] of stacksOf(context).entries()) {
-      const cluster = await Cluster.start({
-        ...stack,
-        ...context.conditions,
-        folder: join(context.folder, `${index}`),
-      });
-      yield cluster.subject();
-    }
-  });
+  const { clients = [1, 64, 1_024] } = context;
+  return runComparison(context, { put: clients }, () => startStacks(context, [counterStack, defaultStack]));
 }

@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { runLoad, yielder } from '../../bench/lib/load.mjs';
+import { runLoad } from '../../bench/lib/load.mjs';
 
 test('a client begins its next operation only when the last one has been answered', async () => {
   const underWay = new Set<number>();
@@ -15,6 +15,8 @@ test('a client begins its next operation only when the last one has been answere
   expect(window).toMatchObject({ failures: 0, failure: undefined });
   expect(window.operations).toBeGreaterThan(3);
   expect(most).toBe(3);
+  expect(window.latencyMicros.p50).toBeGreaterThan(0);
+  expect(window.latencyMicros.p999).toBeGreaterThanOrEqual(window.latencyMicros.p50);
 });
 
 test('operations that fail are counted apart, with the first reason', async () => {
@@ -27,10 +29,4 @@ test('operations that fail are counted apart, with the first reason', async () =
   expect(window.failure).toBe('Error: call 2');
   expect(window.operations + window.failures).toBe(calls);
   expect(window.failures).toBe(calls >> 1);
-});
-
-test('operations without I/O end in time when they yield to the event loop', async () => {
-  const yieldIfDue = yielder();
-  const window = await runLoad({ clients: 1_000, durationMs: 20 }, async () => yieldIfDue());
-  expect(window.operations).toBeGreaterThanOrEqual(1_000);
 });

@@ -3,7 +3,7 @@ import { summarise, summariseAllocations } from '../../bench/lib/profile.mjs';
 
 const frame = (functionName: string, url = '', lineNumber = 0) => ({ functionName, url, lineNumber });
 
-test('self time is added up by function, file and stage, without idleness', () => {
+test('self time is added up by function and file, without idleness', () => {
   const profile = {
     nodes: [
       { id: 1, callFrame: frame('(idle)') },
@@ -15,7 +15,6 @@ test('self time is added up by function, file and stage, without idleness', () =
     timeDeltas: [0, 100, 10, 20, 40, 5],
   };
   expect(summarise(profile)).toEqual({
-    busyMicros: 10 + 20 + 40 + 5,
     functions: [
       { name: 'apply packages/core/dist/log/a.js:10', amount: 50 },
       { name: 'settle packages/core/dist/log/a.js:20', amount: 20 },
@@ -25,8 +24,6 @@ test('self time is added up by function, file and stage, without idleness', () =
       { name: 'packages/core/dist/log/a.js', amount: 70 },
       { name: '(native)', amount: 5 },
     ],
-    // The native function counts for the one that has called it.
-    stages: [{ name: 'log: entries and their checksums', amount: 75 }],
   });
 });
 

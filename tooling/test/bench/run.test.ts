@@ -9,6 +9,6 @@ test('the measurement of a cluster works', async () => {
   const args = ['tooling/bench/run.mjs', '--suite', 'cluster', '--quick', '--json', '--clients', '8'];
   const { stdout } = await run(process.execPath, args, { cwd: root });
   const { rows } = JSON.parse(stdout) as { rows: { subject: string; median: { operationsPerSecond: number } }[] };
-  expect(rows.map(({ subject }) => subject)).toEqual(['probe', 'tcp + sqlite']);
+  expect(rows.map(({ subject }) => subject)).toEqual(['tcp + sqlite + counter']);
   for (const { median } of rows) expect(median.operationsPerSecond).toBeGreaterThan(0);
 }, 120_000);

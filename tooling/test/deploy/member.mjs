@@ -3,7 +3,7 @@ import { RaftNode } from '@raft/core';
 import { defineStateMachine } from '@raft/state-machine';
 import { levelStorage } from '@raft/storage-level';
 import { tcpTransport } from '@raft/transport-tcp';
-import { serve } from '../../bench/lib/worker.mjs';
+import { serve } from '../../processes/serve.mjs';
 
 const first = {
   initial: { accounts: new Map() },
@@ -34,9 +34,9 @@ let node;
 let client;
 
 serve({
-  async start({ id, peers, path, version }) {
+  async start({ id, port, peers, folder, version }) {
     const bank = defineStateMachine(version === 1 ? first : second);
-    const transport = tcpTransport({ host: '127.0.0.1', port: peers.find((peer) => peer.id === id).port });
+    const transport = tcpTransport({ host: '127.0.0.1', port });
     const snapshots = { snapshotThreshold: 50, snapshotMinBytes: 0, trailingLogs: 10 };
     node = new RaftNode({
       ...bank.create(),
@@ -44,12 +44,13 @@ serve({
       nodeId: id,
       peers,
       transport,
-      storage: levelStorage({ path }),
+      storage: levelStorage({ path: folder }),
     });
     client = bank.client(node);
     await node.start();
     await node.barrier({ timeoutMs: 30_000 });
   },
+  isLeader: () => node.isLeader,
   stop: () => node.stop(),
   book: async (id, session) =>
     Number((await client.apply('book', { id, cents: 1n }, { session, timeoutMs: 30_000 })).value),

@@ -1,38 +1,27 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { WorkerProcess } from '../../bench/lib/worker-process.mjs';
-import { freePorts } from '../../services/ports.mjs';
+import { Cluster } from '../../processes/cluster.mjs';
 
 const bonus = 1_000_000;
 
 it('a bank is upgraded and rolled back node by node under load, with one answer and no failed write', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-deploy-'));
-  const peers = (await freePorts(3)).map((port, n) => ({ id: `n${n + 1}`, address: '127.0.0.1', port }));
-  const [processes, serving, pending] = [[], new Map(), new Set()];
-  onTestFinished(async () => {
-    await Promise.all(processes.map((member) => member.kill()));
-    rmSync(folder, { recursive: true });
-  });
+  const cluster = await Cluster.start(new URL('member.mjs', import.meta.url), { settings: { version: 1 } });
+  onTestFinished(() => cluster.stop());
+  const serving = new Map(cluster.ids.map((id) => [id, cluster.member(id)]));
+  const pending = new Set();
   async function deploy(id, version) {
-    const old = serving.get(id);
     // As a load balancer does: no new requests, and the pending ones finish.
     serving.delete(id);
     await Promise.allSettled(pending);
-    await old?.call('stop');
-    await old?.kill();
-    const member = new WorkerProcess(id, new URL('member.mjs', import.meta.url));
-    processes.push(member);
-    await member.call('start', { id, peers, path: join(folder, id), version });
-    serving.set(id, member);
+    await cluster.member(id).call('stop');
+    await cluster.kill(id);
+    await cluster.start(id, { version });
+    serving.set(id, cluster.member(id));
   }
   function call(n, ...args) {
     const result = [...serving.values()][n % serving.size].call(...args);
     pending.add(result);
     return result.finally(() => pending.delete(result));
   }
-  await Promise.all(peers.map(({ id }) => deploy(id, 1)));
 
   let isOver = false;
   const clients = ['ada', 'bob', 'eve'].map(async (account) => {

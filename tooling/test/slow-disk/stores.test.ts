@@ -3,7 +3,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { SlowDisk, whyNoSlowDisk } from '../../bench/lib/slow-disk.mjs';
-import { WorkerProcess } from '../../bench/lib/worker-process.mjs';
+import { Worker } from '../../processes/worker.mjs';
 import type { WriterMethods } from './writer.mjs';
 
 const timeoutMs = 60_000;
@@ -14,7 +14,7 @@ const stallMs = 110;
 function start() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-slow-disk-'));
   const disk = new SlowDisk(folder);
-  const writer = new WorkerProcess<WriterMethods>('writer', new URL('writer.mjs', import.meta.url), { env: disk.env });
+  const writer = new Worker<WriterMethods>('writer', new URL('writer.mjs', import.meta.url), { env: disk.env });
   onTestFinished(async () => {
     await writer.kill();
     rmSync(folder, { recursive: true });
@@ -27,7 +27,7 @@ function start() {
     const result = work().finally(() => {
       isDone = true;
     });
-    for (let answers = 0; answers < 100; answers++) await writer.call('usage');
+    for (let answers = 0; answers < 100; answers++) await writer.call('ping');
     expect(isDone).toBe(false);
     disk.delay(slowMs);
     return await result;

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { partOf, storages } from '../../bench/cluster/parts.mjs';
-import { serve } from '../../bench/lib/worker.mjs';
+import { serve } from '../../processes/serve.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 /** @type {import('@raft/core').Storage} */
@@ -29,6 +29,7 @@ const methods = {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
     process.exit();
   },
+  ping: () => {},
   compact: () => store.compact?.(),
   close: () => store.close(),
 };

@@ -3,7 +3,6 @@
  * Dockerfile's user and entry point. Its arguments are a directory that has the build in `app`, and the program `node`.
  */
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { chownSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -30,13 +29,13 @@ const nodes = places.map(({ name, namespace, v4 }) => {
   const mounts = { '/app': join(folder, 'app'), '/var/lib/raft': data, '/etc/raft': join(root, 'deploy/compose') };
   const env = { ...services[name].environment, CLUSTER_SECRET: 's'.repeat(32), RAFT_TOKEN: 't'.repeat(32) };
   const container = { folder: join(folder, name), network: namespace, user, mounts, env, hosts, node };
-  return { name, host: v4, container, child: runIn(container, command, join(folder, `${name}.log`)) };
+  return { name, host: v4, container, program: runIn(container, command, join(folder, `${name}.log`)) };
 });
 
 const deadline = Date.now() + 120_000;
-for (const { name, container, child } of nodes) {
+for (const { name, container, program } of nodes) {
   while ((await outputIn(container, services[name].healthcheck.test.slice(1))).code !== 0) {
-    assert.ok(child.exitCode === null && Date.now() < deadline, readFileSync(join(folder, `${name}.log`), 'utf8'));
+    assert.ok(program.isRunning && Date.now() < deadline, readFileSync(join(folder, `${name}.log`), 'utf8'));
     await sleep(1_000);
   }
 }
@@ -46,8 +45,5 @@ assert.equal((await ask({ host: first.host, port: 8_000, method: 'PUT', path: '/
 assert.equal(JSON.parse((await ask({ host: last.host, port: 8_000, path: '/kv/a' })).text).value, 1);
 const { output } = await outputIn(first.container, [/ln -s (\S+)/.exec(dockerfile)?.[1] ?? '', 'status']);
 assert.match(output, new RegExp(last.name));
-for (const { child } of nodes) {
-  child.kill('SIGTERM');
-  assert.deepEqual(await once(child, 'exit'), [0, null]);
-}
+for (const { program } of nodes) assert.deepEqual(await program.kill('SIGTERM'), { code: 0, signal: null });
 process.send?.({ passed: true }, () => process.exit(0));

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { freePorts } from '../../services/ports.mjs';
+import { freePorts } from '../../processes/ports.mjs';
 import { printedLines } from './manual.mjs';
 
 /** @param {string} name A file of `programs/`. */

@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { freeBaseFor, until } from '@raft/cli/launcher';
+import { freeBaseFor } from '@raft/cli/launcher';
+import { until } from '../../processes/until.mjs';
 import { gettingStartedProgram } from './manual.mjs';
 
 const numbers = [1, 2, 3];
@@ -34,18 +35,18 @@ export async function runGettingStarted(project, { runtime = 'tsx' } = {}) {
   const serve = async (requests) => {
     const nodes = numbers.map((n) => project.start(`BASE_PORT=${base} ${runtime} node.mts ${n}`));
     try {
-      const printed = (/** @type {string} */ text) => nodes.filter(({ output }) => output().includes(text)).length;
-      const isReady = () => (printed('serves http') === nodes.length && printed('is the leader') > 0) || undefined;
-      await until('the start of three nodes', isReady, { timeoutMs: 60_000 });
+      const printed = (/** @type {string} */ text) => nodes.filter(({ output }) => output.includes(text)).length;
+      const isReady = () => printed('serves http') === nodes.length && printed('is the leader') > 0;
+      await until('the start of three nodes', isReady);
       for (const [method, node, count] of requests) {
         const response = await fetch(`http://127.0.0.1:${base + node}/ada`, { method });
         const text = await response.text();
         if (text !== `${count}\n`) throw new Error(`${method} on node ${node} answered ${text}, not ${count}`);
       }
     } catch (error) {
-      throw new Error(`${runtime} node.mts: ${error}\n${nodes.map(({ output }) => output()).join('\n')}`);
+      throw new Error(`${runtime} node.mts: ${error}\n${nodes.map(({ output }) => output).join('\n')}`);
     } finally {
-      await Promise.all(nodes.map(({ stop }) => stop()));
+      await Promise.all(nodes.map((program) => program.kill()));
     }
   };
   await serve([

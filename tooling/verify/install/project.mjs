@@ -1,7 +1,6 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
+import { Program } from '../../processes/program.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 /** Long enough to compile a SQLite driver. */
@@ -63,37 +62,12 @@ export class Project {
   }
 
   /**
-   * Starts shell lines in a process group of their own, so that `stop` ends all that they have started.
+   * Starts shell lines in a process group of their own, so that `kill` ends all that they have started.
    * @param {string} lines
    * @param {string} [cwd]
    */
   start(lines, cwd = this.folder) {
-    const child = spawn('sh', ['-ec', lines], {
-      cwd,
-      env: this.env,
-      stdio: ['ignore', 'pipe', 'pipe'],
-      detached: true,
-    });
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
-    const kill = () => {
-      try {
-        if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
-      } catch {
-        // It has ended by itself.
-      }
-    };
-    const timer = setTimeout(kill, commandTimeoutMs);
-    process.on('exit', kill);
-    const ended = once(child, 'close').finally(() => {
-      clearTimeout(timer);
-      process.off('exit', kill);
-    });
-    const stop = async () => {
-      if (child.exitCode === null && child.signalCode === null) kill();
-      await ended;
-    };
-    return { ended, stop, output: () => output };
+    return new Program('sh', ['-ec', lines], { cwd, env: this.env, detached: true });
   }
 
   /**
@@ -102,9 +76,8 @@ export class Project {
    * @param {string} [cwd]
    */
   async run(lines, cwd) {
-    const { ended, output } = this.start(lines, cwd);
-    const [code, signal] = await ended;
-    if (code !== 0) throw new Error(`${lines.trim()}\nended with ${code ?? signal}:\n${output().slice(-4_000)}`);
-    return output();
+    const program = this.start(lines, cwd);
+    const timer = setTimeout(() => program.signal('SIGKILL'), commandTimeoutMs);
+    return program.succeeds().finally(() => clearTimeout(timer));
   }
 }

@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { freeBaseFor, until } from '@raft/cli/launcher';
+import { freeBaseFor } from '@raft/cli/launcher';
+import { until } from '../../processes/until.mjs';
 import { layout } from './getting-started.mjs';
 import { quickStartProgram } from './manual.mjs';
 
@@ -10,25 +11,22 @@ import { quickStartProgram } from './manual.mjs';
 const ids = ['a', 'b', 'c'];
 const maxLines = 10;
 
-/** @type {(what: string, holds: () => boolean) => Promise<unknown>} */
-const eventually = (what, holds) => until(what, () => holds() || undefined, { timeoutMs: 90_000 });
-
 /**
  * Runs the two programs of the README's quick start, each as three processes.
  * @param {Project} project
  */
 export async function runQuickStart(project) {
   await withInstances(project, 'config.mjs', async (instances) => {
-    await eventually('three increments on every instance', () =>
-      instances.every(({ output }) => output().includes('config/workers 3')),
+    await until('three increments on every instance', () =>
+      instances.every(({ output }) => output.includes('config/workers 3')),
     );
   });
   await withInstances(project, 'cron.mjs', async (instances) => {
-    const ticks = () => instances.flatMap(({ output }) => output().match(/(?<=runs )\S+/g) ?? []);
-    await eventually('a run', () => ticks().length > 0);
-    await instances.find(({ output }) => output().includes('runs'))?.stop();
+    const ticks = () => instances.flatMap(({ output }) => output.match(/(?<=runs )\S+/g) ?? []);
+    await until('a run', () => ticks().length > 0);
+    await instances.find(({ output }) => output.includes('runs'))?.kill();
     const before = ticks().length;
-    await eventually('a run after its instance was killed', () => ticks().length > before);
+    await until('a run after its instance was killed', () => ticks().length > before);
     if (new Set(ticks()).size !== ticks().length) throw new Error(`a tick ran twice: ${ticks()}`);
   });
 }
@@ -51,8 +49,8 @@ async function withInstances(project, name, check) {
   try {
     await check(instances);
   } catch (error) {
-    throw new Error(`${name}: ${error}\n${instances.map(({ output }) => output()).join('\n')}`);
+    throw new Error(`${name}: ${error}\n${instances.map(({ output }) => output).join('\n')}`);
   } finally {
-    await Promise.all(instances.map(({ stop }) => stop()));
+    await Promise.all(instances.map((program) => program.kill()));
   }
 }

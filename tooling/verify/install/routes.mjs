@@ -92,6 +92,12 @@ export async function alone({ site, node, manager }, source) {
   const files = tarballs.map((one) => join(site.vendor, tarballName(one)));
   await project.run(`${add(manager)} --ignore-scripts ${files.join(' ')} @types/node@${node.major}`);
   await checkImportsAndTypes(project, entryPoints(source));
+  // These stores promise to need no compiler, so they must open although no install script has run.
+  const store = /^storage-(level|lmdb)$/.exec(source.folder)?.[1];
+  if (store !== undefined) {
+    const open = `(await import('${source.manifest.name}')).${store}Storage({ path: 'data/store' }).open()`;
+    await project.run(`node --input-type=module -e "await ${open}; process.exit()"`);
+  }
   rmSync(project.folder, { recursive: true });
 }
 
@@ -105,7 +111,7 @@ export async function otherRuntimes(route) {
   for (const runtime of ['bun', 'deno run -A']) await runGettingStarted(project, { runtime });
   await project.run(`${add(route.manager)} better-sqlite3@13`);
   await runGettingStarted(project, { runtime: 'node --no-experimental-sqlite' });
-  const onNode20 = await project.run(`! "${nodeOf(20).file}" "${join(route.site.tools, 'tsx')}" node.mts 1`);
+  const onNode20 = await project.run(`! "${(await nodeOf(20)).file}" "${join(route.site.tools, 'tsx')}" node.mts 1`);
   if (!onNode20.includes('npm install better-sqlite3@12')) throw new Error(`Node 20 got no advice:\n${onNode20}`);
 }
 

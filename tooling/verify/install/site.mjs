@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { manifest, root } from '../../scripts/lib/workspace.mjs';
+import { createEnvironment } from '../../services/conda.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
 
@@ -17,14 +18,14 @@ export const thisNode = { file: process.execPath, major: Number.parseInt(process
 /**
  * A Node of this major version: the running one, or conda-forge's, which is kept in `.cache`.
  * @param {number} major
- * @returns {NodeBinary}
+ * @returns {Promise<NodeBinary>}
  */
-export function nodeOf(major) {
+export async function nodeOf(major) {
   if (major === thisNode.major) return thisNode;
   const prefix = join(root, '.cache', `node-${major}`);
   const file = join(prefix, 'bin', 'node');
   if (!existsSync(file)) {
-    execFileSync('micromamba', ['create', '-y', '-q', '-p', prefix, '-c', 'conda-forge', `nodejs=${major}`]);
+    await createEnvironment([`nodejs=${major}`], prefix);
   }
   return { file, major };
 }
@@ -70,7 +71,7 @@ export async function openSite(tools) {
  * With the changes that are not committed yet.
  * @param {string} destination
  */
-function copyWorkingTree(destination) {
+export function copyWorkingTree(destination) {
   mkdirSync(destination);
   const files = execFileSync('git', ['ls-files', '-zco', '--exclude-standard'], { cwd: root, encoding: 'utf8' });
   for (const file of files.split('\0').filter((name) => name !== '' && existsSync(join(root, name)))) {

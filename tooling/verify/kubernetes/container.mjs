@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { Program } from '../../processes/program.mjs';
 
 /**
  * @typedef {object} Container
@@ -46,9 +46,9 @@ export function runIn({ folder, network, user, mounts, env, hosts = '', node = p
     ...command,
   ];
   const PATH = '/node/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-  const child = spawn('nsenter', args, { env: { PATH, ...env }, stdio: ['ignore', output, output] });
+  const program = new Program('nsenter', args, { env: { PATH, ...env }, stdio: ['ignore', output, output] });
   if (output !== 'pipe') closeSync(output);
-  return child;
+  return program;
 }
 
 /**
@@ -57,8 +57,6 @@ export function runIn({ folder, network, user, mounts, env, hosts = '', node = p
  * @param {readonly string[]} command
  */
 export async function outputIn(container, command) {
-  const child = runIn(container, command);
-  const code = new Promise((resolve) => child.once('close', resolve));
-  const chunks = await Promise.all([child.stdout?.toArray(), child.stderr?.toArray()]);
-  return { code: await code, output: chunks.flat().join('') };
+  const program = runIn(container, command);
+  return { ...(await program.exited), output: program.output };
 }

@@ -1,9 +1,10 @@
 /** The part of `verify -- kubernetes` that runs in namespaces of its own. Its arguments are the scenarios. */
-import { spawn } from 'node:child_process';
+
 import { mkdtempSync, openSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createAuthority, issueCertificate } from '@raft/security';
+import { Program } from '../../processes/program.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { locate } from '../../services/install.mjs';
 import { startKubernetes } from '../../services/kubernetes.mjs';
@@ -29,7 +30,7 @@ const files = { 'certs/apiserver.crt': `${cert}\n${authority.cert}`, 'certs/apis
 const api = await startKubernetes({ args: ['--bind-address=0.0.0.0'], files });
 const log = openSync(join(folder, 'controller-manager.log'), 'a');
 const flags = [`--kubeconfig=${api.kubeconfig}`, '--leader-elect=false', '--secure-port=0'];
-spawn(
+new Program(
   locate('kube-controller-manager').file,
   [...flags, `--controllers=${controllers.map((name) => `${name}-controller`)}`],
   {

@@ -1,5 +1,5 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
+import { Program } from '../../processes/program.mjs';
 
 /** The address of the bridge, at which pods reach the API server. */
 export const gateway = '10.244.0.1';
@@ -17,15 +17,19 @@ export const sh = (script) => execFileSync('sh', ['-ec', script], { encoding: 'u
 export async function runIsolated(program, args) {
   if (process.getuid?.() !== 0) throw new Error('this check creates network namespaces: run it as root');
   const unshare = ['unshare', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
-  const child = spawn('setpriv', ['--pdeathsig=KILL', '--', ...unshare, process.execPath, program, ...args], {
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-  });
+  const { child, exited } = new Program(
+    'setpriv',
+    ['--pdeathsig=KILL', '--', ...unshare, process.execPath, program, ...args],
+    {
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    },
+  );
   /** @type {Record<string, unknown>} */
   let result = { passed: false, error: 'the check ended without a result' };
   child.on('message', (message) => {
     result = /** @type {Record<string, unknown>} */ (message);
   });
-  await once(child, 'close');
+  await exited;
   return result;
 }
 

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { chownSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -45,16 +44,14 @@ export class Pod {
     });
     this.#container = await this.#prepare(container);
     const command = container.command ?? ['node', '/app/apps/cluster/dist/node.js'];
-    const child = runIn(this.#container, [...command, ...(container.args ?? [])], this.log);
-    const exited = once(child, 'exit');
+    const program = runIn(this.#container, [...command, ...(container.args ?? [])], this.log);
     await this.#report();
-    await this.#probe(container, () => this.isDeleted || child.exitCode !== null || child.signalCode !== null);
+    await this.#probe(container, () => this.isDeleted || !program.isRunning);
     this.isReady = false;
     if (!this.isDeleted) problems.push(`${this.name} exited by itself, and would be restarted`);
     await sleep(1_000 * container.lifecycle.preStop.sleep.seconds);
-    child.kill('SIGTERM');
-    const timer = setTimeout(() => child.kill('SIGKILL'), 1_000 * this.#spec.terminationGracePeriodSeconds);
-    const [code] = await exited;
+    const timer = setTimeout(() => program.signal('SIGKILL'), 1_000 * this.#spec.terminationGracePeriodSeconds);
+    const { code } = await program.kill('SIGTERM');
     clearTimeout(timer);
     if (code !== 0 && this.isStarted) problems.push(`${this.name} did not stop gracefully (${code})`);
     this.#network.detach();

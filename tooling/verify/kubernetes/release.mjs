@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../processes/until.mjs';
 import { runProgram } from '../../services/index.mjs';
 import { ask } from './http.mjs';
 import { core } from './pod.mjs';
@@ -55,11 +56,12 @@ export class Release {
   }
 
   /** @param {string} what @param {() => Promise<boolean> | boolean} holds */
-  async until(what, holds) {
-    for (const deadline = Date.now() + 120_000; !(await holds()); await sleep(250)) {
+  until(what, holds) {
+    const check = () => {
       if (this.kubelet.problems.length > 0) throw new Error(this.kubelet.problems.join('; '));
-      if (Date.now() > deadline) throw new Error(`timed out waiting until ${what}`);
-    }
+      return holds();
+    };
+    return until(what, check, { timeoutMs: 120_000, everyMs: 250 });
   }
 
   /** A response of a pod's admin API. @param {import('./pod.mjs').Pod} pod @param {string} route */

@@ -5,24 +5,23 @@
  *   npm run verify -- census [--copies 300] [--seed 1] [--cuts N] [--only lmdb,leveldb]
  */
 import { fileURLToPath } from 'node:url';
-import { backendNames } from '../../bench/subjects/storage/backends.mjs';
+import { jsonOf } from '../../processes/program.mjs';
 import { checkArguments, forms, readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
-import { finished } from '../lib/programs.mjs';
-import { bundleChildren } from '../storage/children.mjs';
+import { stores as all } from '../census/stores.mjs';
 
 /**
  * @typedef {import('@raft/testing/storage').CensusReport} CensusReport
  * @typedef {{ kill: CensusReport, close: CensusReport, torn: import('@raft/testing/storage').TornWriteReport }} Figures
  */
 
-const embedded = backendNames.filter((name) => name !== 'postgres');
+const embedded = Object.keys(all);
 
 /** @param {CensusReport} report */
 const summary = ({ harmless, lostWrites, corrupt, failures }) =>
   `${harmless} harmless, ${lostWrites} lost writes reported, ${corrupt} corruption reported, ${failures.length} failures`;
 
-/** @param {{ root: string, args: string[], log: (line: string) => void }} context */
-export async function run({ root, args, log }) {
+/** @param {{ args: string[], log: (line: string) => void }} context */
+export async function run({ args, log }) {
   const usage = 'usage: npm run verify -- census [--copies N] [--seed S] [--cuts N] [--only STORE,...]';
   const { values } = readArguments(usage, {
     args,
@@ -38,27 +37,21 @@ export async function run({ root, args, log }) {
   if (!values.only.split(',').every((name) => embedded.some((known) => known === name)))
     rejectArguments(`--only takes some of ${embedded.join(',')}`, usage);
   const names = embedded.filter((name) => values.only.split(',').includes(name));
-  const program = fileURLToPath(new URL('../storage/census.mjs', import.meta.url));
-  const scripts = await bundleChildren();
+  const program = fileURLToPath(new URL('../census/main.mjs', import.meta.url));
   /** @type {Record<string, Figures>} */
   const stores = {};
   let passed = true;
-  try {
-    for (const name of names) {
-      const output = await finished(root, [program, name, scripts.file(name), values.copies, values.seed, values.cuts]);
-      if (output === '') throw new Error(`the process that opens the copies of ${name} has crashed`);
-      const { kill, close, torn } = /** @type {Figures} */ (JSON.parse(output));
-      stores[name] = { kill, close, torn };
-      log(`${name} after kill: ${summary(kill)}`);
-      log(`${name} after close: ${summary(close)}`);
-      log(`${name} torn writes: ${torn.states} states, ${torn.failures.length} failures`);
-      for (const failure of [kill, close, torn].flatMap(({ failures }) => failures)) {
-        log(`  ${failure}`);
-        passed = false;
-      }
+  for (const name of names) {
+    /** @type {Figures} */
+    const { kill, close, torn } = await jsonOf([program, name, values.copies, values.seed, values.cuts]);
+    stores[name] = { kill, close, torn };
+    log(`${name} after kill: ${summary(kill)}`);
+    log(`${name} after close: ${summary(close)}`);
+    log(`${name} torn writes: ${torn.states} states, ${torn.failures.length} failures`);
+    for (const failure of [kill, close, torn].flatMap(({ failures }) => failures)) {
+      log(`  ${failure}`);
+      passed = false;
     }
-  } finally {
-    scripts.remove();
   }
   return { passed, stores };
 }

@@ -1,6 +1,8 @@
 // Shows that a chaos run notices bugs: each mutant must fail it, with the violation that belongs to the bug.
-import { spawnSync } from 'node:child_process';
+
 import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { jsonOf } from '../../processes/program.mjs';
 
 const lostWrite = /acknowledged writes are lost or changed|not linearizable/;
 const cases = [
@@ -19,21 +21,16 @@ const cases = [
 
 /** @param {{ root: string, log: (line: string) => void }} context */
 export async function run({ root, log }) {
-  const results = cases.map(({ mutant, faults, expected }) => {
+  const results = [];
+  for (const { mutant, faults, expected } of cases) {
     // A run ends at the first failed audit; the time is only used up when the mutant survives.
     const args = ['--seconds', '60', '--seed', '1', '--faults', faults, '--mutant', mutant, '--json'];
-    const { stdout, stderr } = spawnSync(process.execPath, ['tooling/chaos/run.mjs', ...args], {
-      cwd: root,
-      encoding: 'utf8',
-    });
-    if (stdout === '') throw new Error(`chaos did not run with '${mutant}': ${stderr}`);
     /** @type {{ violations: string[], records?: string }} */
-    const { violations, records } = JSON.parse(stdout);
+    const { violations, records } = await jsonOf([join(root, 'tooling/chaos/run.mjs'), ...args]);
     const caughtBy = violations.find((violation) => expected.test(violation))?.split('\n')[0];
     log(`${caughtBy === undefined ? 'SURVIVED' : 'caught'}: ${mutant}`);
-    if (caughtBy === undefined) return { mutant, caught: false, violations, records };
-    if (records !== undefined) rmSync(records, { recursive: true });
-    return { mutant, caught: true, caughtBy };
-  });
+    results.push({ mutant, caught: caughtBy !== undefined, ...(caughtBy ? { caughtBy } : { violations, records }) });
+    if (caughtBy !== undefined && records !== undefined) rmSync(records, { recursive: true });
+  }
   return { passed: results.every(({ caught }) => caught), results };
 }

@@ -1,57 +1,16 @@
 /** kube-apiserver on three nodes. kubectl creates, lists, watches and deletes 1,000 objects, and the leader is killed twice. */
-import { spawn } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { WorkerProcess } from '../../bench/lib/worker-process.mjs';
+import { Cluster } from '../../processes/cluster.mjs';
+import { Program } from '../../processes/program.mjs';
+import { until } from '../../processes/until.mjs';
 import { runProgram, startService } from '../../services/index.mjs';
 import { locate } from '../../services/install.mjs';
-import { freePorts } from '../../services/ports.mjs';
 
 const names = Array.from({ length: 1_000 }, (_, i) => `object-${String(i).padStart(4, '0')}`);
 const lanes = 8;
 const pageSize = 100;
 const collection = '/api/v1/namespaces/default/configmaps';
-
-/** @param {string} what @param {() => unknown} holds */
-async function until(what, holds) {
-  for (const deadline = Date.now() + 120_000; !(await holds()); await sleep(20)) {
-    if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
-  }
-}
-
-class Nodes {
-  /** @type {WorkerProcess<import('../../bench/service/member.mjs').MemberMethods>[]} */
-  members = [];
-
-  /** @param {string} folder @param {number[]} ports three each for Raft, the admin API and etcd's protocol */
-  constructor(folder, ports) {
-    this.folder = folder;
-    this.ports = ports;
-  }
-
-  /** @param {number} i */
-  async start(i) {
-    const [adminPort = 0, etcdPort = 0] = [this.ports[3 + i], this.ports[6 + i]];
-    const peers = this.ports.slice(0, 3).map((port, n) => `n${n}=127.0.0.1:${port}`);
-    this.members[i] = new WorkerProcess(`n${i}`, new URL('../../bench/service/member.mjs', import.meta.url));
-    await this.members[i].call('start', { id: `n${i}`, peers, dir: join(this.folder, `n${i}`), adminPort, etcdPort });
-  }
-
-  /** Kills the leader with SIGKILL, and starts it again. */
-  async killLeader() {
-    let leader = -1;
-    await until('a leader', async () => {
-      leader = (await Promise.all(this.members.map((member) => member.call('isLeader')))).indexOf(true);
-      return leader >= 0;
-    });
-    await this.members[leader]?.kill();
-    await this.start(leader);
-    return `n${leader}`;
-  }
-}
 
 class Kubectl {
   /** Commands that were repeated, because a request was under way on the node that was killed. */
@@ -96,20 +55,22 @@ class Kubectl {
   async watch() {
     const { resourceVersion } = JSON.parse(await this.run(['get', '--raw', collection])).metadata;
     const args = [...this.flags, 'get', '--raw', `${collection}?watch=1&resourceVersion=${resourceVersion}`];
-    const child = spawn(locate('kubectl').file, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+    const kubectl = new Program(locate('kubectl').file, args);
     /** @type {{ type: string, name: string, version: number }[]} */
     const events = [];
-    createInterface(child.stdout).on('line', (line) => {
+    createInterface(/** @type {import('node:stream').Readable} */ (kubectl.child.stdout)).on('line', (line) => {
       const { type, object } = JSON.parse(line);
       events.push({ type, name: object.metadata.name, version: Number(object.metadata.resourceVersion) });
     });
     /** @param {number} count */
-    const reaches = (count) =>
-      until(`${count} watch events`, () => {
-        if (child.exitCode !== null) throw new Error(`the watch ended after ${events.length} events`);
+    const reaches = (count) => {
+      const check = () => {
+        if (!kubectl.isRunning) throw new Error(`the watch ended after ${events.length} events: ${kubectl.stderr}`);
         return events.length >= count;
-      });
-    return { events, reaches, stop: () => child.kill() };
+      };
+      return until(`${count} watch events`, check, { timeoutMs: 120_000, everyMs: 20 });
+    };
+    return { events, reaches, stop: () => kubectl.kill() };
   }
 }
 
@@ -117,12 +78,12 @@ class Kubectl {
 export async function run({ log }) {
   const startedAt = Date.now();
   const seconds = () => Math.round((Date.now() - startedAt) / 1_000);
-  const nodes = new Nodes(await mkdtemp(join(tmpdir(), 'raft-verify-etcd-')), await freePorts(9));
+  const program = new URL('../../bench/service/member.mjs', import.meta.url);
+  const cluster = await Cluster.start(program, { settings: { servesEtcd: true } });
   let server;
   let watch;
   try {
-    await Promise.all([0, 1, 2].map((i) => nodes.start(i)));
-    const urls = nodes.ports.slice(6).map((port) => `http://127.0.0.1:${port}`);
+    const urls = cluster.places.map(({ etcdPort }) => `http://127.0.0.1:${etcdPort}`);
     // Without its cache, the server reads pages and watches objects in the nodes themselves. Other kinds still use it.
     const flags = [`--etcd-servers=${urls}`, '--watch-cache-sizes=configmaps#0', '--etcd-compaction-interval=20s'];
     server = await startService('kube-apiserver', { args: () => flags });
@@ -133,7 +94,10 @@ export async function run({ log }) {
     const killAt = async (/** @type {number} */ count) => {
       await reaches(count);
       log(`killing the leader after ${events.length} events, at ${seconds()} s`);
-      return nodes.killLeader();
+      const leader = await cluster.leader();
+      await cluster.kill(leader);
+      await cluster.start(leader);
+      return leader;
     };
     const [first] = await Promise.all([killAt(300), kubectl.all(['create', '--validate=false'])]);
     const listed = await kubectl.list();
@@ -157,9 +121,8 @@ export async function run({ log }) {
     log(server?.log() ?? '');
     throw error;
   } finally {
-    watch?.stop();
+    await watch?.stop();
     await server?.stop();
-    await Promise.all(nodes.members.map((member) => member.kill()));
-    await rm(nodes.folder, { recursive: true, force: true });
+    await cluster.stop();
   }
 }

@@ -5,10 +5,11 @@
  *   npm run verify -- image
  */
 import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createEnvironment } from '../../services/conda.mjs';
+import { copyWorkingTree } from '../install/site.mjs';
 import { runIsolated } from '../kubernetes/network.mjs';
 
 /** @param {{ root: string }} context */
@@ -17,8 +18,7 @@ export async function run({ root }) {
   chmodSync(folder, 0o755);
   try {
     await createEnvironment(['nodejs=22'], join(folder, 'node'));
-    const files = execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding: 'utf8' }).split('\0').filter(Boolean);
-    for (const file of files) cpSync(join(root, file), join(folder, 'src', file));
+    copyWorkingTree(join(folder, 'src'));
     const env = { ...process.env, PATH: `${join(folder, 'node/bin')}:${process.env.PATH}` };
     execFileSync('deploy/build.sh', [join(folder, 'app')], { cwd: join(folder, 'src'), env, stdio: 'inherit' });
     // The result must not depend on the sources.

@@ -9,8 +9,6 @@ import { packages } from '../../scripts/lib/packages.mjs';
 import { allTarballs, alone, gitUrl, mapSet, minimalSet, otherRuntimes } from '../install/routes.mjs';
 import { nodeOf, openSite, thisNode } from '../install/site.mjs';
 
-export const printsOnly = true;
-
 const oldest = 20;
 const lts = 24;
 
@@ -52,7 +50,7 @@ export async function run({ args, log }) {
   for (const { name, major, manager, check } of checks) {
     const started = performance.now();
     try {
-      await check({ site, manager, node: nodeOf(major) });
+      await check({ site, manager, node: await nodeOf(major) });
       log(`ok     ${name} (${Math.round((performance.now() - started) / 1_000)} s)`);
     } catch (error) {
       failed.push(name);

@@ -6,8 +6,9 @@
  * Passes when at least N seeds (default 2,000) counted, none of those that ran broke anything, most of them exercised
  * what they should, and every mutant was killed.
  */
-import { spawn } from 'node:child_process';
+
 import { join } from 'node:path';
+import { jsonOf } from '../../processes/program.mjs';
 import { checkArguments, forms, readArguments } from '../../scripts/lib/arguments.mjs';
 
 /** What must have happened in more than half of the counted seeds. */
@@ -53,7 +54,7 @@ export async function run({ root, args, log }) {
   // Run more seeds to replace those that do not count.
   while (total.seeds < wanted && total.rejected + failing.length <= wanted) {
     const count = wanted - total.seeds;
-    const figures = await json(root, [cli, '--seeds', String(count), '--from', String(from), '--json']);
+    const figures = await jsonOf([cli, '--seeds', String(count), '--from', String(from), '--json']);
     from += count;
     for (const name of /** @type {(keyof typeof total)[]} */ (Object.keys(total))) total[name] += figures[name];
     for (const [name, count] of Object.entries(figures.coverage)) coverage[name] = (coverage[name] ?? 0) + count;
@@ -76,7 +77,7 @@ export async function run({ root, args, log }) {
   ];
   const steps_per_second = Math.round(total.steps / cpuSeconds);
   const audit = values.mutants
-    ? await json(root, [join(root, 'tooling', 'mutants', 'run.mjs'), '--json'])
+    ? await jsonOf([join(root, 'tooling', 'mutants', 'run.mjs'), '--json'])
     : { mutants: 0, killed: 0, survivors: [], verdicts: [] };
   if (values.mutants) log(`${audit.killed} of ${audit.mutants} mutants killed`);
   const sound = total.violations === 0 && total.liveness_failures === 0 && total.seeds >= wanted && rare.length === 0;
@@ -90,27 +91,4 @@ export async function run({ root, args, log }) {
     failing,
     mutants: audit,
   };
-}
-
-/**
- * @param {string} cwd
- * @param {string[]} args
- * @returns {Promise<any>}
- */
-function json(cwd, args) {
-  return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
-    let text = '';
-    child.stdout.setEncoding('utf8').on('data', (part) => {
-      text += part;
-    });
-    child.on('error', reject);
-    child.on('close', () => {
-      try {
-        resolve(JSON.parse(text));
-      } catch (error) {
-        reject(new Error(`${args[0]} did not print JSON: ${text.slice(0, 500)}`, { cause: error }));
-      }
-    });
-  });
 }

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { until } from '@raft/cli/launcher';
 import { metrics } from '@raft/observability';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -12,10 +12,8 @@ import { admin, ObservedCluster, whyNoSlowDisk, withSlowDisk } from './observed-
 import { nothingDone } from './truth.ts';
 
 const missing = await whyNoService('prometheus');
-/** Everything, and where the figures go: see `npm run verify -- observability`. */
-const figuresFile = process.env.RAFT_OBSERVABILITY_FIGURES;
-const isWhole = figuresFile !== undefined;
-const figures: Record<string, unknown> = {};
+/** `npm run verify -- observability` runs the slow tests as well. */
+const isWhole = process.env.RAFT_OBSERVABILITY_ALL === '1';
 
 describe.skipIf(missing !== undefined)('the example cluster under a real Prometheus', () => {
   let observed: ObservedCluster;
@@ -38,12 +36,11 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
   afterAll(async () => {
     close();
     await closed;
-    if (figuresFile !== undefined) writeFileSync(figuresFile, JSON.stringify(figures));
   }, 60_000);
 
   test('every metric is true', async () => {
     await observed.use(5);
-    figures.samplesAtTheStart = await observed.compare();
+    await observed.compare();
     const [sent, received] = await Promise.all(
       ['sent', 'received'].map((direction) => {
         return observed.prometheus.ask(
@@ -95,7 +92,6 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
       expect(messages, id).toEqual(expect.arrayContaining(['command written', 'command committed', 'command applied']));
       expect(log).not.toContain(`secret-${spanId}`);
     }
-    figures.spansOfOneRequest = inTrace().length;
   }, 60_000);
 
   test('every metric is true after the leader was killed, and when it is back', async () => {
@@ -107,7 +103,7 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
     observed.done.set(leader.id, nothingDone());
     await observed.cluster.leader();
     await observed.use(3);
-    figures.samplesAfterAFailover = await observed.compare();
+    await observed.compare();
     for (const [name, { type }] of Object.entries(metrics)) {
       const counter = type === 'counter' ? name : `${name}_count`;
       if (type === 'gauge') continue;
@@ -126,7 +122,7 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
       await admin(leader, '/snapshot', {});
       observed.done.get(leader.id)!.snapshots += 1;
       await observed.use(3);
-      figures.samplesAfterASnapshot = await observed.compare();
+      await observed.compare();
     }, 120_000);
 
     test('a slow disk shows on its node, and on no other', async () => {
@@ -144,8 +140,7 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
       const meanMs = new Map(means.map(({ labels, values: [mean = 0] }) => [labels.node, 1_000 * mean]));
       expect(meanMs.get(slow.id)).toBeGreaterThan(0.8 * delayMs);
       for (const { id } of observed.running) if (id !== slow.id) expect(meanMs.get(id)).toBeLessThan(delayMs / 2);
-      figures.slowDisk = { delayMs, node: slow.id, meanSyncMs: Object.fromEntries(meanMs) };
-      figures.samplesAfterASlowDisk = await observed.compare();
+      await observed.compare();
     }, 180_000);
 
     test('every metric is true after a member was added', async () => {
@@ -157,7 +152,7 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
       observed.done.set(id, nothingDone());
       await admin(await observed.cluster.leader(), '/nodes/add?timeout=90s', { node_id: id, address, port });
       await observed.use(3);
-      figures.samplesAfterAMemberWasAdded = await observed.compare();
+      await observed.compare();
       const grown = (await observed.prometheus.ask(changes)).flatMap(({ labels, values: [now = 0] }) => {
         const earlier = before.find((one) => one.labels.node === labels.node)?.values[0];
         return earlier === undefined ? [] : [now - earlier];
@@ -175,7 +170,6 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
         if (!found.some(({ values }) => values.some(Number.isFinite))) empty.push(query);
       }
       expect(empty).toEqual([]);
-      figures.dashboardQueries = queries.length;
     }, 120_000);
 
     test('every alert looks at something that is there, and only those fired that had to', async () => {
@@ -194,7 +188,6 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
         ...observed.running.map(({ id }) => `RaftCertificateExpiring ${id}`),
         `RaftSyncWritesOff ${observed.fourth.members[0]?.id}`,
       ]);
-      figures.alerts = { rules: rules.length, fired: names };
     }, 120_000);
   });
 });

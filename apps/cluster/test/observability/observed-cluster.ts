@@ -1,9 +1,9 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import type { MemberProcess } from '@raft/cli/launcher';
 import { until } from '@raft/cli/launcher';
 import { type MetricName, metrics } from '@raft/observability';
 import { startCollector } from '../../../../examples/observability/collector.mjs';
+import { Program } from '../../../../tooling/processes/program.mjs';
 import { getJson, type HttpFailure, type HttpRequest, requestJson } from '../../dist/launcher/http-client.js';
 import { LocalCluster } from '../../dist/launcher/local-cluster.js';
 import { freeBase, localMembers } from '../../dist/launcher/ports.js';
@@ -184,14 +184,11 @@ export async function withSlowDisk(pid: number, delayMs: number, work: () => Pro
   const calls = 'fsync,fdatasync';
   const delay = `inject=${calls}:delay_enter=${1_000 * delayMs}`;
   const args = ['-f', '-o', '/dev/null', '-e', `trace=${calls}`, '-e', delay, '-p', `${pid}`];
-  const tracer = spawn('strace', args, { stdio: ['ignore', 'ignore', 'pipe'] });
-  const ended = once(tracer, 'exit');
+  const tracer = new Program('strace', args);
   try {
-    // It says so once it is attached.
-    await once(tracer.stderr, 'data');
+    await tracer.prints(/attached/);
     await work();
   } finally {
-    tracer.kill('SIGTERM');
-    await ended;
+    await tracer.kill('SIGTERM');
   }
 }

@@ -63,4 +63,4 @@ const changing = ((): StorageSubject<string> => {
 
 storageConformance(overMemory, { describe, it });
 storageConformance(overFile, { describe, it });
-storageKillTest(changing, { kills: 8 }, { describe, it });
+storageKillTest(changing, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
