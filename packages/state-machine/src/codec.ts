@@ -1,4 +1,5 @@
 import { parse, stringify } from 'devalue';
+import { copyLeaf } from './values/kinds.js';
 
 const base64 = (bytes: Uint8Array): [string] => [Buffer.from(bytes).toString('base64')];
 
@@ -9,7 +10,7 @@ const reducers = {
 };
 
 const revivers = {
-  Buffer: ([text]: [string]) => Buffer.from(text, 'base64'),
+  Buffer: ([text]: [string]) => copyLeaf(Buffer.from(text, 'base64')),
   Bytes: ([text]: [string]) => new Uint8Array(Buffer.from(text, 'base64')),
 };
 
@@ -20,9 +21,4 @@ export function encode(value: unknown): Uint8Array {
 
 export function decode<T>(bytes: Uint8Array): T {
   return parse(new TextDecoder().decode(bytes), revivers);
-}
-
-/** A copy that shares nothing with the state. */
-export function copyOf<T>(value: T): T {
-  return typeof value === 'object' && value !== null ? parse(stringify(value, reducers), revivers) : value;
 }

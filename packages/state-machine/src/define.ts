@@ -1,26 +1,27 @@
 import { type ApplyOptions, type Codec, RaftError, type ReadOptions } from '@raft/core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { decode, encode } from './codec.js';
-import { type AnyDefinition, Machine, own } from './machine.js';
+import { type AnyDefinition, isStrictAt, Machine, own } from './machine.js';
 import type { Client, DefinedStateMachine, Definition, Message } from './types.js';
-import { checkValue } from './values.js';
+import { checkValue } from './values/check.js';
 
 type SchemaTable = Readonly<Record<string, StandardSchemaV1 | undefined>>;
 
 function problemsOf<S>(
-  { initial, commands, version = 1, since = {}, migrate = {} }: AnyDefinition<S>,
+  { initial, commands, version = 1, since = {}, migrate = {}, strictSince = 1 }: AnyDefinition<S>,
   schemas: SchemaTable,
 ): string[] {
   const problems: string[] = [];
   const isVersion = (value: unknown, least: number): boolean =>
     Number.isInteger(value) && Number(value) >= least && Number(value) <= version;
   try {
-    checkValue(initial, 'initial');
+    checkValue(initial, 'initial', { isStrict: isStrictAt({ strictSince }, 1) });
   } catch (error) {
     problems.push((error as Error).message);
   }
   if (typeof initial !== 'object' || initial === null) problems.push('initial must be an object, such as { count: 0 }');
   if (!isVersion(version, 1)) problems.push('version must be an integer from 1');
+  if (!isVersion(strictSince, 1)) problems.push(`strictSince must be from 1 to version, which is ${version}`);
   for (const name of [...Object.keys(since), ...Object.keys(schemas)]) {
     if (own(commands, name) === undefined) problems.push(`since or schemas names '${name}', which is not a command`);
   }
@@ -48,23 +49,31 @@ function parsed(schema: StandardSchemaV1, payload: unknown): unknown {
   throw new TypeError(issues.join('; '));
 }
 
-/** Schemas run here, once and on one node, so their defaults and transforms need not be deterministic. */
-function encodeCommand(command: Message, schemas: SchemaTable): Uint8Array {
+/** Schemas run here, before the log, so members agree even if their defaults and transforms are not deterministic. */
+function encodeCommand(command: Message, schemas: SchemaTable, isStrict: boolean): Uint8Array {
   try {
     const { type, payload: given, ...others } = command;
     if (typeof command !== 'object' || Object.keys(others).length > 0)
       throw new TypeError('it must be { type, payload }');
     const schema = own(schemas, type);
     const payload = schema === undefined ? given : parsed(schema, given);
-    checkValue(payload, 'payload');
+    checkValue(payload, 'payload', { isStrict });
     return encode({ type, payload });
   } catch (cause) {
     throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${(cause as Error).message}`, { cause });
   }
 }
 
-/** Carries commands, queries and results between a client and a node. It runs no schema, because the node does. */
-const remote: Codec<unknown> = { encode, decode, encodesAnyValue: true };
+/** Encodes a command, query or result between a client and a node. It runs no schema, because the node does. */
+function encodeRemote(value: unknown, isStrict: boolean): Uint8Array {
+  try {
+    // A result passes as well, because it has been checked as a whole.
+    checkValue((value as Message | null)?.payload, 'payload', { isStrict });
+    return encode(value);
+  } catch (cause) {
+    throw new RaftError('RAFT_INVALID_COMMAND', `the call is invalid: ${(cause as Error).message}`, { cause });
+  }
+}
 
 /**
  * Makes a state machine from plain functions. It brings snapshots, a digest, and a codec for `Map`, `Set`, `Date`, `BigInt`
@@ -83,10 +92,12 @@ export function defineStateMachine<S extends object, C, Q = unknown, V = unknown
       details: { problems },
     });
   }
+  const isStrict = isStrictAt(definition, 1);
+  const remote: Codec<unknown> = { encode: (value) => encodeRemote(value, isStrict), decode, encodesAnyValue: true };
   return {
     create: () => ({
       stateMachine: new Machine(untyped),
-      codec: { encode: (command) => encodeCommand(command, schemas), decode, remote },
+      codec: { encode: (command) => encodeCommand(command, schemas, isStrict), decode, remote },
       resultCodec: { encode, decode },
     }),
     client: (node) =>

@@ -1,9 +1,11 @@
 import { buffer } from 'node:stream/consumers';
 import { type AppliedEntry, CommandRejected, type EntryContext, RaftError, type StateMachine } from '@raft/core';
-import { copyOf, decode, encode } from './codec.js';
-import { change, view } from './transaction.js';
+import { decode, encode } from './codec.js';
+import type { Owned } from './drafts/commit.js';
+import { Transaction } from './drafts/transaction.js';
 import type { Commands, Definition, Message, Queries } from './types.js';
-import { digestOf } from './values.js';
+import { copyOf } from './values/copy.js';
+import { digestOf } from './values/digest.js';
 
 export type AnyDefinition<S> = Omit<Definition<S, Commands<S>, Queries<S>, unknown>, 'schemas'>;
 
@@ -16,9 +18,35 @@ function unknownType(kind: string, message: Message, known: object = {}): string
   return `unknown ${kind} '${String(message?.type)}'; send { type, payload } with one of: ${Object.keys(known).join(', ')}`;
 }
 
-export class Machine<S> implements StateMachine<Message, unknown, Message, unknown> {
+/** Whether values that a snapshot keeps only in part are rejected at an application version. */
+export function isStrictAt({ strictSince = 1 }: { readonly strictSince?: number }, version: number): boolean {
+  return version >= strictSince;
+}
+
+function synchronous(result: unknown): unknown {
+  if (!(result instanceof Promise)) return result;
+  result.catch(() => {});
+  throw new TypeError('a handler must be synchronous');
+}
+
+/** Replaces the reason of a rejection by a copy, because it may hold a part of the state. */
+function detachReason<S extends object>(error: unknown, transaction: Transaction<S>): void {
+  if (!(error instanceof CommandRejected)) return;
+  try {
+    Reflect.set(error, 'reason', transaction.export(error.reason, 'reason'));
+  } catch {
+    // A reason need not be a value that can be stored. Any part of the state in it becomes unusable with the transaction.
+  }
+}
+
+function rejectionOf(error: unknown): CommandRejected {
+  return error instanceof CommandRejected ? error : new CommandRejected(RaftError.from(error).message);
+}
+
+export class Machine<S extends object> implements StateMachine<Message, unknown, Message, unknown> {
   readonly version: number;
   private state: S;
+  private readonly owned: Owned = new WeakSet();
 
   constructor(private readonly definition: AnyDefinition<S>) {
     this.version = definition.version ?? 1;
@@ -38,15 +66,17 @@ export class Machine<S> implements StateMachine<Message, unknown, Message, unkno
   apply({ command, wallTime = 0, version = this.version, ...entry }: AppliedEntry<Message>): unknown {
     this.validate(command);
     const handler = this.definition.commands[command.type]!;
+    using transaction = this.begin(version);
     try {
-      const context = { ...entry, wallTime, version };
-      const { state, result } = change(this.state, (draft) => handler(draft, command.payload as never, context));
+      const returned = synchronous(
+        handler(transaction.view, command.payload as never, { ...entry, wallTime, version }),
+      );
+      const { state, result } = transaction.commit(returned);
       this.state = state;
       return result;
     } catch (error) {
-      throw error instanceof CommandRejected
-        ? error
-        : new CommandRejected(error instanceof Error ? error.message : String(error));
+      detachReason(error, transaction);
+      throw rejectionOf(error);
     }
   }
 
@@ -55,7 +85,9 @@ export class Machine<S> implements StateMachine<Message, unknown, Message, unkno
     for (const [key, migrate] of Object.entries(this.definition.migrate ?? {})) {
       const version = Number(key);
       if (version <= previousVersion || version > entry.version) continue;
-      this.state = change(this.state, (draft) => migrate(draft, { ...entry, version })).state;
+      using transaction = this.begin(version);
+      synchronous(migrate(transaction.view, { ...entry, version }));
+      this.state = transaction.commit().state;
     }
   }
 
@@ -63,7 +95,13 @@ export class Machine<S> implements StateMachine<Message, unknown, Message, unkno
     const { queries } = this.definition;
     const handler = own(queries, query?.type);
     if (handler === undefined) throw new RaftError('RAFT_INVALID_COMMAND', unknownType('query', query, queries));
-    return view(this.state, (draft) => handler(draft, query.payload as never));
+    using transaction = this.begin(1);
+    try {
+      return transaction.export(synchronous(handler(transaction.view, query.payload as never)), 'result');
+    } catch (error) {
+      detachReason(error, transaction);
+      throw error;
+    }
   }
 
   digest(): number {
@@ -79,5 +117,9 @@ export class Machine<S> implements StateMachine<Message, unknown, Message, unkno
 
   async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
     this.state = decode(await buffer(snapshot));
+  }
+
+  private begin(version: number): Transaction<S> {
+    return new Transaction(this.state, this.owned, isStrictAt(this.definition, version));
   }
 }

@@ -47,6 +47,11 @@ export interface Definition<S, C, Q, V> {
   readonly since?: { readonly [K in keyof NoInfer<C>]?: number };
   /** By version, a function that changes the state in place when the cluster rises to that version. */
   readonly migrate?: Readonly<Record<number, (state: NoInfer<S>, entry: EntryContext) => void>>;
+  /**
+   * The version from which a command is rejected if it makes a value that a snapshot keeps only in part, such as an object with
+   * a getter. Earlier commands store the part that is kept. Default 1.
+   */
+  readonly strictSince?: number;
 }
 
 type InputOf<C, V, K extends keyof C> = K extends keyof V

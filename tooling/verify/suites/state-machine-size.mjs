@@ -36,6 +36,6 @@ async function measure(size) {
 
 export async function run() {
   const [small, medium, large] = [await measure(1_000), await measure(10_000), await measure(100_000)];
-  // The costs are documented as linear.
-  return { passed: large.commandMs < 50 * medium.commandMs, 1000: small, 10000: medium, 100000: large };
+  // The cost of a command is documented as independent of the size.
+  return { passed: large.commandMs < 10 * small.commandMs, 1000: small, 10000: medium, 100000: large };
 }

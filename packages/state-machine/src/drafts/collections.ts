@@ -1,0 +1,95 @@
+/** The methods of a drafted `Map` or `Set`. The built-in ones work only on the real thing. */
+import { type Draft, draftOf } from './draft.js';
+
+type Methods = Readonly<Record<PropertyKey, unknown>>;
+type Visitor = (value: unknown, key: unknown, collection: object) => void;
+
+const iteratorPrototype: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
+
+function open(proxy: object): Draft {
+  const draft = draftOf(proxy);
+  if (draft === undefined) throw new TypeError('a method of a Map or Set in the state was called on something else');
+  draft.scope.checkOpen();
+  return draft;
+}
+
+/**
+ * A loop over a map that the handler has not yet changed or descended into visits the keys that the map had at its start.
+ * Logged commands depend on that: one that renames every key would otherwise never end.
+ */
+function* keysAtStart(draft: Draft): Generator<unknown> {
+  for (const key of draft.access.keys(draft.base)) yield draft.viewOfKey(key);
+}
+
+/** Unlike a generator, and like the built-in iterators, the result can be continued after a `break`. */
+function iterate<T>(proxy: object, pick: (draft: Draft, key: unknown) => T): IterableIterator<T> {
+  const draft = open(proxy);
+  const keys = draft.kind === 'map' && !draft.isWritten && !draft.hasChildren ? keysAtStart(draft) : draft.keys();
+  const next = (): IteratorResult<T> => {
+    draft.scope.checkOpen();
+    const step = keys.next();
+    return step.done === true ? step : { done: false, value: pick(draft, step.value) };
+  };
+  return Object.assign(Object.create(iteratorPrototype), { next });
+}
+
+const valueAt = (draft: Draft, key: unknown): unknown => (draft.kind === 'map' ? draft.get(key) : key);
+
+const common = {
+  has(this: object, key: unknown): boolean {
+    return open(this).has(key);
+  },
+  delete(this: object, key: unknown): boolean {
+    return open(this).delete(key);
+  },
+  clear(this: object): void {
+    const draft = open(this);
+    for (const key of draft.access.keys(draft.base)) draft.delete(key);
+    draft.added?.clear();
+  },
+  keys(this: object): IterableIterator<unknown> {
+    return iterate(this, (_, key) => key);
+  },
+  values(this: object): IterableIterator<unknown> {
+    return iterate(this, valueAt);
+  },
+  entries(this: object): IterableIterator<[unknown, unknown]> {
+    return iterate(this, (draft, key) => [key, valueAt(draft, key)]);
+  },
+  forEach(this: object, visit: Visitor, thisArgument?: unknown): void {
+    for (const [key, value] of common.entries.call(this)) visit.call(thisArgument, value, key, this);
+  },
+};
+
+export const mapMethods: Methods = {
+  ...common,
+  [Symbol.iterator]: common.entries,
+  get(this: object, key: unknown): unknown {
+    return open(this).get(key);
+  },
+  set(this: object, key: unknown, value: unknown): object {
+    open(this).set(key, value);
+    return this;
+  },
+};
+
+/** Node 22 adds these methods, none of which changes the set. */
+const setOperations = 'union intersection difference symmetricDifference isSubsetOf isSupersetOf isDisjointFrom'
+  .split(' ')
+  .filter((name) => name in Set.prototype)
+  .map((name) => [
+    name,
+    function (this: Set<unknown>, other: unknown): unknown {
+      return Reflect.get(Set.prototype, name).call(new Set(this), other);
+    },
+  ]);
+
+export const setMethods: Methods = {
+  ...common,
+  ...Object.fromEntries(setOperations),
+  [Symbol.iterator]: common.values,
+  add(this: object, member: unknown): object {
+    open(this).set(member, undefined);
+    return this;
+  },
+};

@@ -1,0 +1,94 @@
+/**
+ * Writes the changes of a command to the state.
+ *
+ * The state may hold a container on several paths, and a change through one path must not show on the others. Such a container
+ * is copied. One that is known to have a single path is changed in place, so that the cost does not depend on its size. Both
+ * give the same state, so members need not agree on what they know.
+ */
+import { mapContainer } from '../values/copy.js';
+import { copyLeaf, isObject, kindOf, type Leaf } from '../values/kinds.js';
+import { type Draft, draftOf, type Scope } from './draft.js';
+
+type Entries = [key: unknown, value: unknown][];
+
+/**
+ * Containers that only their parent refers to. A container has a single path if it and all its ancestors are here. It starts
+ * empty after a restore, and gains the copies that commits make.
+ */
+export type Owned = WeakSet<object>;
+
+/** Returns the new root. `root` must have passed `checkValue`. */
+export function commit(root: object, scope: Scope, owned: Owned): object {
+  const plan = new Plan(scope, owned);
+  const state = plan.resolve(root) as object;
+  for (const write of plan.writes) write();
+  return state;
+}
+
+class Plan {
+  /** Put off until all values are resolved, so that an error changes nothing. */
+  readonly writes: (() => void)[] = [];
+  private readonly resolved = new Map<object, object>();
+
+  constructor(
+    private readonly scope: Scope,
+    private readonly owned: Owned,
+  ) {}
+
+  /** What the state is to hold for a value of the handler. An object that the handler has made is copied, as it may keep it. */
+  readonly resolve = (value: unknown): unknown => {
+    if (!isObject(value)) return value;
+    let stored = this.resolved.get(value);
+    if (stored === undefined) {
+      const draft = draftOf(value);
+      stored = draft === undefined ? this.resolvePlain(value) : this.resolveDraft(draft);
+      this.resolved.set(value, stored);
+    } else {
+      this.owned.delete(stored);
+    }
+    return stored;
+  };
+
+  private resolvePlain(value: object): object {
+    const kind = kindOf(value)!;
+    if (kind !== 'leaf') return mapContainer(value, kind, this.resolve);
+    return this.scope.storedOf(value) ?? copyLeaf(value as Leaf);
+  }
+
+  private resolveDraft(draft: Draft): object {
+    const { base, access } = draft;
+    const newKeys = new Map(this.resolveValues(draft.keyViews).filter(([key, resolved]) => resolved !== key));
+    const values = this.resolveValues(draft.values).filter(([key, value]) => !Object.is(value, access.get(base, key)));
+    const added = this.resolveValues(draft.added).map(([key, value]) => [this.resolve(key), value]);
+    if (!draft.isWritten && newKeys.size === 0 && values.length === 0) {
+      // It may have been moved out of a parent that has a second path.
+      if (!draft.isOwned) this.owned.delete(base);
+      return base;
+    }
+    const target = draft.isOwned && newKeys.size === 0 ? base : this.copy(draft, newKeys);
+    this.writes.push(() => {
+      if (Array.isArray(target)) target.length = draft.length;
+      for (const key of draft.removed ?? []) access.delete(target, key);
+      for (const [key, value] of values) access.set(target, newKeys.get(key) ?? key, value);
+      for (const [key, value] of added) access.set(target, key, value);
+    });
+    return target;
+  }
+
+  private resolveValues(entries: ReadonlyMap<unknown, unknown> | undefined): Entries {
+    return Array.from(entries ?? [], ([key, value]) => [key, this.resolve(value)]);
+  }
+
+  private copy({ base, access }: Draft, newKeys: ReadonlyMap<unknown, unknown>): object {
+    const copy = access.empty(base);
+    for (const key of access.keys(base)) {
+      const value = access.get(base, key);
+      access.set(copy, newKeys.get(key) ?? key, value);
+      // The members now have two parents.
+      if (isObject(key)) this.owned.delete(key);
+      if (isObject(value)) this.owned.delete(value);
+    }
+    this.owned.add(copy);
+    return copy;
+  }
+}

@@ -1,0 +1,185 @@
+import { inspect } from 'node:util';
+import { indexOf } from '../values/kinds.js';
+import { protoKey, unsupported } from '../values/problem.js';
+import { mapMethods, setMethods } from './collections.js';
+import { type Draft, draftKey } from './draft.js';
+
+type Name = string | symbol;
+
+/** Array methods loop up to the length, so an index such as a timestamp would block every member. */
+const maxArrayLength = 10_000_000;
+
+/** `console.log` bypasses the traps and shows the target of a proxy, unless the target has this method. */
+function show(this: object): unknown {
+  if (this instanceof Map) return new Map(this);
+  if (this instanceof Set) return new Set(this);
+  return Array.isArray(this) ? [...this] : { ...this };
+}
+
+class ObjectTarget {}
+/** `Array.isArray` looks at the target. */
+class ArrayTarget extends Array {}
+for (const { prototype } of [ObjectTarget, ArrayTarget])
+  Object.defineProperty(prototype, inspect.custom, { value: show });
+
+export function proxyOf(draft: Draft): object {
+  if (draft.kind === 'array') return new Proxy(new ArrayTarget(), new ArrayTraps(draft));
+  return new Proxy(new ObjectTarget(), draft.kind === 'object' ? new ObjectTraps(draft) : new CollectionTraps(draft));
+}
+
+/** What no draft allows, and how each answers for a property that it does not have. */
+abstract class Traps implements ProxyHandler<object> {
+  constructor(private readonly own: Draft) {}
+
+  protected get draft(): Draft {
+    this.own.scope.checkOpen();
+    return this.own;
+  }
+
+  protected abstract read(name: Name): unknown;
+
+  get(_: object, name: Name): unknown {
+    return name === draftKey ? this.own : this.read(name);
+  }
+
+  has(_: object, name: Name): boolean {
+    return name in (this.getPrototypeOf() ?? {});
+  }
+
+  getPrototypeOf(): object | null {
+    return Object.getPrototypeOf(this.own.base);
+  }
+
+  setPrototypeOf(): boolean {
+    throw unsupported(this.draft.path, 'cannot get another prototype', 'keep plain data in the state');
+  }
+
+  defineProperty(_: object, name: Name): boolean {
+    throw unsupported(this.draft.path, `cannot have '${String(name)}' defined by a descriptor`, 'assign it');
+  }
+
+  preventExtensions(): boolean {
+    throw unsupported(this.draft.path, 'cannot be frozen or sealed', 'only commands can change the state anyway');
+  }
+
+  protected inherited(name: Name): unknown {
+    const prototype = this.getPrototypeOf();
+    // With a user's key, `state.users[key].x = 1` would otherwise write to `Object.prototype`.
+    return prototype === null || name === '__proto__' ? undefined : Reflect.get(prototype, name, this.own.proxy);
+  }
+
+  protected extraProperty(name: Name): TypeError {
+    const problem = `cannot have the extra property '${String(name)}'`;
+    return unsupported(this.draft.path, problem, 'use the methods of the collection, or a plain object');
+  }
+}
+
+function descriptorOf(draft: Draft, key: unknown): PropertyDescriptor | undefined {
+  return draft.has(key) ? { value: draft.get(key), writable: true, enumerable: true, configurable: true } : undefined;
+}
+
+class ObjectTraps extends Traps {
+  protected read(name: Name): unknown {
+    const { draft } = this;
+    return draft.has(name) ? draft.get(name) : this.inherited(name);
+  }
+
+  set(_: object, name: Name, value: unknown): boolean {
+    const { draft } = this;
+    if (name !== '__proto__') draft.set(name, value);
+    // Assigning a primitive to `__proto__` does nothing, which loses the value.
+    else if (draft.scope.isStrict || typeof value === 'object') throw protoKey(draft.path);
+    return true;
+  }
+
+  override has(target: object, name: Name): boolean {
+    return this.draft.has(name) || (this.getPrototypeOf() !== null && super.has(target, name));
+  }
+
+  deleteProperty(_: object, name: Name): boolean {
+    this.draft.delete(name);
+    return true;
+  }
+
+  ownKeys(): Name[] {
+    const { draft } = this;
+    if (draft.added === undefined) return [...draft.keys()] as Name[];
+    // An object lists its integer keys first, in ascending order.
+    return Reflect.ownKeys(Object.fromEntries(Array.from(draft.keys(), (key) => [key, true])));
+  }
+
+  getOwnPropertyDescriptor(_: object, name: Name): PropertyDescriptor | undefined {
+    return descriptorOf(this.draft, name);
+  }
+}
+
+class ArrayTraps extends Traps {
+  protected read(name: Name): unknown {
+    const { draft } = this;
+    if (name === 'length') return draft.length;
+    const index = indexOf(name);
+    return index === undefined ? this.inherited(name) : draft.get(index);
+  }
+
+  set(_: object, name: Name, value: unknown): boolean {
+    const { draft } = this;
+    if (name === 'length') {
+      this.resize(Number(value));
+      return true;
+    }
+    const index = indexOf(name);
+    if (index === undefined) throw this.extraProperty(name);
+    if (index >= draft.length) this.resize(index + 1);
+    draft.set(index, value);
+    return true;
+  }
+
+  override has(target: object, name: Name): boolean {
+    const index = indexOf(name);
+    return index === undefined ? super.has(target, name) : this.draft.has(index);
+  }
+
+  /** Leaves `undefined`, not a hole: logged commands have done so. */
+  deleteProperty(target: object, name: Name): boolean {
+    return name !== 'length' && this.set(target, name, undefined);
+  }
+
+  ownKeys(): Name[] {
+    const indexes = [...this.draft.keys()] as number[];
+    return [...indexes.sort((a, b) => a - b).map(String), 'length'];
+  }
+
+  getOwnPropertyDescriptor(_: object, name: Name): PropertyDescriptor | undefined {
+    const { draft } = this;
+    if (name === 'length') return { value: draft.length, writable: true, enumerable: false, configurable: false };
+    const index = indexOf(name);
+    return index === undefined ? undefined : descriptorOf(draft, index);
+  }
+
+  private resize(length: number): void {
+    const { draft } = this;
+    if (length === draft.length) return;
+    if (length >>> 0 !== length || length > Math.max(draft.length, maxArrayLength)) {
+      const advice = `an array holds up to ${maxArrayLength} items, so use a Map for large keys`;
+      throw unsupported(draft.path, `cannot have the length ${length}`, advice);
+    }
+    for (let index = length; index < draft.length; index++) draft.delete(index);
+    draft.length = length;
+    draft.isWritten = true;
+  }
+}
+
+class CollectionTraps extends Traps {
+  protected read(name: Name): unknown {
+    const { draft } = this;
+    if (name === 'size') return draft.size;
+    const methods = draft.kind === 'map' ? mapMethods : setMethods;
+    // Bound, because a handler may pass a method on, as in `ids.filter(state.known.has)`.
+    if (Object.hasOwn(methods, name)) return (methods[name] as () => unknown).bind(draft.proxy);
+    return this.inherited(name);
+  }
+
+  set(_: object, name: Name): boolean {
+    throw this.extraProperty(name);
+  }
+}
