@@ -5,7 +5,16 @@ import { invalid } from './options.js';
 /** A `KvClient` with any type of values. */
 export type Kv = KvClient<JsonValue | object>;
 
-type Kind = 'lock' | 'semaphore' | 'election' | 'counter' | 'rate' | 'queue' | 'cron' | 'node-cron';
+type Kind =
+  | 'lock'
+  | 'semaphore'
+  | 'semaphore-permits'
+  | 'election'
+  | 'counter'
+  | 'rate'
+  | 'queue'
+  | 'cron'
+  | 'node-cron';
 
 const maxNameLength = 1_000;
 

@@ -4,8 +4,8 @@
  */
 import { RaftError } from '@raft/core';
 import type { JsonValue, KvCondition, KvEntry, KvRenewedLease } from '@raft/kv';
+import { isEmpty, nextProof, surveyOf } from './agreement.js';
 import type { Kv } from './keys.js';
-import { invalid } from './options.js';
 import { isTransient, nextEvent, Scope, withSignal } from './waiting.js';
 
 /** A lock, a permit of a semaphore, or a leadership. `await using` releases it. */
@@ -26,6 +26,8 @@ export interface Line {
   readonly ttlMs: number;
   /** What others can read about this contender. */
   readonly value: JsonValue;
+  /** Set if contenders can differ in `permits`: the prefix of the keys that mark those with this number. */
+  readonly markers?: string;
 }
 
 /** The value of a contender's key. */
@@ -36,27 +38,15 @@ const watchAfterMs = 20;
 /** How long a contender that gives up waits for its key to be removed. */
 const leaveWithinMs = 1_000;
 
-/** One attempt. Without `waits`, returns null if all permits are taken. */
+/** One attempt. Without `waits`, which is for lines without `markers`, returns null if all permits are taken. */
 export async function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> {
-  const { prefix, permits, ttlMs, value } = line;
-  const lease = await kv.grant({ ttlMs, renew: true, ...withSignal(signal) });
+  const lease = await kv.grant({ ttlMs: line.ttlMs, renew: true, ...withSignal(signal) });
   let held: Held | null = null;
   try {
     using scope = new Scope(signal, lease.signal);
-    const place: Place = { permits, value };
-    const entered = await kv.txn(
-      {
-        if: waits ? [] : [{ prefix, op: '<', count: permits }],
-        then: [
-          { type: 'range', prefix, reverse: true, limit: permits },
-          { type: 'append', prefix, value: place, lease: lease.id },
-        ],
-      },
-      { signal: scope.signal },
-    );
-    if (!entered.ok) return null;
-    const [{ entries: ahead }, { key, version, sequence }] = entered.results;
-    checkPermits(permits, ahead[0]);
+    const joined = await join(kv, line, waits, lease.id, scope.signal);
+    if (joined === null) return null;
+    const [{ entries: ahead }, { key, version, sequence }] = joined;
     const index = await waitForTurn(kv, line, key, ahead, version, scope.signal);
     scope.signal.throwIfAborted();
     held = hold(kv, lease, { key, version }, sequence, index);
@@ -66,12 +56,25 @@ export async function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSig
   }
 }
 
-function checkPermits(permits: number, other: KvEntry<unknown> | undefined): void {
-  const theirs = (other?.value as Place | undefined)?.permits ?? permits;
-  if (theirs === permits) return;
-  throw invalid(
-    `the semaphore is in use with ${theirs} permits, not ${permits}: give the same number, or use another name`,
-  );
+/** Appends the contender's key. Returns its nearest predecessors and the key. */
+async function join(kv: Kv, line: Line, waits: boolean, lease: string, signal: AbortSignal) {
+  const { prefix, permits, value, markers } = line;
+  const place: Place = { permits, value };
+  const steps = [
+    { type: 'range', prefix, reverse: true, limit: permits },
+    { type: 'append', prefix, value: place, lease },
+  ] as const;
+  if (markers === undefined) {
+    const isFree = waits ? [] : [{ prefix, op: '<', count: permits } as const];
+    const joined = await kv.txn({ if: isFree, then: steps }, { signal });
+    return joined.ok ? joined.results : null;
+  }
+  const then = [...steps, { type: 'set', key: markers + lease, value: true, lease }] as const;
+  for (let proof = isEmpty(prefix); ; ) {
+    const joined = await kv.txn({ if: [proof], then, else: surveyOf(prefix, markers) }, { signal });
+    if (joined.ok) return joined.results;
+    proof = nextProof({ prefix, permits, markers }, joined.results);
+  }
 }
 
 /** Watches only the nearest predecessors, so that a release wakes few waiters. Returns the revision that showed the turn. */

@@ -38,7 +38,8 @@ export async function semaphore(kv: Kv, name: string, options: SemaphoreOptions)
   checkOptions(options, ['permits', ...lockOptions]);
   const { permits } = options;
   checkInteger('permits', permits, 1, maxPermits);
-  const line = { ...lineOf(prefixOf('semaphore', name), options), permits };
+  const prefix = prefixOf('semaphore', name);
+  const line = { ...lineOf(prefix, options), permits, markers: `${prefixOf('semaphore-permits', name)}${permits}/` };
   return acquire(kv, line, options, `no permit of the semaphore '${name}' was acquired`);
 }
 

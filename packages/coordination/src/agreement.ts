@@ -1,0 +1,47 @@
+/**
+ * Keeps the contenders of a semaphore to one number of permits. A contender joins only under a condition that proves, in the
+ * same transaction, that the line is empty or holds a contender with its number. So one with another number never joins, not
+ * even for a moment in which a third could take it as the rule.
+ */
+import type { KvCondition, KvEntry } from '@raft/kv';
+import { invalid } from './options.js';
+
+/** The steps that read what `nextProof` needs. */
+export function surveyOf(prefix: string, markers: string) {
+  return [
+    { type: 'range', prefix, limit: 1 },
+    { type: 'range', prefix, limit: 1, reverse: true },
+    { type: 'count', prefix: markers },
+  ] as const;
+}
+
+type Page = { readonly entries: readonly KvEntry<unknown>[] };
+
+export function isEmpty(prefix: string): KvCondition<never> {
+  return { prefix, count: 0 };
+}
+
+/**
+ * The condition to try next, from the results of `surveyOf`. Throws if the line has another number of permits.
+ *
+ * Each contender keeps a key under `markers`, a prefix that includes its number. Their count remains a proof however fast the
+ * contenders come and go. Those of earlier releases have no marker, so the proof is then that one of their keys still exists.
+ */
+export function nextProof(
+  { prefix, permits, markers }: { readonly prefix: string; readonly permits: number; readonly markers: string },
+  [front, back, marked]: readonly [Page, Page, number],
+): KvCondition<never> {
+  const [first, last] = [front.entries[0], back.entries[0]];
+  if (first === undefined || last === undefined) return isEmpty(prefix);
+  const permitsOf = ({ value }: KvEntry<unknown>): unknown =>
+    (value as { permits?: number } | null)?.permits ?? permits;
+  // The first decides: a contender of an earlier release joins at the end before it checks its number.
+  if (permitsOf(first) !== permits) {
+    throw invalid(
+      `the semaphore is in use with ${permitsOf(first)} permits, not ${permits}: give the same number, or use another name`,
+    );
+  }
+  if (marked > 0) return { prefix: markers, op: '>', count: 0 };
+  const { key, version } = permitsOf(last) === permits ? last : first;
+  return { key, version };
+}
