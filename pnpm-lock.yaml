@@ -754,6 +754,9 @@ importers:
       classic-level:
         specifier: ^3.0.0
         version: 3.0.0
+      fs-native-extensions:
+        specifier: 1.5.1
+        version: 1.5.1(bare-url@2.7.0)
       snappyjs:
         specifier: ^0.7.0
         version: 0.7.0
@@ -816,6 +819,10 @@ importers:
         version: 8.23.1
 
   packages/storage-sqlite:
+    dependencies:
+      fs-native-extensions:
+        specifier: 1.5.1
+        version: 1.5.1(bare-url@2.7.0)
     devDependencies:
       '@raft/core':
         specifier: workspace:*

@@ -2,12 +2,12 @@ import { join } from 'node:path';
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
   type BatchSize,
-  type Claim,
-  claim,
   currentFormat,
   formatKey,
   inspectFormat,
   type KeyRange,
+  type Ownership,
+  own,
   Pace,
   type PointOp,
   rangesOf,
@@ -37,11 +37,15 @@ function levelRange(range: KeyRange, { limit, reverse = false }: RangeOptions = 
   return { ...raw, gte: start, lt: end, reverse, ...(limit !== undefined && { limit }) };
 }
 
-function claimDatabase(database: LevelDatabase, errors: StoreErrors): Claim {
+function claimDatabase(database: LevelDatabase, errors: StoreErrors): Ownership {
   if (userDatabases.has(database)) throw errors.inUse();
   userDatabases.add(database);
-  return { path: '', release: () => userDatabases.delete(database) };
+  const release = (): void => void userDatabases.delete(database);
+  return { path: '', release, abandon: release };
 }
+
+/** Out of sight of bundlers, which would separate the addon from its binary. */
+const importAddon = (name: string): Promise<unknown> => import(/* webpackIgnore: true */ /* @vite-ignore */ name);
 
 /** After a failure, RocksDB's `close` reports the error again but still closes. */
 function closed(database: LevelDatabase): Promise<void> {
@@ -54,7 +58,7 @@ export class LevelEngine implements StorageEngine {
   readonly sideFiles: SideFiles | undefined;
   #tracker: LogTracker | undefined;
   readonly #database: LevelDatabase;
-  readonly #claim: Claim;
+  readonly #claim: Ownership;
   readonly #sync: boolean;
   readonly #isRocksDb: boolean;
   /** Only for RocksDB, whose binding syncs in the calling thread. */
@@ -66,7 +70,12 @@ export class LevelEngine implements StorageEngine {
   /** True if the log ends with the format marker, or a write has failed. */
   #isMarked = true;
 
-  private constructor(database: LevelDatabase, owned: Claim, { place, sync }: LevelSettings, sideFiles?: SideFiles) {
+  private constructor(
+    database: LevelDatabase,
+    owned: Ownership,
+    { place, sync }: LevelSettings,
+    sideFiles?: SideFiles,
+  ) {
     this.sideFiles = sideFiles;
     this.#database = database;
     this.#claim = owned;
@@ -78,7 +87,8 @@ export class LevelEngine implements StorageEngine {
 
   static async open(settings: LevelSettings, errors: StoreErrors, allowsLoss: boolean): Promise<LevelEngine> {
     const { place, sync, logger } = settings;
-    const owned = 'path' in place ? claim(place.path, 'directory', errors) : claimDatabase(place.database, errors);
+    const owned =
+      'path' in place ? await own(place.path, 'directory', errors, importAddon) : claimDatabase(place.database, errors);
     const directory = owned.path;
     let sideFiles: SideFiles | undefined;
     let database: LevelDatabase | undefined;
@@ -95,7 +105,7 @@ export class LevelEngine implements StorageEngine {
     } catch (error) {
       if (database !== undefined) await closed(database).catch(() => {});
       sideFiles?.close();
-      owned.release();
+      owned.abandon();
       throw error;
     }
   }

@@ -6,7 +6,6 @@ import {
   checksum,
   type KeyRange,
   type MaybePromise,
-  otherStoreType,
   Pace,
   rangesOf,
   SideFiles,
@@ -14,7 +13,6 @@ import {
   type StoredRecord,
   type StoreErrors,
   shortRange,
-  storeTypeOfFile,
   syncDirectory,
   syncFile,
   toPointOps,
@@ -101,7 +99,6 @@ export class LmdbEngine implements StorageEngine {
     let unlock: (() => void) | undefined;
     let environment: Environment | undefined;
     try {
-      if (storeTypeOfFile(path) === 'sqlite') throw otherStoreType('sqlite', errors);
       unlock = lockFile(`${path}-owner`, errors);
       isNew = statSync(path).size === 0;
       inspectFile(path, { sideFiles, errors, allowsLoss });

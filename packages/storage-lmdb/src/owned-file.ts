@@ -1,5 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, statSync } from 'node:fs';
-import { type Claim, claim, type StoreErrors } from '@raft/core/storage';
+import { type Claim, claim, otherStoreType, type StoreErrors, storeTypeOfFile } from '@raft/core/storage';
 import { tryLock } from 'fs-native-extensions';
 
 /**
@@ -26,8 +26,10 @@ export function lockFile(path: string, errors: StoreErrors): () => void {
  */
 export function ownFile(path: string, errors: StoreErrors): Claim {
   const claimed = claim(path, 'file', errors);
-  if (process.platform === 'win32') return claimed;
   try {
+    // Before the file is opened for the lock: closing it again would drop that of a SQLite store in another thread.
+    if (storeTypeOfFile(claimed.path) === 'sqlite') throw otherStoreType('sqlite', errors);
+    if (process.platform === 'win32') return claimed;
     const unlock = lockFile(claimed.path, errors);
     return {
       path: claimed.path,

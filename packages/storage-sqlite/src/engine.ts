@@ -1,16 +1,18 @@
+import { closeSync, openSync } from 'node:fs';
 import type { BatchOp, RangeOptions } from '@raft/core';
 import {
   type BatchSize,
   chainResult,
-  claim,
+  descriptorsOf,
   type KeyRange,
   type MaybePromise,
+  own,
   type StorageEngine,
   type StoredRecord,
   type StoreErrors,
 } from '@raft/core/storage';
 import { Checkpointer } from './checkpointer.js';
-import { closeDescriptor, openDescriptor } from './descriptors.js';
+import { importNative } from './drivers/import-native.js';
 import { pickDriver } from './drivers/pick.js';
 import type { SqliteFile } from './open-file.js';
 import type { SqliteSettings } from './options.js';
@@ -50,19 +52,26 @@ export class SqliteEngine implements StorageEngine {
         `the driver ${loaded.driver.name} cannot run in a worker thread. ${remedy}`,
       );
     }
-    const claimed = claim(settings.path, 'file', errors);
+    const claimed = await own(settings.path, 'file', errors, importNative);
     let descriptor: number | undefined;
-    const release = (isInUse = false): void => {
+    // After the connection and before the claim: closing any descriptor of the file drops the lock of whoever has it open.
+    const closeDescriptor = (): void => {
+      if (descriptor !== undefined) closeSync(descriptor);
+    };
+    const release = (): void => {
+      closeDescriptor();
       claimed.release();
-      if (descriptor !== undefined) closeDescriptor(descriptor, isInUse);
     };
     try {
-      descriptor = openDescriptor(claimed.path);
+      // A user that the owner file does not show: a store on a hard link, an older copy of this package, or the application.
+      if (descriptorsOf(claimed.path).length > 0) throw errors.inUse();
+      descriptor = openSync(claimed.path, 'r');
       const file = await openFile(loaded, { file: claimed.path, descriptor, allowsLoss }, settings, errors);
       const checkpointer = new Checkpointer({ file: `${claimed.path}-wal`, bound: settings.walCheckpointBytes, onDue });
       return new SqliteEngine(loaded.driver.name, file, checkpointer, release);
     } catch (error) {
-      release(errors.diagnose(error) === 'in-use');
+      closeDescriptor();
+      claimed.abandon();
       throw error;
     }
   }

@@ -11,7 +11,7 @@ describe('the file', () => {
     const path = join(temporaryDirectory(), 'a', 'b', 'raft.db');
     const store = await openStore({ path });
     expect(statSync(path).mode & 0o777).toBe(0o600);
-    expect(readdirSync(dirname(path))).toEqual(['raft.db', 'raft.db-synced', 'raft.db-wal']);
+    expect(readdirSync(dirname(path))).toEqual(['raft.db', 'raft.db-owner', 'raft.db-synced', 'raft.db-wal']);
     await store.close();
     expect(readdirSync(dirname(path))).toEqual(['raft.db', 'raft.db-synced']);
   });

@@ -4,11 +4,11 @@ import type { StoreErrors } from './errors.js';
 import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
 
 /**
- * The files and directories that stores of this process have open, by device and inode.
+ * The files and directories that stores of this thread have open, by device and inode.
  *
  * Libraries use POSIX locks, which exclude other processes but not a second copy of a library in the same process.
  * Worse, a process that closes any descriptor of a file loses its locks on it, so a second store must be rejected
- * before it touches the file. The locks are per process, hence one global set.
+ * before it touches the file. Other threads and other copies of this module have sets of their own: see `own`.
  */
 const claimed = new Set<string>();
 
@@ -71,7 +71,7 @@ function rejectOtherShape(path: string, kind: 'file' | 'directory', errors: Stor
 }
 
 /**
- * A store's right to its file or directory, in this process.
+ * A store's right to its file or directory, in this thread.
  * @internal
  */
 export interface Claim {

@@ -2,12 +2,14 @@ export { type BatchSize, checkBatch, checkKey, checkLimit, checkRange } from './
 export { BaseStorage, type MaintainedStorage } from './base.js';
 export { checksum } from './checksum.js';
 export { type Claim, claim, claimName, syncDirectory, syncFile } from './claim.js';
+export { descriptorsOf } from './descriptors.js';
 export type { KeyRange, StorageEngine, StoredRecord } from './engine.js';
 export { StoreErrors, type Trouble } from './errors.js';
 export { currentFormat, formatKey, inspectFormat, isOneBitApart, shortRange } from './format.js';
 export { confirmed, readAt } from './inspection.js';
 export { andThen, chainResult, explained, type MaybePromise, translateErrors } from './maybe-promise.js';
 export { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from './options.js';
+export { type Ownership, own } from './owner.js';
 export { Pace } from './pace.js';
 export { type PointOp, rangesOf, toPointOps } from './point-ops.js';
 export { RecoverableStorage } from './recoverable.js';

@@ -1,6 +1,7 @@
 import { closeSync, openSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RaftError } from '../contracts/errors.js';
+import { descriptorsOf } from './descriptors.js';
 import type { StoreErrors } from './errors.js';
 import { readAt } from './inspection.js';
 
@@ -22,18 +23,19 @@ const lmdbMagic = Buffer.from('dec0efbe', 'hex');
 const lmdbMagicAt = 24;
 
 /**
- * Detects the type from the first bytes. Passing a path opens and closes the file, which drops this process's POSIX
- * locks on it.
+ * Detects the type from the first bytes. A file that this process has open is read through that descriptor, because
+ * closing another would drop the process's POSIX locks on it.
  * @internal
  */
 export function storeTypeOfFile(file: string | number): StoreType | undefined {
-  const descriptor = typeof file === 'number' ? file : openSync(file, 'r');
+  const borrowed = typeof file === 'number' ? file : descriptorsOf(file)[0];
+  const descriptor = borrowed ?? openSync(file as string, 'r');
   try {
     const head = readAt(descriptor, 0, lmdbMagicAt + lmdbMagic.length);
     if (sqliteMagic.equals(head.subarray(0, sqliteMagic.length))) return 'sqlite';
     return lmdbMagic.equals(head.subarray(lmdbMagicAt)) ? 'lmdb' : undefined;
   } finally {
-    if (descriptor !== file) closeSync(descriptor);
+    if (borrowed === undefined) closeSync(descriptor);
   }
 }
 

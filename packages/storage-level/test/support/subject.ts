@@ -12,6 +12,7 @@ export function levelSubject(engine: LevelEngineName, script: () => string): Sto
     storage: (path) => levelStorage({ path, engine }),
     teardown: (path) => rmSync(dirname(path), { recursive: true }),
     capabilities: {
+      threads: true,
       child: (path) => ({ script: script(), args: [path, engine] }),
       inDirectory: (directory) => levelStorage({ path: join(directory, 'store'), engine }),
       layout: (directory) => ({ directory, log: /\.log$/ }),

@@ -12,6 +12,7 @@ export function lmdbSubject(script: () => string): StorageSubject<string> {
     storage: (path) => lmdbStorage({ path }),
     teardown: (path) => rmSync(dirname(path), { recursive: true }),
     capabilities: {
+      threads: true,
       child: (path) => ({ script: script(), args: [path] }),
       inDirectory: (directory) => lmdbStorage({ path: join(directory, 'raft.mdb') }),
       files: (path) => [path],

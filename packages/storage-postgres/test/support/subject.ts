@@ -19,6 +19,7 @@ export function postgresSubject(server: () => Service, script: () => string): St
       await client.end();
     },
     capabilities: {
+      threads: true,
       child: (schema) => ({ script: script(), args: [dsn(), schema] }),
       server: () => server().process?.pid ?? 0,
     },

@@ -1,5 +1,5 @@
 /**
- * Imports a driver at run time, out of sight of bundlers: they fail on one that is not installed, and separate one that is
+ * Imports an addon at run time, out of sight of bundlers: they fail on one that is not installed, and separate one that is
  * from its native binary.
  */
 export function importNative<Module>(name: string): Promise<Module> {

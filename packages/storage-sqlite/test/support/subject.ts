@@ -16,6 +16,7 @@ export function sqliteSubject(
     storage: (path) => sqliteStorage({ path, driver, workerThread }),
     teardown: (path) => rmSync(dirname(path), { recursive: true }),
     capabilities: {
+      threads: true,
       child: (path) => ({ script: script(), args: [path, driver, workerThread] }),
       inDirectory: (directory) => sqliteStorage({ path: join(directory, 'raft.db'), driver, workerThread }),
       files: (path) => [path],

@@ -1,5 +1,6 @@
 import { writeSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { parentPort } from 'node:worker_threads';
 import { RaftError, type Storage } from '@raft/core';
 import { writeCensusBatches } from './census-workload.js';
 import { type ChildTask, taskVariable } from './child-process.js';
@@ -13,7 +14,8 @@ const standardOutput = 1;
 
 /** Writes synchronously, so that a printed line survives an immediate kill. */
 function print(line: string): void {
-  writeSync(standardOutput, `${line}\n`);
+  if (parentPort === null) writeSync(standardOutput, `${line}\n`);
+  else parentPort.postMessage(line);
 }
 
 /** Reports whether it could open the store, and keeps it open until the parent asks it to exit. */
@@ -29,6 +31,14 @@ async function hold(storage: Storage): Promise<void> {
   process.stdin.resume();
   await new Promise((resolve) => process.stdin.once('end', resolve));
   await storage.close();
+}
+
+/** Writes, and exits with the store open. */
+async function leave(storage: Storage): Promise<void> {
+  await storage.open();
+  await storage.set(bytes('b'), bytes('2'), { sync: true });
+  print('open');
+  process.exit();
 }
 
 /** Verifies what the previous process left, then writes and acknowledges batches until it is killed. */
@@ -71,6 +81,7 @@ const tasks: Readonly<Record<ChildTask, (storage: Storage) => Promise<void>>> = 
   census: writeForCensus,
   hold,
   kill: writeUntilKilled,
+  leave,
   trace: writeUnderTrace,
 };
 

@@ -10,6 +10,7 @@ import { orderCases } from './cases/order.js';
 import { ownershipCases } from './cases/ownership.js';
 import { processCases } from './cases/processes.js';
 import { rangeCases } from './cases/ranges.js';
+import { threadCases } from './cases/threads.js';
 import { valueCases } from './cases/values.js';
 import { type DefineCase, withStore } from './fixture.js';
 import { nodeTestRunner, type TestRunner } from './runner.js';
@@ -38,6 +39,9 @@ export function storageConformance<Place>(subject: StorageSubject<Place>, runner
     }
     const { child, inDirectory, files, layout } = capabilities;
     if (child !== undefined) runner.describe('other processes', () => processCases(runner, subject, child));
+    if (child !== undefined && capabilities.threads === true) {
+      runner.describe('other threads', () => threadCases(runner, subject, child));
+    }
     if (inDirectory !== undefined) runner.describe('the disk', () => diskCases(runner, inDirectory, timeoutMs));
     if (files !== undefined) runner.describe('damage', () => corruptionCases(runner, subject, files));
     if (layout !== undefined) runner.describe('census', () => censusCases(runner, subject));

@@ -22,6 +22,8 @@ export interface StorageLayout {
 export interface StorageCapabilities<Place> {
   /** Other processes can open the place: tests the lock, and what survives a killed process. */
   child?(place: Place): ChildScript;
+  /** The program of `child` also runs in a worker thread: tests that no thread takes or drops the lock of another. */
+  readonly threads?: boolean;
   /** The process id of a server that syncs on the child's behalf. Its system calls are traced too. */
   server?(): number;
   /** A store keeps all its files in a directory: tests a full disk, a read-only one, and a file in the way. */

@@ -1,0 +1,89 @@
+import { closeSync, constants, existsSync, fstatSync, openSync, statSync, unlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Claim, claim } from './claim.js';
+import { descriptorsOf } from './descriptors.js';
+import type { StoreErrors } from './errors.js';
+
+/** The part of `fs-native-extensions` that is used. Core has no dependencies, so each store loads it. */
+interface FileLocks {
+  /** Takes an exclusive lock that belongs to the descriptor. `false` when another descriptor holds it. */
+  tryLock(descriptor: number): boolean;
+}
+
+/** @internal */
+export interface Ownership extends Claim {
+  /** Instead of `release`, when the store could not be opened: leaves the files as they were found. */
+  readonly abandon: () => void;
+}
+
+/**
+ * Claims `path` against all threads and processes, by a lock on an empty file: `PATH-owner`, or `OWNER` in a directory.
+ *
+ * The POSIX locks of SQLite, LevelDB and RocksDB belong to the process, which loses them when any thread closes any descriptor
+ * of the file. So a second store must be rejected before it touches the library's files. This lock belongs to its descriptor,
+ * which Node closes when the thread ends. The library's lock still excludes releases that have no owner file.
+ * @internal
+ */
+export async function own(
+  path: string,
+  kind: 'file' | 'directory',
+  errors: StoreErrors,
+  importModule: (name: string) => Promise<unknown>,
+): Promise<Ownership> {
+  const locks = await loadLocks(importModule);
+  const claimed = claim(path, kind, errors);
+  const file = kind === 'file' ? `${claimed.path}-owner` : join(claimed.path, 'OWNER');
+  const isNew = !existsSync(file);
+  try {
+    const descriptor = lock(file, locks, errors);
+    const end = (removes: boolean): void => {
+      if (removes) remove(file);
+      closeSync(descriptor);
+      claimed.release();
+    };
+    return { path: claimed.path, release: () => end(true), abandon: () => end(isNew) };
+  } catch (error) {
+    claimed.release();
+    throw errors.system(error);
+  }
+}
+
+/** Undefined where the addon is missing, as with musl or in a bundle. It calls libuv, which Bun and Deno do not provide. */
+async function loadLocks(importModule: (name: string) => Promise<unknown>): Promise<FileLocks | undefined> {
+  if ('bun' in process.versions || 'deno' in process.versions) return undefined;
+  return (await importModule('fs-native-extensions').catch(() => undefined)) as FileLocks | undefined;
+}
+
+function lock(file: string, locks: FileLocks | undefined, errors: StoreErrors): number {
+  const descriptor = openSync(file, constants.O_RDWR | constants.O_CREAT, 0o600);
+  const isCurrent = (): boolean => fstatSync(descriptor).ino === statSync(file, { throwIfNoEntry: false })?.ino;
+  try {
+    // An owner removes the file before it unlocks it, so the locked one may no longer have the name.
+    if (!(isAlone(file, descriptor, locks) && isCurrent())) throw errors.inUse();
+    return descriptor;
+  } catch (error) {
+    closeSync(descriptor);
+    throw error;
+  }
+}
+
+/**
+ * Without the lock, the open descriptor itself excludes the other threads, and the library excludes other processes. Each
+ * thread opens the file before it checks, so two that start together may both be rejected, but never both admitted.
+ */
+function isAlone(file: string, descriptor: number, locks: FileLocks | undefined): boolean {
+  try {
+    if (locks !== undefined) return locks.tryLock(descriptor);
+  } catch {
+    // The kernel or the file system has no such locks.
+  }
+  return descriptorsOf(file).every((other) => other === descriptor);
+}
+
+function remove(file: string): void {
+  try {
+    unlinkSync(file);
+  } catch {
+    // A file that stays means nothing, as after a crash.
+  }
+}
