@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { clock, until } from './virtual-clock.ts';
@@ -44,12 +45,37 @@ export class KvCluster {
     return new KvClient(this.nodes.get(id), { clock });
   }
 
+  /** Uses whichever node runs under this id at the time of a call, as a remote client would. */
+  followingKv(id: string = this.ids[0]): KvClient {
+    const methods = ['apply', 'applyMany', 'read', 'watch'];
+    const node = methods.map((name) => [name, (...args) => this.nodes.get(id)[name](...args)]);
+    return new KvClient(Object.fromEntries(node), { clock });
+  }
+
   get leader(): string {
     return this.ids.find((id) => this.nodes.get(id).isLeader);
   }
 
   get followers(): string[] {
     return this.ids.filter((id) => id !== this.leader);
+  }
+
+  async backup(): Promise<Buffer[]> {
+    const chunks: Buffer[] = [];
+    for await (const chunk of this.nodes.get(this.leader).backup()) chunks.push(Buffer.from(chunk));
+    return chunks;
+  }
+
+  /** Loses all nodes, and starts them again from the backup. */
+  async restore(backup: readonly Buffer[]): Promise<void> {
+    await Promise.all(this.ids.map((id) => this.crash(id)));
+    for (const nodeId of this.ids) {
+      this.storages.set(nodeId, memoryStorage());
+      const place = { nodeId, address: 'memory', port: nodeId.charCodeAt(0) };
+      await RaftNode.restore(Readable.from(backup), this.storages.get(nodeId), { ...place, clock });
+    }
+    await Promise.all(this.ids.map((id) => this.start(id)));
+    await until(() => [...this.nodes.values()].every((node) => node.clusterInfo().clusterSize === this.ids.length));
   }
 
   crash(id: string): Promise<void> {

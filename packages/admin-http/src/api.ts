@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { Pacer, RaftError } from '@raft/core';
 import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
@@ -37,7 +37,7 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     streams: options.maxEventStreams ?? 1_024,
   });
   const collector = new Collector(node, options.reword ?? ((text) => text));
-  const services = { node, options, events, collector };
+  const services = { node, options, events, collector, pacer: new Pacer() };
   const app = new Hono<{ Bindings: Caller }>();
   if (corsOrigins.length > 0) app.use(cors({ origin: [...corsOrigins], exposeHeaders: ['Retry-After'] }));
   app.use(async ({ req }, next) => {

@@ -1,3 +1,4 @@
+import type { Pacer } from '@raft/core';
 import type { Role } from '@raft/security';
 import type { z } from 'zod';
 import type { Collector } from './cluster/collector.js';
@@ -12,6 +13,8 @@ export interface Services {
   readonly options: AdminApiOptions;
   readonly events: EventStreams;
   readonly collector: Collector;
+  /** Hands commands to the node. */
+  readonly pacer: Pacer;
 }
 
 export interface Call<Q, B> extends Services {

@@ -17,7 +17,9 @@ export class Dispatcher implements Channel, RouterListener {
   readonly keepAlive = new KeepAlive();
   readonly pending: PendingCalls;
   readonly router: Router;
-  readonly writes = new Writes(this);
+  private readonly writes = new Writes(this);
+  /** They overtake the others, so they have a session of their own. */
+  private readonly urgentWrites = new Writes(this);
   readonly reads = new Reads(this);
   readonly watches = new Watches(this);
   seen = 0;
@@ -33,6 +35,10 @@ export class Dispatcher implements Channel, RouterListener {
 
   get isConnected(): boolean {
     return this.router.link !== null;
+  }
+
+  writesOf({ isUrgent }: WriteCall): Writes {
+    return isUrgent ? this.urgentWrites : this.writes;
   }
 
   nextId(): number {
@@ -56,15 +62,23 @@ export class Dispatcher implements Channel, RouterListener {
 
   moved(): void {
     this.writes.rewind();
+    this.urgentWrites.rewind();
     this.reads.rewind();
     this.watches.rewind();
   }
 
   status(status: NodeStatus): void {
     this.see(status.index);
-    if (this.router.link !== null) this.writes.status(this.router.link, status);
+    const { link } = this.router;
+    if (link !== null) for (const writes of [this.writes, this.urgentWrites]) writes.status(link, status);
     this.wake();
     this.onProgress?.(false);
+  }
+
+  restored(): void {
+    const what = 'the cluster was restored or recovered while the command was in flight, so it is not sent again';
+    const error = new RaftError('RAFT_CLUSTER_MISMATCH', what, { fatal: false });
+    for (const writes of [this.writes, this.urgentWrites]) writes.restored(error);
   }
 
   searched(): void {
@@ -91,15 +105,24 @@ export class Dispatcher implements Channel, RouterListener {
     this.isAwake = false;
     const { link } = this.router;
     if (link?.status == null) return this.router.resume();
-    this.watches.send(link, link.status);
-    this.writes.send(link, link.status);
-    this.reads.send(link, link.status);
+    // A node that belongs to no cluster yet may turn out to be of another one.
+    const isMember = link.status.clusterUuid !== '';
+    if (isMember) {
+      this.watches.send(link, link.status);
+      this.urgentWrites.send(link, link.status);
+      this.writes.send(link, link.status);
+    }
+    if (isMember || !this.router.knowsCluster) this.reads.send(link, link.status);
     link.flush();
   };
 
+  private takeWrite(id: number): WriteCall | undefined {
+    return this.writes.take(id) ?? this.urgentWrites.take(id);
+  }
+
   private result(id: number, index: number, term: number, encoded: WireValue): void {
     this.see(index);
-    const call = term === 0 ? this.reads.take(id) : this.writes.take(id);
+    const call = term === 0 ? this.reads.take(id) : this.takeWrite(id);
     if (call === undefined) return;
     try {
       const value = decodeValue(encoded, this.settings.codec);
@@ -126,8 +149,8 @@ export class Dispatcher implements Channel, RouterListener {
   private failed(id: number, error: RaftError): void {
     // A rejection is an observation of the state too.
     if (error.code === 'RAFT_COMMAND_REJECTED') this.see(error.details.index);
-    const call = this.writes.take(id) ?? this.reads.take(id);
-    if (call instanceof WriteCall) this.writes.fail(call, error);
+    const call = this.takeWrite(id) ?? this.reads.take(id);
+    if (call instanceof WriteCall) this.writesOf(call).fail(call, error);
     else if (call !== undefined) this.pending.reject(call, error);
     else this.watches.get(id)?.fail(error);
   }

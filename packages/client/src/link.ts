@@ -68,7 +68,12 @@ export class Link {
   }
 
   get isSilent(): boolean {
-    return (this.waited ?? 0) >= 2;
+    return this.silentMs >= 2 * tickMs;
+  }
+
+  /** For how long nothing has arrived since a ping. */
+  get silentMs(): number {
+    return (this.socket?.bytesRead ?? 0) > this.bytesRead ? 0 : (this.waited ?? 0) * tickMs;
   }
 
   /** Whether a message of this size fits into the frame that is being filled. */

@@ -24,6 +24,11 @@ export interface ConnectOptions<C = unknown> {
   readonly codec?: Codec<C>;
   /** Nodes with another `clusterId` are not used. Default: that of the first node that responds. */
   readonly clusterId?: string;
+  /**
+   * Continues with a cluster that was restored or recovered from this one, although acknowledged writes may be gone. Commands in
+   * flight then fail as indeterminate, and watches with `RAFT_COMPACTED`. Default false: every call fails with `RAFT_CLUSTER_MISMATCH`.
+   */
+  readonly followRestores?: boolean;
   /** Aborts `connect`. It has no effect afterwards. */
   readonly signal?: AbortSignal;
   /** Milliseconds for which `connect` tries to reach a node. Default 10,000. */
@@ -54,11 +59,12 @@ export interface Settings extends Readonly<typeof defaults>, Pick<ConnectOptions
   /** Undefined for JSON. */
   readonly codec: Codec<unknown> | undefined;
   readonly clusterId: string | undefined;
+  readonly followRestores: boolean;
 }
 
 /** @throws {RaftError} `RAFT_INVALID_CONFIG` */
 export function settingsOf(options: ConnectOptions): Settings {
-  const { endpoints: given, tls, token, codec, clusterId } = options ?? {};
+  const { endpoints: given, tls, token, codec, clusterId, followRestores = false } = options ?? {};
   const list = (typeof given === 'string' ? given.split(',') : given) ?? [];
   if (!Array.isArray(list) || list.length === 0) {
     throw invalid(
@@ -74,6 +80,9 @@ export function settingsOf(options: ConnectOptions): Settings {
     );
   }
   if (typeof token !== 'function') authorizationOf(token);
+  if (typeof followRestores !== 'boolean') {
+    throw invalid('RAFT_INVALID_CONFIG', `followRestores must be true or false, not ${JSON.stringify(followRestores)}`);
+  }
   const numbers = { ...defaults };
   for (const name of Object.keys(defaults) as (keyof typeof defaults)[]) {
     const value = options[name] ?? defaults[name];
@@ -89,6 +98,7 @@ export function settingsOf(options: ConnectOptions): Settings {
     tls,
     token,
     clusterId,
+    followRestores,
     codec: codec?.encode === jsonCodec().encode ? undefined : (codec?.remote ?? codec),
   };
 }

@@ -7,6 +7,8 @@ import { SignalGroups } from './signals.js';
 /** A command or query that has not settled. */
 export abstract class Call<T = never> {
   isSettled = false;
+  /** See `ApplyOptions.urgent`. */
+  isUrgent = false;
   deadline = 0;
   signal: AbortSignal | undefined;
   /** As sent: a whole number. */
@@ -34,6 +36,8 @@ export abstract class Call<T = never> {
 
 /** Deadlines are checked at most this often, because a check visits every call. */
 const leastCheckMs = 10;
+/** Urgent calls may exceed `maxPendingCalls` by this many. They are too small to count towards `maxPendingBytes`. */
+const urgentReserve = 10_000;
 const longestTimerMs = 2 ** 31 - 1;
 
 /** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
@@ -93,8 +97,8 @@ export class PendingCalls {
 
   private checkRoom(call: Call): void {
     const { maxPendingCalls, maxPendingBytes } = this.limits;
-    const isFull = this.calls.size >= maxPendingCalls;
-    if (!isFull && (this.bytes + call.bytes <= maxPendingBytes || this.calls.size === 0)) return;
+    const isFull = this.calls.size >= maxPendingCalls + (call.isUrgent ? urgentReserve : 0);
+    if (!isFull && (this.bytes + call.bytes <= maxPendingBytes || this.calls.size === 0 || call.isUrgent)) return;
     const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
     const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
     throw new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });

@@ -14,6 +14,10 @@ export class CallQueue<T extends Call> {
     return undefined;
   }
 
+  get all(): readonly T[] {
+    return this.calls.slice(this.head).filter(({ isSettled }) => !isSettled);
+  }
+
   dropFirst(): void {
     this.head++;
   }

@@ -41,6 +41,9 @@ export interface RemoteNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   close(options?: { readonly timeoutMs?: number }): Promise<void>;
 }
 
+/** A larger command is not urgent, as on a node. */
+const maxUrgentLength = 1_024;
+
 function commandText(command: unknown, codec: Codec<unknown> | undefined): string {
   if (codec === undefined) {
     if (command !== undefined && !(command instanceof Uint8Array)) return encodeValue('command', command, undefined);
@@ -57,15 +60,16 @@ function commandText(command: unknown, codec: Codec<unknown> | undefined): strin
 }
 
 /** The optional last element of an `apply` message. */
-function fieldsText({ term, forward, trace, requestId }: ApplyOptions): string {
-  if ((term ?? forward ?? trace ?? requestId) === undefined) return '';
+function fieldsText({ term, forward, trace, requestId, urgent }: ApplyOptions): string {
+  if ((term ?? forward ?? trace ?? requestId ?? urgent) === undefined) return '';
   if (term !== undefined && !(Number.isSafeInteger(term) && term >= 0)) {
     throw invalid('RAFT_VALIDATION', `term ${term} must be an integer from 0`);
   }
   if (typeof (trace ?? '') !== 'string' || typeof (requestId ?? '') !== 'string') {
     throw new RaftError('RAFT_INVALID_COMMAND', 'trace and requestId must be strings');
   }
-  return `,${JSON.stringify({ term, forward: forward !== false, trace: trace ?? '', requestId: requestId ?? '' })}`;
+  const fields = { term, forward: forward !== false, trace: trace ?? '', requestId: requestId ?? '' };
+  return `,${JSON.stringify(urgent === true ? { ...fields, urgent } : fields)}`;
 }
 
 export class Client implements RemoteNode {
@@ -151,16 +155,20 @@ export class Client implements RemoteNode {
     return new Promise((resolve, reject) => {
       const dispatcher = this.#open();
       const { codec, applyTimeoutMs } = dispatcher.settings;
-      const text = commandText(command, codec) + (options === undefined ? '' : fieldsText(options));
-      const call = new WriteCall(text, resolve, reject);
+      const text = commandText(command, codec);
+      const isUrgent = options?.urgent === true && text.length <= maxUrgentLength;
+      const fields = options?.urgent === true && !isUrgent ? { ...options, urgent: false } : options;
+      const call = new WriteCall(fields === undefined ? text : text + fieldsText(fields), resolve, reject);
+      call.isUrgent = isUrgent;
       if (options?.session !== undefined) {
         const numbering = numberingOf(Object(options.session), offset);
         call.session = numbering;
         call.sequence = numbering.sequence;
+        call.inOrder = numbering.inOrder;
       }
       call.restrictions = options;
       dispatcher.pending.open(call, options, applyTimeoutMs);
-      dispatcher.writes.add(call);
+      dispatcher.writesOf(call).add(call);
       dispatcher.wake();
     });
   }

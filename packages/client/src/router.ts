@@ -1,5 +1,6 @@
 import { RaftError, type RaftErrorCode } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
+import { ClusterIdentity } from './cluster-identity.js';
 import { Link, type LinkListener, type Response } from './link.js';
 import { normalUrl, type Settings } from './options.js';
 
@@ -8,6 +9,8 @@ export interface RouterListener {
   moved(): void;
   status(status: NodeStatus): void;
   response(response: Response): void;
+  /** The client now belongs to a cluster that was restored or recovered from the one before. */
+  restored(): void;
   /** No node can be used, and waiting will not change that. */
   rejected(error: RaftError): void;
   /** Every URL that was dialled has responded or failed. */
@@ -26,12 +29,14 @@ const permanent: readonly RaftErrorCode[] = [
 /** The pause between searches doubles up to a limit, which is high while calls succeed through a follower. */
 const pauseMs = { first: 25, withoutLeader: 500, throughFollower: 30_000 };
 
+const leastPatienceMs = 500;
+
 /** A higher rank is a better node to use. A later term comes first, so that a deposed leader loses to any follower. */
 function rankOf({ status, isLeader }: Link): number {
   return status === null || status.leader === null ? 0 : 2 * status.term + Number(isLeader);
 }
 
-/** Keeps one connection to the best node that it can reach: the leader, else a follower, else any member. */
+/** Keeps one connection to the best node that answers: the leader, else a follower, else any member. */
 export class Router implements LinkListener {
   link: Link | null = null;
   /** By URL: connections that are being opened, to compare their node with the current one. */
@@ -41,20 +46,25 @@ export class Router implements LinkListener {
   /** The URLs that have led to this cluster. */
   private readonly proven = new Set<string>();
   private advertised: readonly string[] = [];
-  private clusterId: string | undefined;
-  private clusterUuid = '';
+  private readonly cluster: ClusterIdentity;
   /** The rank of `link` at its previous status. */
   private rank = 0;
   private timer: NodeJS.Timeout | undefined;
   /** After a rejection, nothing is dialled until there is a new call: wrong tokens are rate-limited. */
   private isSuspended = false;
   private pauseMs = pauseMs.first;
+  /** How long `link` may be silent before one that answers replaces it, and when that last happened. */
+  private patience = { ms: leastPatienceMs, since: Number.NEGATIVE_INFINITY };
 
   constructor(
     private readonly settings: Settings,
     private readonly listener: RouterListener,
   ) {
-    this.clusterId = settings.clusterId;
+    this.cluster = new ClusterIdentity(settings);
+  }
+
+  get knowsCluster(): boolean {
+    return this.cluster.isKnown;
   }
 
   /** Dials all known URLs, now and repeatedly until the leader is connected. The current one too: it may be a proxy. */
@@ -104,18 +114,19 @@ export class Router implements LinkListener {
   }
 
   status(link: Link, status: NodeStatus): void {
-    const mismatch = this.mismatchOf(status);
-    if (mismatch !== null) {
+    const cluster = this.cluster.check(status);
+    if (cluster instanceof RaftError) {
       link.close();
-      this.failed(link, mismatch);
+      this.failed(link, cluster);
       return;
     }
+    if (cluster === 'restored') this.listener.restored();
     this.problems.delete(link.url);
     this.proven.add(link.url);
     const isProbe = link !== this.link;
     if (isProbe) {
       this.probes.delete(link.url);
-      if (this.link === null || rankOf(link) > rankOf(this.link)) this.use(link);
+      if (cluster === 'restored' || this.isBetter(link)) this.use(link);
       else link.close();
     }
     if (link === this.link) this.follow(link, status);
@@ -147,6 +158,17 @@ export class Router implements LinkListener {
 
   private get urls(): readonly string[] {
     return [...new Set([...this.settings.endpoints, ...this.advertised])];
+  }
+
+  /** Whether a connection that has just answered should replace the current one. */
+  private isBetter(probe: Link): boolean {
+    if (this.link === null || rankOf(probe) > rankOf(this.link)) return true;
+    const now = performance.now();
+    if (now - this.patience.since > 2 * this.settings.pingTimeoutMs) this.patience.ms = leastPatienceMs;
+    if (this.link.silentMs < this.patience.ms) return false;
+    // On a slow network the ping waits behind a large command, and so it will on the next connection, which gets more time.
+    this.patience = { ms: 2 * this.patience.ms, since: now };
+    return true;
   }
 
   private probe(url: string): void {
@@ -195,16 +217,5 @@ export class Router implements LinkListener {
     clearTimeout(this.timer);
     this.isSuspended = true;
     this.listener.rejected(rejection);
-  }
-
-  private mismatchOf({ nodeId, clusterId, clusterUuid }: NodeStatus): RaftError | null {
-    this.clusterId ??= clusterId;
-    const isNamesake = clusterId === this.clusterId;
-    if (isNamesake && this.clusterUuid === '') this.clusterUuid = clusterUuid;
-    if (isNamesake && (clusterUuid === this.clusterUuid || clusterUuid === '')) return null;
-    const whose = isNamesake
-      ? `another cluster named '${clusterId}'; check the endpoints. If the cluster was restored or recreated, connect again`
-      : `the cluster '${clusterId}', not '${this.clusterId}'; check the endpoints`;
-    return new RaftError('RAFT_CLUSTER_MISMATCH', `node ${nodeId} belongs to ${whose}`, { fatal: false });
   }
 }

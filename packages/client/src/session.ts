@@ -1,32 +1,45 @@
 import { randomBytes } from 'node:crypto';
 
-/** How far behind the newest sequence number the caller can still retry a command whose outcome is unknown. */
+/** For how many further commands the caller can still retry one whose outcome is unknown. */
 const retriableNumbers = 1_000;
+/** The cluster opens a session with a command of a number up to this, and takes a higher one for that of an expired session. */
+export const openingNumbers = 128;
+
+/** Whether a client or a `ClientSession` has made this id, and so acknowledges the results in that session itself. */
+export function isGeneratedId(id: string): boolean {
+  return /^~[\w-]{16,22}$/.test(id);
+}
 
 /** Numbers the commands of a client. The cluster opens the session with the first of them. */
 export class Session {
   /** Short, because every command in the log carries it. */
-  readonly id = randomBytes(12).toString('base64url');
+  readonly id = `~${randomBytes(12).toString('base64url')}`;
+  /** One of its commands has reached the state machine. */
+  isOpen = false;
   isExpired = false;
   private next = 1;
-  /** The commands whose results the cluster must keep, in order: true while pending, false if the outcome is unknown. */
-  private readonly needed = new Map<number, boolean>();
+  /** The commands whose results the cluster must keep, in order, each with the last number at which it is needed. */
+  private readonly needed = new Map<number, number>();
+
+  /** False while the cluster may not know the session, and a further number could not open it. */
+  get hasNumbers(): boolean {
+    return this.isOpen || this.next <= openingNumbers;
+  }
 
   take(): number {
-    this.needed.set(this.next, true);
+    this.needed.set(this.next, Number.POSITIVE_INFINITY);
     return this.next++;
   }
 
   settle(sequence: number, isKnown: boolean): void {
     if (isKnown) this.needed.delete(sequence);
-    else this.needed.set(sequence, false);
+    else this.needed.set(sequence, this.next + retriableNumbers);
   }
 
   /** No command up to this number will be sent again. */
   get acknowledged(): number {
-    const oldest = this.next - retriableNumbers;
-    for (const [sequence, isPending] of this.needed) {
-      if (isPending || sequence >= oldest) return sequence - 1;
+    for (const [sequence, neededUntil] of this.needed) {
+      if (this.next <= neededUntil) return sequence - 1;
       this.needed.delete(sequence);
     }
     return this.next - 1;

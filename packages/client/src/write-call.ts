@@ -1,6 +1,6 @@
 import { type ApplyOptions, type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
 import { Call } from './pending.js';
-import { Session } from './session.js';
+import { isGeneratedId, openingNumbers, Session } from './session.js';
 
 /** One `apply`, through all of its attempts. */
 export class WriteCall extends Call<ApplyResult<unknown>> {
@@ -13,6 +13,8 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   isInFlight = false;
   /** An earlier attempt may have been applied, or may still be. */
   isInDoubt = false;
+  /** See `SessionCommand.inOrder`. Only a retry can be overtaken by a later command. */
+  inOrder = false;
   /** The caller's own restrictions, whose errors are not retried. */
   restrictions: Pick<ApplyOptions, 'term' | 'forward'> | undefined;
 
@@ -33,15 +35,17 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   }
 
   override release(isResolved: boolean): void {
-    if (this.session instanceof Session) {
-      this.session.settle(this.sequence, isResolved || !(this.isInFlight || this.isInDoubt));
-    }
+    if (!(this.session instanceof Session)) return;
+    this.session.isOpen ||= isResolved;
+    this.session.settle(this.sequence, isResolved || !(this.isInFlight || this.isInDoubt));
   }
 }
 
 /** Validates a caller's own numbering, as a node does. `offset` is the position of the command in `applyMany`. */
 export function numberingOf(session: SessionCommand, offset: number): Required<SessionCommand> {
-  const { id, sequence, acknowledged = Math.max(0, sequence - 128) } = session;
+  const { id, sequence, inOrder = false } = session;
+  // A retry of one command must not acknowledge the results of others that are in doubt too.
+  const { acknowledged = isGeneratedId(id) ? 0 : Math.max(0, sequence - openingNumbers) } = session;
   const areNumbers = Number.isSafeInteger(sequence) && Number.isSafeInteger(acknowledged);
   if (
     typeof id === 'string' &&
@@ -50,7 +54,7 @@ export function numberingOf(session: SessionCommand, offset: number): Required<S
     acknowledged >= 0 &&
     acknowledged < sequence
   ) {
-    return { id, sequence: sequence + offset, acknowledged };
+    return { id, sequence: sequence + offset, acknowledged, inOrder: inOrder === true };
   }
   const message = 'session needs an id of 1 to 128 printable ASCII characters, and a sequence above `acknowledged`';
   throw new RaftError('RAFT_INVALID_COMMAND', message);

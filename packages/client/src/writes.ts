@@ -10,14 +10,15 @@ import type { WriteCall } from './write-call.js';
 const maxBytesInFlight = 8 * 1024 * 1024;
 /** The pause after an error that a change of leader explains, unless a new status comes first. */
 const retryPauseMs = 50;
-/** A follower does not notice that a forwarded command was lost, so it is sent again after this time. */
+/** A follower of an older release does not notice that a forwarded command was lost, so it is sent again after this time. */
 const forwardTimeoutMs = 2_000;
 
 /**
  * Sends commands, and retries them so that each is applied once and all in order.
  *
- * Every attempt is fenced to one term, so nodes never retry it themselves, and what commits of a stream of attempts is
- * a prefix. When one fails, all unanswered commands are sent again in order, and the session drops the duplicates.
+ * Every attempt is fenced to one term, in which a node appends the attempts in order. When the term or the connection changes, all
+ * unanswered commands are sent again in order, and the session drops the duplicates. A node may have rejected one of them and
+ * accepted the next, and its response may be lost. So the session rejects a retry that a later command has overtaken.
  */
 export class Writes {
   private readonly queue = new CallQueue<WriteCall>();
@@ -43,39 +44,61 @@ export class Writes {
     this.queue.push(call);
   }
 
-  send(link: Link, { leader, term, maxFrameBytes }: NodeStatus): void {
+  send(link: Link, { leader, term, maxFrameBytes, keepsOrder = link.isLeader }: NodeStatus): void {
     if (leader === null || this.pause !== undefined) return;
-    // A follower could lose one batch and forward the next, so it gets one at a time.
-    if (this.isBusy && (!link.isLeader || this.expired.length > 0)) return;
+    // A follower of an older release could lose one batch and forward the next, so it gets one at a time.
+    if (this.isBusy && (!keepsOrder || this.expired.length > 0)) return;
     if (this.expired.length > 0) this.rewind();
-    let announced: WriteCall['session'] = null;
-    for (let call = this.queue.first; call !== undefined; call = this.queue.first) {
-      if (this.inFlight.size >= clientWindows.applies || this.bytesInFlight >= maxBytesInFlight) return;
-      if (call.bytes + frameOverhead > maxFrameBytes) {
-        this.channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
-        continue;
-      }
-      const session = this.sessionOf(call);
-      if (session !== announced || !link.fits(call.bytes)) {
-        if (announced !== null && !link.isLeader && !link.fits(call.bytes)) return;
-        if (!link.fits(call.bytes)) link.flush();
-        link.append(`["session",${JSON.stringify(session.id)},${session.acknowledged},${term}]`);
-        announced = session;
-        this.sentAt = performance.now();
-      }
+    let previous: WriteCall | null = null;
+    for (let call = this.nextCall(maxFrameBytes); call !== null; call = this.nextCall(maxFrameBytes)) {
+      const fits = link.fits(call.bytes);
+      if (!fits && previous !== null && !keepsOrder) break;
+      if (!fits) link.flush();
+      if (!fits || previous?.session !== call.session || previous.inOrder !== call.inOrder)
+        this.announce(link, call, term);
       const id = this.channel.nextId();
       link.append(`["apply",${id},${call.sequence},${call.timeoutMs},${call.text}]`, call.bytes);
       call.isInFlight = true;
       this.queue.dropFirst();
       this.inFlight.set(id, call);
       this.bytesInFlight += call.bytes;
+      previous = call;
     }
   }
 
-  status(link: Link, { term }: NodeStatus): void {
-    const isLost = !link.isLeader && this.isBusy && performance.now() - this.sentAt > forwardTimeoutMs;
+  /** The first command of the queue, with its session; null if none may be sent now. */
+  private nextCall(maxFrameBytes: number): WriteCall | null {
+    if (this.inFlight.size >= clientWindows.applies || this.bytesInFlight >= maxBytesInFlight) return null;
+    for (let call = this.queue.first; call !== undefined; call = this.queue.first) {
+      if (call.bytes + frameOverhead <= maxFrameBytes) return this.sessionOf(call) === null ? null : call;
+      this.channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
+    }
+    return null;
+  }
+
+  private announce(link: Link, { session, inOrder }: WriteCall, term: number): void {
+    const { id, acknowledged } = session!;
+    link.append(`["session",${JSON.stringify(id)},${acknowledged},${term}${inOrder ? ',true' : ''}]`);
+    this.sentAt = performance.now();
+  }
+
+  status(link: Link, { term, keepsOrder = link.isLeader }: NodeStatus): void {
+    const isLost = !keepsOrder && this.isBusy && performance.now() - this.sentAt > forwardTimeoutMs;
     if (term !== this.term || isLost) this.rewind();
     this.term = term;
+  }
+
+  /**
+   * The client follows a restored cluster, whose sessions do not know what the lost one did after the backup. A command that may
+   * have been applied there is not applied again unless the caller asks for it.
+   */
+  restored(error: RaftError): void {
+    this.rewind();
+    for (const call of this.queue.all) {
+      if (call.isInDoubt) this.channel.pending.reject(call, error);
+      else if (call.session instanceof Session) call.session = null;
+    }
+    this.session = new Session();
   }
 
   /** Gives up the attempts in flight, and queues their commands again. */
@@ -85,6 +108,7 @@ export class Writes {
       call.isInDoubt = true;
     }
     const calls = [...this.expired, ...failed, ...this.inFlight.values()];
+    for (const call of calls) call.inOrder ||= call.session instanceof Session;
     this.queue.putBack(calls.sort((a, b) => a.position - b.position));
     this.expired = [];
     this.inFlight.clear();
@@ -105,6 +129,7 @@ export class Writes {
   }
 
   fail(call: WriteCall, error: RaftError): void {
+    if (error.code === 'RAFT_COMMAND_REJECTED' && call.session instanceof Session) call.session.isOpen = true;
     if (call.isSettled) return;
     if (error.code === 'RAFT_SESSION_EXPIRED' && call.session instanceof Session && !call.isInDoubt) {
       // No attempt of this command was applied, so it can start over.
@@ -126,9 +151,11 @@ export class Writes {
     }, retryPauseMs).unref();
   }
 
-  private sessionOf(call: WriteCall): NonNullable<WriteCall['session']> {
+  /** Null while the command has to wait for the session to open. */
+  private sessionOf(call: WriteCall): WriteCall['session'] {
     if (call.session !== null) return call.session;
-    if (this.session.isExpired) this.session = new Session();
+    if (!this.session.hasNumbers && this.isBusy) return null;
+    if (this.session.isExpired || !this.session.hasNumbers) this.session = new Session();
     call.sequence = this.session.take();
     call.session = this.session;
     return this.session;

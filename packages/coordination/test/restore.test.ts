@@ -1,27 +1,67 @@
-import { memoryStorage, RaftNode } from '@raft/core';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
-import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { lock } from '../src/index.ts';
+import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { cron, lock, queue } from '../src/index.ts';
 
-it('tokens keep growing after an older backup is restored', async () => {
-  await using lost = await KvCluster.start(['a']);
-  const chunks = [];
-  for await (const chunk of lost.nodes.get('a').backup()) chunks.push(Buffer.from(chunk));
-  let token = 0;
-  for (let i = 0; i < 20; i++) {
-    await using held = await lock(lost.kv(), 'job');
-    token = held.token;
-    await after(50);
-  }
-  await lost.crash('a');
-  await using restored = new KvCluster(['a']);
-  restored.storages.set('a', memoryStorage());
-  const backup = async function* () {
-    yield* chunks;
-  };
-  await RaftNode.restore(backup(), restored.storages.get('a'), { nodeId: 'a', address: 'memory', port: 97, clock });
-  await restored.start('a');
-  await using held = await lock(restored.kv(), 'job');
-  expect(held.token).toBeGreaterThan(token);
+describe('after a restore', () => {
+  it('tokens and job ids keep growing, also when the same backup is restored twice', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const backup = await cluster.backup();
+    const [tokens, ids] = [[], []];
+    for (let round = 0; round < 3; round++, await cluster.restore(backup)) {
+      for (let i = 0; i < 5; i++, await after(50)) {
+        await using held = await lock(cluster.kv(), 'job');
+        tokens.push(held.token);
+        ids.push(Number(await queue(cluster.kv(), 'jobs').push(i)));
+      }
+    }
+    for (const numbers of [tokens, ids]) expect(numbers).toEqual([...new Set(numbers)].sort((a, b) => a - b));
+  });
+
+  it("a lease id of the lost cluster does not name a new holder's lock", async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const backup = await cluster.backup();
+    const leases = [];
+    for (let i = 0; i < 20; i++) leases.push((await cluster.kv().grant({ ttlMs: 60_000 })).id);
+    await cluster.restore(backup);
+    await using held = await lock(cluster.kv(), 'job');
+    for (const id of leases) await cluster.kv().revoke(id);
+    expect((await cluster.kv().txn({ if: [held.guard], then: [] })).ok).toBe(true);
+  });
+
+  it('a worker of the lost cluster cannot acknowledge a new delivery with the same attempt', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const jobs = queue(cluster.followingKv(), 'jobs');
+    await jobs.push('mail');
+    const backup = await cluster.backup();
+    const lost = await jobs.take();
+    await cluster.restore(backup);
+    const current = await jobs.take();
+    expect([current.id, current.attempt]).toEqual([lost.id, lost.attempt]);
+    expect([await lost.ack(), await current.ack()]).toEqual([false, true]);
+  });
+
+  it.each(['skip', 'once', 'all'])('cron with missed: %s repeats no tick of the lost cluster', async (missed) => {
+    await using cluster = await KvCluster.start(['a']);
+    const [tokens, errors] = [[], []];
+    const onError = (error) => errors.push(error.message);
+    const start = () =>
+      cron(cluster.kv(), 'job', '*/10 * * * * *', ({ token }) => tokens.push(token), { missed, onError });
+    const first = start();
+    await until(() => tokens.length === 1);
+    const backup = await cluster.backup();
+    await until(() => tokens.length === 4);
+    await first.stop();
+    await cluster.restore(backup);
+    await using _ = start();
+    await until(() => tokens.length === 6);
+    expect(tokens.map((token) => (token - tokens[0]) / 10_000)).toEqual([0, 1, 2, 3, 4, 5]);
+    expect(errors).toEqual(
+      missed === 'skip' ? [] : [expect.stringContaining(`set _coordination/cron/job/tick to ${tokens[0]}`)],
+    );
+    if (missed !== 'all') return;
+    await cluster.kv().set('_coordination/cron/job/tick', tokens[0]);
+    await until(() => tokens.length > 6);
+    expect(tokens[6]).toBe(tokens[1]);
+  });
 });

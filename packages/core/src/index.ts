@@ -176,4 +176,5 @@ export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export { diskSpaceAt } from './storage/disk-space.js';
 export { boundedLogger } from './util/bounded-logger.js';
+export { Pacer } from './util/pacer.js';
 export { systemClock, systemRandom } from './util/system-clock.js';

@@ -38,7 +38,8 @@ export class Backend {
 
   async write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
     // Once the node runs, its session repeats the write.
-    return succeeded(await patiently(() => writeEtcd(this.#map, request), isStarting));
+    const options = request.op === 'keepAlive' ? { urgent: true } : undefined;
+    return succeeded(await patiently(() => writeEtcd(this.#map, request, options), isStarting));
   }
 
   async read<R extends EtcdRead>(request: R, consistency: 'linearizable' | 'local'): Promise<EtcdResult<R['op']>> {

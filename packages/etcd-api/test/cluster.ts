@@ -1,16 +1,18 @@
+import { Readable } from 'node:stream';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { Etcd3 } from 'etcd3';
 import { etcdServer } from '../src/index.ts';
 
 /** Nodes over a memory network in real time, each with a server on a free port and a client of it. */
-export async function startCluster(count: number, serverOptions = {}, nodeOptions = {}) {
+export async function startCluster(count: number, serverOptions = {}, nodeOptions = {}, backup = undefined) {
   const network = new MemoryNetwork();
   const peers = Array.from({ length: count }, (_, i) => ({ id: `n${i}`, address: 'memory', port: i + 1 }));
   const members = await Promise.all(
     peers.map(async ({ id, port }) => {
       const transport = memoryTransport({ network, port });
       const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage(), transport };
+      if (backup) await RaftNode.restore(Readable.from(backup), parts.storage, { nodeId: id, address: 'memory', port });
       const timing = { heartbeatIntervalMs: 50, electionTimeoutMinMs: 400, electionTimeoutMaxMs: 800 };
       const node = new RaftNode({ nodeId: id, peers, ...parts, ...timing, ...nodeOptions });
       const server = etcdServer(node, { port: 0, ...serverOptions });

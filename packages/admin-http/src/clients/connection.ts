@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { type ApplyResult, type Codec, RaftError, type ReadResult, type WatchBatch } from '@raft/core';
+import { type ApplyResult, type Codec, type Pacer, RaftError, type ReadResult, type WatchBatch } from '@raft/core';
 import { type ClientMessage, clientWindows, decodeValue, encodeValue, type NodeStatus } from '@raft/wire/client';
 import type { WebSocket } from 'ws';
 import type { AnyNode } from '../node.js';
@@ -16,6 +16,8 @@ export interface Host {
   readonly node: AnyNode;
   readonly codec: Codec<unknown>;
   readonly watches: WatchBudget;
+  /** Hands commands to the node in the order of their arrival. */
+  readonly commands: Pacer;
   status(): NodeStatus;
   /** The JSON text of an error. */
   describe(error: unknown): string;
@@ -34,6 +36,8 @@ export class ClientConnection {
   private readonly closed = new AbortController();
   /** Commands and queries whose response has not left the outbox. */
   private outstanding = 0;
+  /** Commands that wait to be handed to the node. */
+  private waiting = 0;
   private silentChecks = 0;
   private isStatusQueued = false;
 
@@ -99,14 +103,16 @@ export class ClientConnection {
       const messages = parseFrame(text);
       if (messages.some(([type]) => type === 'read' || type === 'watch')) this.permit.checkRead();
       const commands: Numbered[] = [];
+      const urgent: Numbered[] = [];
       let session: Message<'session'> | undefined;
       for (const message of messages) {
         if (message[0] === 'session') session = message;
         else if (message[0] !== 'apply') this.handle(message);
-        else if (session !== undefined) commands.push([session, message]);
+        else if (session !== undefined) (message[5]?.urgent === true ? urgent : commands).push([session, message]);
         else throw malformed('a command without a session');
       }
-      if (commands.length > 0) this.applyAll(commands);
+      if (urgent.length > 0) this.applyAll(urgent);
+      if (commands.length > 0) this.applyInTurn(commands);
     } catch (error) {
       this.close(error);
     }
@@ -123,12 +129,27 @@ export class ClientConnection {
       case 'cancel':
         return this.watches.cancel(message[1]);
       case 'index': {
-        const index = this.host.node.clusterInfo().lastApplied;
+        // A restored cluster that has not jumped yet has no events below that index.
+        const { lastApplied, restoredIndex = 0 } = this.host.node.clusterInfo();
+        const index = Math.max(lastApplied, restoredIndex);
         return this.outbox.add(() => `["index",${message[1]},${index}]`);
       }
       case 'ping':
         return this.sendStatus();
     }
+  }
+
+  private applyInTurn(commands: readonly Numbered[]): void {
+    if (this.waiting > maxOutstanding) throw tooManyCalls();
+    this.waiting += commands.length;
+    this.host.commands.run(() => {
+      this.waiting -= commands.length;
+      try {
+        if (!this.closed.signal.aborted) this.applyAll(commands);
+      } catch (error) {
+        this.close(error);
+      }
+    });
   }
 
   private applyAll(commands: readonly Numbered[]): void {
@@ -143,10 +164,10 @@ export class ClientConnection {
   }
 
   private apply(
-    [, id, acknowledged, term]: Message<'session'>,
+    [, id, acknowledged, term, inOrder = false]: Message<'session'>,
     [, , sequence, timeoutMs, command, fields]: Message<'apply'>,
   ): Promise<ApplyResult<unknown>> {
-    const own = { session: { id, sequence, acknowledged }, timeoutMs, signal: this.closed.signal };
+    const own = { session: { id, sequence, acknowledged, inOrder }, timeoutMs, signal: this.closed.signal };
     // Most commands have no fields, and a spread is slow.
     const options = fields === undefined ? Object.assign(own, { term }) : { term, ...fields, ...own };
     return this.host.node.apply(decodeValue(command, this.host.codec) as never, options);
@@ -171,10 +192,7 @@ export class ClientConnection {
   private call(id: number, start: () => Promise<ApplyResult<unknown> | ReadResult<unknown>>): Promise<unknown> {
     let outcome: ReturnType<typeof start>;
     try {
-      if (++this.outstanding > maxOutstanding) {
-        const message = `${maxOutstanding} calls of this connection are pending; nothing happened, try again later`;
-        throw new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
-      }
+      if (++this.outstanding > maxOutstanding) throw tooManyCalls();
       outcome = start();
     } catch (error) {
       outcome = Promise.reject(error);
@@ -221,6 +239,11 @@ export class ClientConnection {
       return this.errorText(id, RaftError.from(error, 'RAFT_INVALID_COMMAND'));
     }
   }
+}
+
+function tooManyCalls(): RaftError {
+  const message = `${maxOutstanding} calls of this connection are pending; nothing happened, try again later`;
+  return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
 }
 
 export function notRunning({ nodeId, state }: AnyNode): RaftError {

@@ -27,8 +27,9 @@ function isMessage(message: unknown): message is ClientMessage {
 
 function isApplyFields(fields: unknown): boolean {
   if (!isObject(fields)) return false;
-  const { term = 0, forward = true, trace = '', requestId = '' } = fields;
-  return isCount(term) && typeof forward === 'boolean' && typeof trace === 'string' && typeof requestId === 'string';
+  const { term = 0, forward = true, trace = '', requestId = '', urgent = false } = fields;
+  const areFlags = typeof forward === 'boolean' && typeof urgent === 'boolean';
+  return isCount(term) && areFlags && typeof trace === 'string' && typeof requestId === 'string';
 }
 
 export function malformed(what: string): RaftError {

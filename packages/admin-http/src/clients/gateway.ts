@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { RaftError } from '@raft/core';
+import { Pacer, RaftError } from '@raft/core';
 import { clientProtocol } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { basePathOf, defaultBodyBytes, reworded } from '../api.js';
@@ -10,7 +10,6 @@ import { callerOf, credentialsOf } from '../http/caller.js';
 import type { AnyNode } from '../node.js';
 import type { AdminServerOptions } from '../options.js';
 import { ClientConnection, type Host, notRunning } from './connection.js';
-import { Pacer } from './pacer.js';
 import { Permit } from './permit.js';
 import { statusOf } from './status.js';
 import { handshakeOf, rejectHandshake } from './upgrade.js';
@@ -39,6 +38,7 @@ export class ClientGateway {
       node,
       codec: node.codec.remote ?? node.codec,
       watches: { limit: maxClientWatches, open: 0, starts: new Pacer() },
+      commands: new Pacer(),
       status: () => statusOf(node, maxPayload),
       describe: (error) => this.describe(error),
     };

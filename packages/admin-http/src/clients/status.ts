@@ -3,7 +3,7 @@ import type { AnyNode } from '../node.js';
 
 /** The status of a running node, for its clients. */
 export function statusOf(node: AnyNode, maxFrameBytes: number): NodeStatus {
-  const { leader, term, hasQuorum, lastApplied, nodes } = node.clusterInfo();
+  const { leader, term, hasQuorum, lastApplied, nodes, restoredIndex } = node.clusterInfo();
   return {
     nodeId: node.nodeId,
     clusterId: node.clusterId,
@@ -14,5 +14,7 @@ export function statusOf(node: AnyNode, maxFrameBytes: number): NodeStatus {
     members: nodes.length,
     urls: nodes.flatMap(({ adminUrl }) => adminUrl || []),
     maxFrameBytes,
+    keepsOrder: true,
+    ...(restoredIndex !== undefined && { restoredIndex }),
   };
 }

@@ -1,8 +1,7 @@
-import { RaftError, type WatchBatch } from '@raft/core';
+import { type Pacer, RaftError, type WatchBatch } from '@raft/core';
 import { clientWindows, type WatchFields } from '@raft/wire/client';
 import type { AnyNode } from '../node.js';
 import { malformed } from './frames.js';
-import type { Pacer } from './pacer.js';
 
 /** The watches of all connections of a server. */
 export interface WatchBudget {

@@ -50,11 +50,11 @@ export const stateRoutes: readonly Route[] = [
         path: ['session'],
       }),
     shorthand: 'command',
-    handle: ({ node, body, limits }) => {
+    handle: ({ node, body, limits, pacer }) => {
       const { type, payload, session: id, sequence } = body;
       const session = id === undefined || sequence === undefined ? {} : { session: { id, sequence } };
       const command = type === undefined ? (body.command_base64 ?? body.command) : { type, payload };
-      return node.apply(command as never, { ...limits, ...session });
+      return pacer.start(() => node.apply(command as never, { ...limits, ...session }));
     },
   }),
   route({

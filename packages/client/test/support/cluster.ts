@@ -1,5 +1,13 @@
+import { Readable } from 'node:stream';
 import { type AdminServer, type AdminServerOptions, adminServer } from '@raft/admin-http';
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type RaftNodeOptions } from '@raft/core';
+import {
+  MemoryNetwork,
+  type Message,
+  memoryStorage,
+  memoryTransport,
+  RaftNode,
+  type RaftNodeOptions,
+} from '@raft/core';
 import { vi } from 'vitest';
 import { type ConnectOptions, connect, type RemoteNode } from '../../src/index.js';
 import { Journal } from './journal.js';
@@ -8,6 +16,8 @@ import { TcpProxy } from './proxy.js';
 export interface Member {
   readonly node: RaftNode;
   readonly journal: Journal;
+  /** Decides which of its messages to peers are lost unnoticed. */
+  drops?: (message: Message) => boolean;
   readonly server: AdminServer;
   /** In front of the server. The member advertises it. */
   readonly proxy: TcpProxy;
@@ -29,6 +39,7 @@ export class Cluster {
     size: number,
     admin: AdminServerOptions = {},
     options: Partial<RaftNodeOptions<unknown, unknown, unknown, unknown>> = {},
+    backup?: readonly Uint8Array[],
   ): Promise<Cluster> {
     const cluster = new Cluster();
     const network = new MemoryNetwork();
@@ -39,13 +50,15 @@ export class Cluster {
       const send = transport.send.bind(transport);
       const isCut = (to: string): boolean =>
         cluster.members.some(({ node, isIsolated }) => isIsolated && [nodeId, to].includes(node.nodeId));
-      transport.send = (to, message) => (isCut(to) ? undefined : send(to, message));
+      transport.send = (to, message) => (isCut(to) || member.drops?.(message) ? undefined : send(to, message));
+      const storage = memoryStorage();
+      if (backup) await RaftNode.restore(Readable.from(backup), storage, { nodeId, address: 'memory', port });
       const node = new RaftNode({
         nodeId,
         peers,
         adminUrl: `${admin.tls === undefined ? 'http' : 'https'}://${proxy.address}/consensus`,
         stateMachine: journal,
-        storage: memoryStorage(),
+        storage,
         transport,
         heartbeatIntervalMs: 30,
         electionTimeoutMinMs: 250,

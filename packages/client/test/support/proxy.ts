@@ -9,6 +9,8 @@ export class TcpProxy {
   /** What is discarded without a sign to either side. */
   drops: 'nothing' | 'responses' | 'everything' = 'nothing';
   readonly clients = new Set<Socket>();
+  /** Connections that carry nothing any more, as after a NAT has forgotten them. */
+  forgotten = new Set<Socket>();
   private readonly server = createServer({ noDelay: true }, (client) => this.serve(client));
 
   static async start(): Promise<TcpProxy> {
@@ -32,8 +34,8 @@ export class TcpProxy {
   private serve(client: Socket): void {
     const node = connect({ host: '127.0.0.1', port: this.target(), noDelay: true });
     this.clients.add(client);
-    client.on('data', (data) => this.drops !== 'everything' && node.write(data));
-    node.on('data', (data) => this.drops === 'nothing' && client.write(data));
+    client.on('data', (data) => this.drops !== 'everything' && !this.forgotten.has(client) && node.write(data));
+    node.on('data', (data) => this.drops === 'nothing' && !this.forgotten.has(client) && client.write(data));
     client.on('error', () => {});
     node.on('error', () => {});
     node.on('close', () => client.end());

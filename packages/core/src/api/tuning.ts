@@ -45,7 +45,10 @@ export interface RaftTuning {
   readonly maxAppendBytes: number;
   /** Maximum appends in flight to one follower. Default 64. */
   readonly maxInflightAppends: number;
-  /** Maximum bytes in flight to one follower. Default 16 MiB. */
+  /**
+   * Maximum bytes in flight to one follower. A quarter of it bounds the commands of this node that are proposed and not applied yet;
+   * the others wait in its queue. Default 16 MiB.
+   */
   readonly maxInflightBytes: number;
   /** One append at a time. Default false. */
   readonly disablePipeline: boolean;

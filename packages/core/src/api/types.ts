@@ -27,8 +27,16 @@ export interface SessionCommand {
   readonly id: string;
   /** Starts at 1. The same sequence number means the same command. */
   readonly sequence: number;
-  /** The responses up to this sequence number are no longer needed. Default `sequence` − 128. */
+  /**
+   * The responses up to this sequence number are no longer needed. Default `sequence` − 128; for a retry in the session of a
+   * `ClientSession` or of `@raft/client`, none.
+   */
   readonly acknowledged?: number;
+  /**
+   * Rejects the command with `RAFT_SESSION_CONFLICT` if one with a higher sequence number was applied first. It is checked only
+   * when every member has feature level 4. Default false.
+   */
+  readonly inOrder?: boolean;
 }
 
 /** The part of `ClientSession` that `apply` uses. */
@@ -46,6 +54,11 @@ export interface ApplyOptions extends CallOptions {
   readonly forward?: boolean;
   /** Fencing: reject with `RAFT_TERM_MISMATCH` if the leader's term differs from this one. */
   readonly term?: number;
+  /**
+   * Lets a command of a few hundred bytes overtake those that wait, so that it gets through an overload: for renewals of leases.
+   * It is exempt from the order of calls. A command of more than about 800 bytes waits like any other. Default false.
+   */
+  readonly urgent?: boolean;
   /** W3C `traceparent` that travels with the command: see `Observer.traced`. */
   readonly trace?: string;
   /**

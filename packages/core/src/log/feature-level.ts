@@ -10,6 +10,8 @@ export const FeatureLevel = Object.freeze({
   controlEntries: 3,
   /** The log index jumps at a restore or recovery, and state machines are told: see `SnapshotContext.restoredIndex`. */
   indexJump: 4,
+  /** Session entries of version 3: a retry is rejected if a later command of its session was applied first. */
+  orderedRetries: 4,
 });
 
 /** The highest level that this release supports. */

@@ -15,6 +15,8 @@ export interface SessionRequest {
   readonly command: Uint8Array;
   /** Version 2, of feature level 2: from this entry on, the table keeps the tombstones of evicted sessions. */
   readonly keepsEvicted?: boolean;
+  /** Version 3, of feature level 4: see `SessionCommand.inOrder`. It leaves `keepsEvicted` to a later entry. */
+  readonly inOrder?: boolean;
 }
 
 /*
@@ -29,6 +31,7 @@ export interface SessionRequest {
  */
 const version = 1;
 const keepsEvictedVersion = 2;
+const inOrderVersion = 3;
 const headerBytes = 26;
 
 /** Exclusive upper bound of owners and sequence numbers. */
@@ -42,9 +45,11 @@ export function encodeRequest({
   acknowledged,
   command,
   keepsEvicted,
+  inOrder,
 }: SessionRequest): Buffer {
   const bytes = Buffer.allocUnsafe(headerBytes + id.length + command.length);
   bytes[0] = keepsEvicted === true ? keepsEvictedVersion : version;
+  if (inOrder === true) bytes[0] = inOrderVersion;
   bytes.writeUIntLE(Math.min(Math.ceil(ttlMs), sequenceLimit - 1), 1, 6);
   bytes.writeUIntLE(holder, 7, 6);
   bytes.writeUIntLE(sequence, 13, 6);
@@ -57,8 +62,8 @@ export function encodeRequest({
 
 /** Throws `RAFT_UNSUPPORTED_VERSION` for the data of a session entry of a newer format. */
 export function checkRequestVersion(data: Uint8Array): void {
-  if (data[0] !== version && data[0] !== keepsEvictedVersion)
-    throw newerFormat(`a session entry has version ${data[0]}`);
+  const found = data[0] ?? 0;
+  if (found < version || found > inOrderVersion) throw newerFormat(`a session entry has version ${found}`);
 }
 
 export function decodeRequest(data: Uint8Array): SessionRequest {
@@ -73,6 +78,7 @@ export function decodeRequest(data: Uint8Array): SessionRequest {
     acknowledged: bytes.readUIntLE(19, 6),
     command: bytes.subarray(end),
   };
+  if (bytes[0] === inOrderVersion) return Object.assign(request, { inOrder: true });
   return bytes[0] === keepsEvictedVersion ? Object.assign(request, { keepsEvicted: true }) : request;
 }
 

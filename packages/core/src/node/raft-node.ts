@@ -48,7 +48,7 @@ import { traceField } from './telemetry/trace-field.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
 import { checkCommand, encodeCommand } from './writes/commands.js';
 import { ApplyCall } from './writes/proposal.js';
-import { numbered, SessionCalls } from './writes/session-proposer.js';
+import { SessionCalls } from './writes/session-proposer.js';
 
 /**
  * One member of a cluster: give it a state machine, a storage and a transport, and the same commands are applied in the
@@ -127,6 +127,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       options: this.options,
       running: () => this.lifecycle.running(),
       knowsLeader: this.knowsLeader,
+      hasOwner: (id) => this.state === 'running' && this.lifecycle.running().sessions.hasOwner(id),
     });
   }
 
@@ -197,7 +198,9 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * them. With a `session` that has a sequence number, the commands get consecutive numbers from it.
    */
   applyMany(commands: readonly C[], options?: ApplyOptions): Promise<PromiseSettledResult<ApplyResult<R>>[]> {
-    return Promise.allSettled(commands.map((command, i) => this.apply(command, numbered(options, i))));
+    return Promise.allSettled(
+      commands.map((command, i) => this.apply(command, this.sessionCalls.numbered(options, i))),
+    );
   }
 
   /** Queries the state machine. Linearizable unless `consistency` says otherwise. */

@@ -86,7 +86,11 @@ export async function forceNewCluster(
   const { clusterId, member, last, term, clusterTime, birth, succession, removed, random } = cluster;
   const incarnation = drawName(random, 4);
   const index = last.index + 1;
-  const origin = makeOrigin(incarnation, birth, succession && { ...succession, restoredIndex: epochIndex(term, index) });
+  const origin = makeOrigin(
+    incarnation,
+    birth,
+    succession && { ...succession, restoredIndex: epochIndex(term, index) },
+  );
   const configuration = { ...votersOnly([{ ...member, incarnation }], origin), removed };
   const entry = { type: EntryType.config, data: encodeConfiguration(configuration, succession?.timeJumpMs) };
   const block = EntryBlock.encode(index, term, { clusterTime, wallTime: 0 }, [entry]);

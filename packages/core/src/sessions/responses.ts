@@ -27,6 +27,14 @@ export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAtt
       const what = `sequence number ${attempt.sequence} of ${name} belongs to another command, and this one was not applied`;
       throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, attempt, false);
     }
+    case 'overtaken': {
+      const what = `a later command of ${name} was applied before number ${attempt.sequence}, which is not applied out of order`;
+      throw problem(
+        'RAFT_SESSION_CONFLICT',
+        `${what}. Check the state, and send it again if it is still needed`,
+        attempt,
+      );
+    }
     case 'forgotten': {
       const what = `sequence number ${attempt.sequence} of ${name} was already acknowledged by the client`;
       throw problem(

@@ -13,12 +13,13 @@ import { Tombstones } from './tombstones.js';
  * - `resumed`: another `ClientSession` has taken the session over.
  * - `forgotten`: the client has already acknowledged the response.
  * - `mismatched`: the sequence number belongs to another command.
+ * - `overtaken`: the command must keep its order, and a later one was applied first.
  * - `full`: no session can be opened without forgetting one that a client may still retry.
  */
 export type DeduplicationResult =
   | { readonly type: 'opened'; readonly next: number }
   | { readonly type: 'done'; readonly outcome: Outcome }
-  | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'full' };
+  | { readonly type: 'expired' | 'resumed' | 'forgotten' | 'mismatched' | 'overtaken' | 'full' };
 
 /** A caller that assigns sequence numbers itself opens a session implicitly, with a number up to this. */
 export const openingNumbers = 128;
@@ -90,6 +91,10 @@ export class SessionTable {
     return this.sessionBytes > maxTableBytes / 4;
   }
 
+  hasOwner(id: string): boolean {
+    return (this.sessions.get(id)?.holder ?? 0) !== 0;
+  }
+
   /** Ends the sessions that have been idle for too long at this cluster time. */
   expire(time: number): void {
     this.time = time;
@@ -128,6 +133,7 @@ export class SessionTable {
     if (sequence <= session.expiredUpTo) return { type: 'expired' };
     if (sequence <= session.acknowledged && !session.hasSkipped(sequence)) return { type: 'forgotten' };
     if (holder !== 0 && holder !== session.holder) return { type: 'resumed' };
+    if (request.inOrder === true && sequence < session.highest) return { type: 'overtaken' };
     this.change(session, () => session.acknowledge(acknowledged));
     return null;
   }

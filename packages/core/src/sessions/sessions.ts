@@ -49,6 +49,11 @@ export class Sessions<R> {
     return this.journal?.written;
   }
 
+  /** Whether a `ClientSession` has opened this session. */
+  hasOwner(id: string): boolean {
+    return this.table.hasOwner(id);
+  }
+
   /** Call before every entry, not once per batch: members batch the log differently. */
   expire({ clusterTime, type, data }: LogEntry): void {
     if (type === EntryType.config) this.table.postpone(timeJumpOf(data));

@@ -6,7 +6,7 @@ import { after } from '../node/support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';
 
 /**
- * A node that joins a recovered cluster first gets the entries from before the recovery. While it had only those, it
+ * A node that joins a cluster that an older release has recovered first gets the entries from before the recovery. While it had only those, it
  * and the other members took each other for nodes of different clusters.
  */
 it('a node that has only what was before a recovery does not object to those that have more', async () => {
@@ -26,7 +26,7 @@ it('the only voter of a recovered cluster starts again while the first one that 
   const transport = memoryTransport({ network: cluster.network, port: addressOf('a').port });
   const { send } = transport;
   transport.send = (to, message) => {
-    const isLater = message.type === 'appendRequest' && message.blocks.length > 0 && message.prevIndex >= 8;
+    const isLater = message.type === 'appendRequest' && message.blocks.length > 0;
     if (!isLater) send.call(transport, to, message);
   };
   const recovered = await cluster.start('a', { transport });
@@ -34,7 +34,7 @@ it('the only voter of a recovered cluster starts again while the first one that 
   const added = recovered.addNode(...placeOf('d'), { timeoutMs: 2_000 }).catch(() => {});
   await until(() => joining.stats().lastApplied > 0);
   await added;
-  expect(joining.stats().lastLogIndex).toBeLessThan(100);
+  expect(joining.stats().lastLogIndex).toBe(recovered.clusterInfo().restoredIndex);
   await Promise.all([recovered, joining].map((node) => node.stop({ graceful: false })));
   const restarted = [await cluster.start('d', { peers: [] }), await cluster.start('a')];
   await after(3_000);

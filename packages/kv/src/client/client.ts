@@ -204,9 +204,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return renewed(lease, now, this.clock);
   }
 
-  /** Restarts a lease's time. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
+  /** Restarts a lease's time, ahead of commands that wait. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
   async keepAlive(lease: string, options?: ApplyOptions): Promise<void> {
-    const { value } = await applyOnce<{ readonly ok: boolean }>(this.#node, { type: 'keepAlive', lease }, options);
+    const command = { type: 'keepAlive', lease } as const;
+    const { value } = await applyOnce<{ readonly ok: boolean }>(this.#node, command, { urgent: true, ...options });
     if (!value.ok) throw leaseExpired(lease);
   }
 

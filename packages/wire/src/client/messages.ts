@@ -8,7 +8,7 @@ export const clientProtocol = 'raft-client.v1';
 /** The most that a client has outstanding on a connection: commands, queries, and unread batches of each watch. */
 export const clientWindows = Object.freeze({ applies: 1_024, reads: 1_024, batches: 16 });
 
-export type ApplyFields = Pick<ApplyOptions, 'forward' | 'term' | 'trace' | 'requestId'>;
+export type ApplyFields = Pick<ApplyOptions, 'forward' | 'term' | 'trace' | 'requestId' | 'urgent'>;
 export type ReadFields = Pick<ReadOptions, 'consistency' | 'maxStalenessMs' | 'minIndex'>;
 
 export interface WatchFields {
@@ -21,8 +21,11 @@ export interface WatchFields {
 
 /** A frame is a JSON array of messages. */
 export type ClientMessage =
-  /** The session of the commands that follow in this frame, and the only term in which they may be appended. */
-  | readonly [type: 'session', session: string, acknowledged: number, term: number]
+  /**
+   * The session of the commands that follow in this frame, and the only term in which they may be appended. `inOrder` is that of
+   * `SessionCommand`.
+   */
+  | readonly [type: 'session', session: string, acknowledged: number, term: number, inOrder?: boolean]
   | readonly [type: 'apply', id: number, sequence: number, timeoutMs: number, command: WireValue, fields?: ApplyFields]
   | readonly [type: 'read', id: number, timeoutMs: number, query: WireValue, fields: ReadFields]
   | readonly [type: 'watch', id: number, query: WireValue, fields: WatchFields]
@@ -59,4 +62,8 @@ export interface NodeStatus {
   readonly urls: readonly string[];
   /** The largest frame that the node accepts. */
   readonly maxFrameBytes: number;
+  /** As a follower too, the node keeps the order of any number of commands, and repeats a lost one by itself. Older ones do not. */
+  readonly keepsOrder?: boolean;
+  /** See `ClusterInfo.restoredIndex`. */
+  readonly restoredIndex?: number;
 }

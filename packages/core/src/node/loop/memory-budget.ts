@@ -23,9 +23,9 @@ export class Memory {
     return log.cache.heldBytes + calls.heldBytes + this.toSend;
   }
 
-  /** Whether there is room for a command of this size. */
-  admits(bytes: number): boolean {
-    return this.bytes + bytes <= admittedShare * this.parts.options.maxMemoryBytes;
+  /** Whether there is room for a command of this size. An urgent one may use the reserve. */
+  admits(bytes: number, isUrgent = false): boolean {
+    return this.bytes + bytes <= (isUrgent ? 1 : admittedShare) * this.parts.options.maxMemoryBytes;
   }
 
   /** Samples the size of the transport's queues. Called periodically. */

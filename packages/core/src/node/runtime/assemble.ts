@@ -121,7 +121,7 @@ function createRequests<C, R, Q, A>(
   loop: Loop<C, R, Q, A>,
   later: Later<C, R, Q, A>,
 ): Pick<Parts<C, R, Q, A>, Requests> {
-  const { options, replica, calls, clock, ids, proposalMetrics, memory, capabilities } = loop;
+  const { options, replica, clock, ids } = loop;
   const { transport } = options;
   const { wake } = loop.driver;
   const disk = new DiskReserve({
@@ -140,7 +140,7 @@ function createRequests<C, R, Q, A>(
   });
   return {
     disk,
-    proposals: new Proposals(calls, clock, transport, options, wake, ids, proposalMetrics, memory, capabilities, disk),
+    proposals: new Proposals({ ...loop, transport, disk, addressOf: (id) => addressOf(replica, id) }),
     versionGate: new VersionGate<R>({
       ...loop,
       versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),
@@ -151,7 +151,15 @@ function createRequests<C, R, Q, A>(
   };
 }
 
-type State = 'sessions' | 'repairManager' | 'applier' | 'applyTasks' | 'stickiness' | 'peerGate' | 'snapshots' | 'indexJump';
+type State =
+  | 'sessions'
+  | 'repairManager'
+  | 'applier'
+  | 'applyTasks'
+  | 'stickiness'
+  | 'peerGate'
+  | 'snapshots'
+  | 'indexJump';
 
 /** The state machine, and the parts that keep this node's data intact. */
 function createState<C, R, Q, A>(

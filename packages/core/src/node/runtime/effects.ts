@@ -5,8 +5,7 @@ import type { Salvage } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { restoredIndexAt } from '../../log/origin.js';
 import type { DriverHooks } from '../loop/driver.js';
-
-import { addressOf, type Parts } from './parts.js';
+import type { Parts } from './parts.js';
 
 /** Routes the driver's effects to the features that handle them. */
 export class EffectHandler<C, R, Q, A> implements DriverHooks {
@@ -21,7 +20,7 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   }
 
   feed(time: Time): void {
-    this.parts.proposals.feed(this.parts.replica, time, (id) => addressOf(this.parts.replica, id));
+    this.parts.proposals.feed(time);
     this.parts.reads.feed(this.parts.replica, time);
   }
 

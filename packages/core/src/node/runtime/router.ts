@@ -31,7 +31,7 @@ function receive<C, R, Q, A>(parts: Parts<C, R, Q, A>, from: Sender, message: Me
     case 'proposeRequest':
       return parts.forwarded.receive(from, message);
     case 'proposeResponse':
-      return parts.proposals.answered(from.id, message, parts.applied.current, parts.replica.term);
+      return parts.proposals.answered(from.id, message, parts.applied.current);
     case 'formation':
       return parts.bootstrapper.formation.receive(peerIdentityOf(from), message);
     case 'callRequest':

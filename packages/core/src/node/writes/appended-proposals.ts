@@ -9,12 +9,20 @@ export interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
+  /** Of its commands. */
+  readonly bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
 }
 
 function lastIndexOf<R>({ firstIndex, calls }: Batch<R>): number {
   return firstIndex + calls.length - 1;
+}
+
+export function bytesOf(parts: readonly { readonly bytes: number }[]): number {
+  let sum = 0;
+  for (const { bytes } of parts) sum += bytes;
+  return sum;
 }
 
 function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
@@ -28,6 +36,10 @@ function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
 export class AppendedProposals<R> {
   /** Sorted by term, then index, so the next applied entries always concern the first batches. */
   private all: Batch<R>[] = [];
+  /** Of all batches. */
+  bytes = 0;
+  /** The bytes of the batches that were applied since the start. */
+  appliedBytes = 0;
 
   constructor(
     private readonly calls: Calls,
@@ -41,7 +53,8 @@ export class AppendedProposals<R> {
   }
 
   add(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
-    const batch = { firstIndex, term, calls, giveUpAt: Number.POSITIVE_INFINITY };
+    const batch = { firstIndex, term, calls, bytes: bytesOf(calls), giveUpAt: Number.POSITIVE_INFINITY };
+    this.bytes += batch.bytes;
     let at = this.all.length;
     // The leader's responses may arrive out of order.
     while (at > 0 && isBefore(batch, this.all[at - 1]!)) at--;
@@ -50,14 +63,28 @@ export class AppendedProposals<R> {
 
   /** Drops the batches whose calls have all settled. */
   sweep(): void {
-    this.all = this.all.filter(({ calls }) => calls.some(({ settled }) => !settled));
+    this.keep(this.all.filter(({ calls }) => calls.some(({ settled }) => !settled)));
+  }
+
+  private keep(batches: Batch<R>[]): void {
+    this.all = batches;
+    this.bytes = bytesOf(batches);
+  }
+
+  /** Whether a command of a term before `term` may yet be lost and proposed again. */
+  mayRepeatIn(term: number): boolean {
+    for (const batch of this.all) {
+      if (batch.term >= term) return false;
+      if (batch.calls.some((call) => !call.settled && call.isRepeatableIn(term))) return true;
+    }
+    return false;
   }
 
   /** Removes the batches past their `giveUpAt`, and returns their calls. */
   giveUp(now: number): readonly ApplyCall<R>[] {
     const isOver = ({ giveUpAt }: Batch<R>): boolean => giveUpAt <= now;
     const over = this.all.filter(isOver);
-    if (over.length > 0) this.all = this.all.filter((batch) => !isOver(batch));
+    if (over.length > 0) this.keep(this.all.filter((batch) => !isOver(batch)));
     return over.flatMap(({ calls }) => calls);
   }
 
@@ -80,7 +107,10 @@ export class AppendedProposals<R> {
       else this.settle(batch, first, results);
       if (batch.term === term && lastIndexOf(batch) > last) break;
     }
-    if (done > 0) this.all.splice(0, done);
+    if (done === 0) return;
+    const bytes = bytesOf(this.all.splice(0, done));
+    this.bytes -= bytes;
+    this.appliedBytes += bytes;
   }
 
   private settle({ firstIndex, term, calls }: Batch<R>, first: number, results: readonly (R | Rejection)[]): void {
@@ -114,7 +144,7 @@ export class AppendedProposals<R> {
       else if (count < batch.calls.length)
         rest.push({ ...batch, firstIndex: index + 1, calls: batch.calls.slice(count) });
     }
-    this.all = rest;
+    this.keep(rest);
   }
 }
 

@@ -118,5 +118,6 @@ function drawId(random: Random): string {
     Math.floor(random() * 2 ** 52)
       .toString(36)
       .padStart(11, '0');
-  return word() + word();
+  // The mark tells any node that the session has an owner: see `isGeneratedId`.
+  return `~${word()}${word()}`;
 }

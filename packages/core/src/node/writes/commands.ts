@@ -60,3 +60,6 @@ function isPlain(command: unknown): boolean {
 export function commandBytes({ data, type }: Proposal): number {
   return type === EntryType.session ? commandBytesOf(data) : data.length;
 }
+
+/** An urgent command overtakes others and uses reserves, so only a small one can be. Includes a session's header. */
+export const maxUrgentBytes = 1_024;

@@ -8,7 +8,7 @@ import type { DiskReserve } from '../limits/disk-reserve.js';
 import type { Driver } from '../loop/driver.js';
 import { fenced, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
 import type { Memory } from '../loop/memory-budget.js';
-import { commandBytes } from './commands.js';
+import { commandBytes, maxUrgentBytes } from './commands.js';
 
 export interface ForwardedProposalsParts {
   readonly replica: Replica;
@@ -46,7 +46,9 @@ export class ForwardedProposals {
     if (replica.leadership === null) return notLeader();
     if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
     const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
-    if (!memory.admits(bytes)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);
+    // The request does not say whether its commands are urgent, but only small ones can be.
+    const mayBeUrgent = commands.every(({ data }) => data.length <= maxUrgentBytes) && bytes <= 16 * maxUrgentBytes;
+    if (!memory.admits(bytes, mayBeUrgent)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);
     const proposals = commands.map(({ data, trace, session }) => {
       return { type: session ? EntryType.session : EntryType.normal, data, trace };
     });

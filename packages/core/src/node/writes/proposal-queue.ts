@@ -7,15 +7,29 @@ import type { ApplyCall } from './proposal.js';
 export interface QueueLimits {
   readonly replicationBatchSize: number;
   readonly maxBatchDelayMs: number;
-  /** Maximum bytes of one batch. */
-  readonly maxUncommittedBytes: number;
 }
 
-/** Calls whose commands are in no log yet. They wait for a leader, or for the previous write. */
+/** The most commands in one batch: the limit of the wire protocol for a forwarded one. */
+const maxCommands = 65_536;
+
+/** A command's size in a message, including its fields. */
+function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
+  return data.length + trace.length + 16;
+}
+
+/**
+ * Calls whose commands are in no log yet. They wait for a leader, or for earlier commands.
+ *
+ * Invariant: they leave in the order of the calls, also those that were put back.
+ */
 export class ProposalQueue<R> {
+  /** Of the commands, including those of calls that have timed out. */
+  bytes = 0;
   private waiting: ApplyCall<R>[] = [];
+  /** Calls were put back behind later ones. They come one by one, so they are sorted once, before the next batch. */
+  private isOutOfOrder = false;
   /** The number of calls at the front that were already checked for `mayForward`. */
-  private sorted = 0;
+  private checked = 0;
   /** A timer ends the wait for more proposals. */
   private gathering = false;
 
@@ -31,26 +45,26 @@ export class ProposalQueue<R> {
     return this.waiting;
   }
 
+  /** Adds a new call, or puts one back at its place. */
   add(call: ApplyCall<R>): void {
+    if (call.position < (this.waiting.at(-1)?.position ?? 0)) this.isOutOfOrder = true;
     this.waiting.push(call);
-  }
-
-  /** Puts calls back at the front. */
-  putBack(calls: readonly ApplyCall<R>[]): void {
-    this.waiting = [...calls.filter((call) => !call.settled), ...this.waiting];
-    this.sorted = 0;
+    this.bytes += call.bytes;
   }
 
   /** Drops the settled calls. */
   sweep(): void {
     this.waiting = this.waiting.filter((call) => !call.settled);
-    this.sorted = 0;
+    if (this.isOutOfOrder) this.waiting.sort((one, other) => one.position - other.position);
+    this.isOutOfOrder = false;
+    this.bytes = this.waiting.reduce((sum, call) => sum + call.bytes, 0);
+    this.checked = 0;
   }
 
   /** This node is not the leader: rejects the calls that may not be forwarded. */
   rejectLocal(notLeader: () => RaftError): void {
-    for (; this.sorted < this.waiting.length; this.sorted++) {
-      const call = this.waiting[this.sorted]!;
+    for (; this.checked < this.waiting.length; this.checked++) {
+      const call = this.waiting[this.checked]!;
       if (!call.mayForward) this.calls.reject(call, notLeader());
     }
   }
@@ -71,31 +85,36 @@ export class ProposalQueue<R> {
   }
 
   /**
-   * Takes the next batch for `term`. A non-leader leaves it to the leader to reject commands fenced to a later term.
+   * Takes the next batch for `term`: at least one command, and no more than fit into `maxBytes`. A non-leader leaves it to the
+   * leader to reject commands that are fenced to a later term.
    */
-  take(term: number, leads: boolean): readonly ApplyCall<R>[] {
+  take(term: number, leads: boolean, maxBytes: number): readonly ApplyCall<R>[] {
+    if (this.isOutOfOrder) this.sweep();
     const { waiting } = this;
-    const end = this.batchEnd();
+    const end = this.batchEnd(term, maxBytes);
     const taken = end === waiting.length ? waiting : waiting.slice(0, end);
     this.waiting = taken === waiting ? [] : waiting.slice(end);
-    this.sorted = Math.max(0, this.sorted - end);
+    this.checked = Math.max(0, this.checked - end);
+    for (const call of taken) this.bytes -= call.bytes;
     const isWanted = (call: ApplyCall<R>): boolean => {
       if (call.settled) return false;
       if (call.fence === undefined || call.fence === term || (!leads && call.fence > term)) return true;
-      this.calls.reject(call, fenced(call.fence, term));
+      this.calls.reject(call, call.errorFor(fenced(call.fence, term)));
       return false;
     };
     return taken.every(isWanted) ? taken : taken.filter(isWanted);
   }
 
-  private batchEnd(): number {
+  /** A forwarded batch has one fence, so a batch ends before a command for another term. */
+  private batchEnd(term: number, maxBytes: number): number {
     const { waiting } = this;
-    const { replicationBatchSize, maxUncommittedBytes } = this.limits;
-    const most = Math.min(waiting.length, replicationBatchSize);
+    const most = Math.min(waiting.length, this.limits.replicationBatchSize, maxCommands);
+    const fence = waiting[0]?.fence ?? term;
     let bytes = 0;
     for (let end = 0; end < most; end++) {
-      bytes += waiting[end]!.data.length;
-      if (end > 0 && bytes > maxUncommittedBytes) return end;
+      const call = waiting[end]!;
+      bytes += carriedBytes(call);
+      if (end > 0 && (bytes > maxBytes || (call.fence ?? term) !== fence)) return end;
     }
     return most;
   }

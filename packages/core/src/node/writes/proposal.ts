@@ -1,6 +1,6 @@
 import type { ApplyResult } from '../../api/types.js';
 import { EntryType, type Proposal } from '../../contracts/entry-block.js';
-import { type LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 
@@ -14,6 +14,10 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   proposed = false;
   /** The outcome of an earlier attempt is unknown: it may still commit, whatever happens to this one. */
   uncertain = false;
+  /** See `ApplyOptions.urgent`. */
+  isUrgent = false;
+  /** Its place in the order of this node's calls. */
+  position = 0;
 
   constructor(
     /** Emptied when the call settles, so that lists that still have the call do not retain its bytes. */
@@ -41,9 +45,16 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     this.data = nothing;
   }
 
-  /** Whether a lost proposal may be retried: a session deduplicates it, and it is not tied to one leader. */
-  get repeatable(): boolean {
-    return this.type === EntryType.session && this.mayForward && this.fence === undefined;
+  /** Whether a lost proposal may be sent again in `term`: a session deduplicates it, and it is not tied to another leader. */
+  isRepeatableIn(term: number): boolean {
+    return this.type === EntryType.session && this.mayForward && (this.fence ?? term) === term;
+  }
+
+  /** The error for the caller when this attempt is rejected, which says nothing about an earlier one. */
+  errorFor(rejection: RaftError): RaftError {
+    return this.uncertain
+      ? unsettled(LeadershipLostError, rejection.message.replace(/; nothing happened.*/, ''))
+      : rejection;
   }
 
   override timeoutError(): RaftError {

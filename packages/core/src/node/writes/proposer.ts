@@ -1,8 +1,8 @@
+import type { RaftTuning } from '../../api/tuning.js';
 import type { ApplyOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
 import type { Clock } from '../../contracts/clock.js';
-import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
@@ -15,58 +15,59 @@ import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { AppendedProposals, type Batch } from './appended-proposals.js';
-import { commandBytes } from './commands.js';
+import { Backlog } from './backlog.js';
+import { commandBytes, maxUrgentBytes } from './commands.js';
+import { type Forwarded, Forwarder } from './forwarder.js';
 import { type ApplyCall, unsettled } from './proposal.js';
-import { ProposalQueue, type QueueLimits } from './proposal-queue.js';
+import { ProposalQueue } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
 import type { VersionGate } from './version-gate.js';
 
-interface Forwarded<R> {
-  readonly leader: string;
-  /** All or none of them repeatable. */
-  readonly calls: readonly ApplyCall<R>[];
-  /** The term of that leader. */
-  readonly term: number;
-  readonly sentAt: number;
-  /** As in `Batch`: when to stop waiting for the response. */
-  giveUpAt: number;
+export interface ProposalsParts {
+  readonly replica: Replica;
+  readonly driver: { wake(): void };
+  readonly calls: Calls;
+  readonly clock: Clock;
+  readonly transport: Transport;
+  readonly options: RaftTuning;
+  readonly ids: RequestIds;
+  readonly proposalMetrics: ProposalMetrics;
+  readonly memory: Pick<Memory, 'admits'>;
+  readonly capabilities: Pick<Capabilities, 'limit'>;
+  readonly disk: Pick<DiskReserve, 'admit'>;
+  addressOf(id: string): string | null;
 }
 
-/** Maximum commands per message: the limit of the wire protocol. */
-const maxForwarded = 65_536;
+/** Commands that keep their order among themselves. */
+interface Lane<R> {
+  readonly queue: ProposalQueue<R>;
+  readonly forwarder: Forwarder<R>;
+}
+
+/** A new call is rejected if it would wait for this long, and for more than this share of its timeout. */
+const longWait = { ms: 5_000, share: 1 / 6 };
+/** Urgent calls may exceed `maxPendingProposals` by this factor. */
+const urgentReserve = 1.1;
 
 function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
   return giveUpAt === Number.POSITIVE_INFINITY;
 }
 
-function isRepeatable<R>({ calls }: Forwarded<R>): boolean {
-  return calls[0]!.repeatable;
-}
-
-/** A command's size in a message, including its fields. */
-function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
-  return data.length + trace.length + 16;
-}
-
-export interface ProposalLimits extends QueueLimits {
-  readonly maxPendingProposals: number;
-  readonly maxCommandBytes: number;
-  /** A larger batch is forwarded in several messages. */
-  readonly maxAppendBytes: number;
-  readonly heartbeatIntervalMs: number;
-  readonly electionTimeoutMaxMs: number;
-}
-
 /**
  * Handles the commands submitted to this node: queues them, proposes them or forwards them to the leader, and settles
  * each by the entry applied at its index *and* term.
+ *
+ * Invariant: no command leaves the queue while an earlier one of its lane may still return to it, so they are appended in order.
  */
 export class Proposals<R> {
   /** Invariant: a staged command is read only while its call is in the queue, or after it was forwarded and so pinned. */
   readonly staging = new StagingBuffer();
-  private readonly queue: ProposalQueue<R>;
+  private readonly ordinary: Lane<R>;
+  private readonly urgent: Lane<R>;
+  private readonly lanes: readonly Lane<R>[];
   private readonly logged: AppendedProposals<R>;
-  private readonly forwarded = new Map<number, Forwarded<R>>();
+  private readonly backlog = new Backlog();
+  private lastPosition = 0;
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
   /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
@@ -76,202 +77,225 @@ export class Proposals<R> {
   /** When settled calls are next dropped. */
   private sweepAt = 0;
 
-  constructor(
-    private readonly calls: Calls,
-    private readonly clock: Clock,
-    private readonly transport: Transport,
-    private readonly limits: ProposalLimits,
-    private readonly wake: () => void,
-    private readonly ids: RequestIds,
-    private readonly proposalMetrics: ProposalMetrics,
-    private readonly memory: Pick<Memory, 'admits'>,
-    private readonly capabilities: Pick<Capabilities, 'limit'>,
-    private readonly disk: Pick<DiskReserve, 'admit'>,
-  ) {
-    this.queue = new ProposalQueue(calls, clock, limits, wake);
+  constructor(private readonly parts: ProposalsParts) {
+    const { calls, clock, options, driver, proposalMetrics } = parts;
+    const lane = (): Lane<R> => ({
+      queue: new ProposalQueue(calls, clock, options, driver.wake),
+      forwarder: new Forwarder(parts, (lost) => this.loseAll(lost)),
+    });
+    this.ordinary = lane();
+    this.urgent = lane();
+    this.lanes = [this.urgent, this.ordinary];
     this.logged = new AppendedProposals(calls, proposalMetrics, (call, error) => this.lose(call, error));
+  }
+
+  private get forwarded(): readonly Forwarded<R>[] {
+    return this.lanes.flatMap(({ forwarder }) => forwarder.pending ?? []);
   }
 
   /** The batches that left the queue: appended or forwarded. */
   private get taken(): readonly (Batch<R> | Forwarded<R>)[] {
-    return [...this.logged.batches, ...this.forwarded.values()];
+    return [...this.logged.batches, ...this.forwarded];
+  }
+
+  private get queued(): number {
+    return this.ordinary.queue.all.length + this.urgent.queue.all.length;
+  }
+
+  /**
+   * The most bytes of this node's commands that are on their way to being applied. The rest waits in the queue, where it delays
+   * neither heartbeats nor urgent commands, and can still be rejected. A few nodes together fill the window of replication.
+   */
+  private get windowBytes(): number {
+    return this.parts.options.maxInflightBytes / 4;
   }
 
   /** Calls that have not settled. */
   get pending(): number {
-    const lists = [this.queue.all, ...this.taken.map(({ calls }) => calls)];
+    const lists = [...this.lanes.map(({ queue }) => queue.all), ...this.taken.map(({ calls }) => calls)];
     return lists.reduce((sum, calls) => sum + calls.filter((call) => !call.settled).length, 0);
   }
 
   /** `gate` may keep the call, and pass it to `enqueue` later. */
   add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number, gate?: VersionGate<R>): void {
+    const { calls, disk } = this.parts;
     this.gated = gate?.size ?? 0;
-    const rejection = this.rejection(call);
+    call.isUrgent = options?.urgent === true && call.bytes <= maxUrgentBytes;
+    const rejection = this.overload(call, timeoutMs) ?? disk.admit(call.bytes);
     if (rejection !== null) {
-      this.calls.reject(call, overloaded(rejection, this.limits.heartbeatIntervalMs));
+      calls.reject(call, rejection);
       return;
     }
-    const noRoom = this.disk.admit(call.bytes);
-    if (noRoom !== null) {
-      this.calls.reject(call, noRoom);
-      return;
-    }
-    if (!this.calls.open(call, timeoutMs, options?.signal)) return;
+    if (!calls.open(call, timeoutMs, options?.signal)) return;
+    call.position = ++this.lastPosition;
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
   }
 
   enqueue(call: ApplyCall<R>): void {
-    this.queue.add(call);
-    this.wake();
+    (call.isUrgent ? this.urgent : this.ordinary).queue.add(call);
+    this.parts.driver.wake();
   }
 
   /** Why there is no room for another call; null when there is. */
-  private rejection(call: ApplyCall<R>): string | null {
-    if (this.isFull) return `${this.limits.maxPendingProposals} commands of this node are pending`;
-    return this.memory.admits(call.bytes) ? null : memoryIsShort;
+  private overload({ bytes, isUrgent }: ApplyCall<R>, timeoutMs: number): RaftError | null {
+    const { memory, options } = this.parts;
+    const { maxPendingProposals, heartbeatIntervalMs } = options;
+    if (this.hasReached(maxPendingProposals * (isUrgent ? urgentReserve : 1) - this.gated)) {
+      return overloaded(`${maxPendingProposals} commands of this node are pending`, heartbeatIntervalMs);
+    }
+    if (!memory.admits(bytes, isUrgent)) return overloaded(memoryIsShort, heartbeatIntervalMs);
+    const waitMs = isUrgent ? 0 : this.backlog.waitMs(this.ordinary.queue.bytes);
+    return waitMs > Math.min(timeoutMs, Math.max(longWait.ms, timeoutMs * longWait.share)) ? tooLate(waitMs) : null;
   }
 
-  /** Whether `maxPendingProposals` is reached. */
-  private get isFull(): boolean {
-    const maxPendingProposals = this.limits.maxPendingProposals - this.gated;
-    if (this.queue.all.length + this.inFlight < maxPendingProposals) return false;
+  /** Whether this many calls are pending. */
+  private hasReached(limit: number): boolean {
+    if (this.queued + this.inFlight < limit) return false;
     this.sweep();
     this.inFlight = 0;
     for (const { calls } of this.taken) this.inFlight += calls.length;
-    return this.queue.all.length + this.inFlight >= maxPendingProposals;
+    return this.queued + this.inFlight >= limit;
   }
 
-  /** Drops the calls that have timed out, at any stage. */
+  /** Drops the calls that have timed out, and rejects those that would. */
   private sweep(): void {
-    const now = this.clock.now();
+    const { clock, options } = this.parts;
+    const now = clock.now();
     if (now < this.sweepAt) return;
-    this.sweepAt = now + this.limits.heartbeatIntervalMs;
-    this.queue.sweep();
+    this.sweepAt = now + options.heartbeatIntervalMs;
+    this.shed(now);
+    for (const { queue } of this.lanes) queue.sweep();
     this.logged.sweep();
-    for (const [id, { calls }] of this.forwarded) if (calls.every(({ settled }) => settled)) this.forwarded.delete(id);
+  }
+
+  /** A burst is admitted before its speed is known. The callers of its tail are told now, instead of at their deadlines. */
+  private shed(now: number): void {
+    let bytesAhead = 0;
+    let error: RaftError | undefined;
+    for (const call of this.ordinary.queue.all) {
+      if (call.settled) continue;
+      const waitMs = this.backlog.waitMs(bytesAhead);
+      if (waitMs === 0 || now + waitMs <= call.deadline || call.uncertain) bytesAhead += call.bytes;
+      else {
+        error ??= tooLate(waitMs);
+        this.parts.calls.reject(call, error);
+      }
+    }
   }
 
   /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
-  feed(replica: Replica, time: Time, leaderAddress: (id: string) => string | null): void {
-    if (this.queue.all.length === 0) return;
-    if (replica.leadership !== null) {
-      if (replica.writes.writing || this.queue.gathers(time.now)) return;
-      this.propose(replica, this.take(replica.term, true), time);
-      if (this.queue.all.length === 0) this.staging.rewind();
+  feed(time: Time): void {
+    if (this.queued === 0) return;
+    const { replica } = this.parts;
+    if (replica.leadership === null) this.feedLeader(time);
+    else if (!replica.writes.writing) this.feedLog(time);
+    if (this.ordinary.queue.all.length === 0 || replica.leader === null) {
+      this.backlog.reset();
       return;
     }
-    const { id: nodeId, leader } = replica;
-    this.queue.rejectLocal(() => {
-      const address = leader === null ? null : leaderAddress(leader);
-      return leaderElsewhere({ nodeId, leaderId: leader, leaderAddress: address });
-    });
-    if (leader === null || time.now < this.holdUntil) return;
-    this.forward(leader, replica.term, this.take(replica.term, false));
-    // A follower has no write whose completion would trigger the next batch.
-    if (this.queue.all.length > 0) this.wake();
+    this.backlog.sample(time.now, this.logged.appliedBytes, this.windowBytes);
+    if (this.backlog.waitMs(1) > 0) this.sweep();
   }
 
-  private take(term: number, leads: boolean): readonly ApplyCall<R>[] {
+  private feedLog(time: Time): void {
+    const { maxUncommittedBytes } = this.parts.options;
+    this.propose(this.take(this.urgent, maxUncommittedBytes), time);
+    if (!this.ordinary.queue.gathers(time.now)) this.propose(this.take(this.ordinary, maxUncommittedBytes), time);
+    if (this.queued === 0) this.staging.rewind();
+  }
+
+  private feedLeader(time: Time): void {
+    const { replica, options, capabilities, addressOf } = this.parts;
+    const { id: nodeId, leader, term } = replica;
+    const notLeader = (): RaftError =>
+      leaderElsewhere({ nodeId, leaderId: leader, leaderAddress: leader === null ? null : addressOf(leader) });
+    const maxBytes = Math.min(options.maxAppendBytes, options.maxUncommittedBytes, capabilities.limit.payloadBytes);
+    for (const lane of this.lanes) {
+      lane.queue.rejectLocal(notLeader);
+      if (leader === null || time.now < this.holdUntil) continue;
+      const calls = this.take(lane, maxBytes);
+      if (calls.length === 0) continue;
+      this.staging.pin();
+      lane.forwarder.send(leader, term, calls);
+    }
+  }
+
+  /** The next batch of a lane; empty while it has to wait. */
+  private take(lane: Lane<R>, maxBytes: number): readonly ApplyCall<R>[] {
+    const { term, leadership } = this.parts.replica;
+    const { queue, forwarder } = lane;
+    if (queue.all.length === 0 || forwarder.pending !== null) return none;
+    const room = lane === this.urgent ? maxBytes : this.windowBytes - this.logged.bytes;
+    if (room <= 0 || (lane === this.ordinary && this.logged.mayRepeatIn(term))) return none;
     let calls: readonly ApplyCall<R>[];
     // An empty batch triggers nothing, so the calls behind it would be stuck.
-    do calls = this.receivable(this.queue.take(term, leads));
-    while (calls.length === 0 && this.queue.all.length > 0);
+    do calls = this.receivable(queue.take(term, leadership !== null, Math.min(room, maxBytes)));
+    while (calls.length === 0 && queue.all.length > 0);
     this.inFlight += calls.length;
     return calls;
   }
 
   /** A command that a member cannot receive would block all later entries to it. */
   private receivable(calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
-    const { limit } = this.capabilities;
-    if (limit.payloadBytes >= this.limits.maxCommandBytes) return calls;
+    const { limit } = this.parts.capabilities;
+    if (limit.payloadBytes >= this.parts.options.maxCommandBytes) return calls;
     return this.fitting(calls, limit.payloadBytes, (bytes) => unreceivable(bytes, limit));
   }
 
-  private propose(replica: Replica, calls: readonly ApplyCall<R>[], time: Time): void {
+  private propose(calls: readonly ApplyCall<R>[], time: Time): void {
     if (calls.length === 0) return;
+    const { replica, options } = this.parts;
     const outcome = replica.propose(calls, time);
-    if (!outcome.accepted && outcome.reason === 'transferring') {
-      // Leadership is being transferred: they go to the next leader.
-      this.requeue(calls);
-      return;
-    }
-    if (!outcome.accepted) {
-      this.rejectBatch(calls, overloaded('too many bytes are not committed yet', this.limits.heartbeatIntervalMs));
-      return;
-    }
-    this.track(outcome.firstIndex, outcome.term, calls);
+    if (outcome.accepted) this.track(outcome.firstIndex, outcome.term, calls);
+    // Leadership is being transferred, or has just ended: they go to the next leader.
+    else if (outcome.reason !== 'overloaded') this.requeue(calls);
+    else this.rejectBatch(calls, overloaded('too many bytes are not committed yet', options.heartbeatIntervalMs));
   }
 
   private track(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
     for (const call of calls) call.proposed = true;
-    this.proposalMetrics.accepted(calls.length);
+    this.parts.proposalMetrics.accepted(calls.length);
     this.logged.add(firstIndex, term, calls);
   }
 
-  private forward(leader: string, term: number, calls: readonly ApplyCall<R>[]): void {
-    this.staging.pin();
-    const maxBytes = Math.min(this.limits.maxAppendBytes, this.capabilities.limit.payloadBytes);
-    let from = 0;
-    while (from < calls.length) {
-      const { fence, type } = calls[from]!;
-      let to = from + 1;
-      let bytes = carriedBytes(calls[from]!);
-      while (to < calls.length && calls[to]!.fence === fence && calls[to]!.type === type) {
-        bytes += carriedBytes(calls[to]!);
-        if (bytes > maxBytes || to - from === maxForwarded) break;
-        to++;
-      }
-      const group = calls.slice(from, to);
-      const id = this.ids.next();
-      for (const call of group) call.proposed = true;
-      const sentAt = this.clock.now();
-      const forwarded = { leader, calls: group, term, sentAt, giveUpAt: Number.POSITIVE_INFINITY };
-      this.forwarded.set(id, forwarded);
-      // The request or the response may be lost unnoticed.
-      if (isRepeatable(forwarded)) this.giveUpLater([forwarded], this.limits.electionTimeoutMaxMs);
-      const commands = group.map(({ data, trace }) => ({ data, trace, session: type === EntryType.session }));
-      this.transport.send(leader, { type: 'proposeRequest', id, term: fence ?? 0, commands });
-      from = to;
-    }
-  }
-
-  /** The leader has accepted or rejected a forwarded batch. `appliedIndex` and `currentTerm` are this node's. */
-  answered(
-    from: string,
-    { id, term, firstIndex, error }: ProposeResponse,
-    appliedIndex: number,
-    currentTerm: number,
-  ): void {
-    const forwarded = this.forwarded.get(id);
-    if (forwarded === undefined || forwarded.leader !== from) return;
-    this.forwarded.delete(id);
+  /** The leader has accepted or rejected a forwarded batch. `appliedIndex` is this node's. */
+  answered(from: string, { id, term, firstIndex, error }: ProposeResponse, appliedIndex: number): void {
+    const forwarded = this.ordinary.forwarder.answered(from, id) ?? this.urgent.forwarder.answered(from, id);
+    if (forwarded === null) return;
+    const { replica, proposalMetrics } = this.parts;
     const { calls, sentAt } = forwarded;
-    if (error === '') {
-      this.proposalMetrics.forwarded(calls, { leader: from, firstIndex, term, sentAt });
-      this.track(firstIndex, term, calls);
-      // The entries were applied before the response arrived, so their results are gone.
-      if (firstIndex <= appliedIndex) this.skipped(appliedIndex);
-      // That leader has been replaced, and may not know it.
-      if (term < currentTerm) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < currentTerm));
+    this.resume();
+    if (error !== '') {
+      this.refused(forwarded, RaftError.fromJSON(JSON.parse(error) as RaftErrorJson));
       return;
     }
-    const rejection = RaftError.fromJSON(JSON.parse(error) as RaftErrorJson);
-    if (rejection.code === 'RAFT_COMMAND_TOO_LARGE') this.limited(from, rejection, calls);
-    else if (rejection.code !== 'RAFT_NOT_LEADER') this.rejectBatch(calls, rejection);
-    // A former leader's rejection is no reason to back off from the current one.
-    else this.requeue(calls, forwarded.term < currentTerm ? 0 : this.limits.heartbeatIntervalMs);
+    proposalMetrics.forwarded(calls, { leader: from, firstIndex, term, sentAt });
+    this.track(firstIndex, term, calls);
+    // The entries were applied before the response arrived, so their results are gone.
+    if (firstIndex <= appliedIndex) this.skipped(appliedIndex);
+    // That leader has been replaced, and may not know it.
+    if (term < replica.term) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < replica.term));
   }
 
-  /** The leader has a lower command size limit than this node. The commands that fit are resent. */
-  private limited(leader: string, rejection: RaftError, calls: readonly ApplyCall<R>[]): void {
-    const maxCommandBytes = Number(rejection.details.maxCommandBytes);
-    const ofMember = rejection.details.member !== undefined;
-    this.requeue(
-      this.fitting(calls, maxCommandBytes, (bytes) =>
-        ofMember ? rejection : tooLarge(bytes, maxCommandBytes, leader),
-      ),
-    );
+  private refused({ leader, term, calls }: Forwarded<R>, rejection: RaftError): void {
+    switch (rejection.code) {
+      case 'RAFT_COMMAND_TOO_LARGE': {
+        // The leader has a lower limit than this node. The commands that fit are sent again.
+        const maxBytes = Number(rejection.details.maxCommandBytes);
+        const ofMember = rejection.details.member !== undefined;
+        const errorOf = (bytes: number): RaftError => (ofMember ? rejection : tooLarge(bytes, maxBytes, leader));
+        return this.requeue(this.fitting(calls, maxBytes, errorOf));
+      }
+      case 'RAFT_TERM_MISMATCH':
+        for (const call of calls) if (call.fence !== undefined) this.parts.calls.reject(call, call.errorFor(rejection));
+        return this.requeue(calls, 0);
+      case 'RAFT_NOT_LEADER':
+        // A former leader's rejection is no reason to back off from the current one.
+        return this.requeue(calls, term < this.parts.replica.term ? 0 : undefined);
+      default:
+        return this.rejectBatch(calls, rejection);
+    }
   }
 
   /** Rejects the commands of more than `maxBytes`, and returns the others. */
@@ -283,8 +307,7 @@ export class Proposals<R> {
     return calls.filter((call) => {
       const bytes = commandBytes(call);
       if (call.settled || bytes <= maxBytes) return !call.settled;
-      const rejection = errorOf(bytes);
-      this.calls.reject(call, call.uncertain ? unsettled(LeadershipLostError, rejection.message) : rejection);
+      this.parts.calls.reject(call, call.errorFor(errorOf(bytes)));
       return false;
     });
   }
@@ -294,28 +317,43 @@ export class Proposals<R> {
    * applied.
    */
   private rejectBatch(calls: readonly ApplyCall<R>[], rejection: RaftError): void {
-    for (const call of calls) if (!call.uncertain) this.calls.reject(call, rejection);
+    for (const call of calls) if (!call.uncertain) this.parts.calls.reject(call, rejection);
     if (calls.some((call) => call.uncertain)) this.requeue(calls);
+    else this.resume();
+  }
+
+  private loseAll(calls: readonly ApplyCall<R>[]): void {
+    const error = unsettled(LeadershipLostError, 'leadership or a message was lost while the command was in flight');
+    for (const call of calls) this.lose(call, error);
+    this.resume();
   }
 
   /** The proposal was lost. A session command is proposed again; any other fails with `error`. */
   private lose(call: ApplyCall<R>, error: RaftError): void {
-    if (!call.repeatable || call.settled) {
-      this.calls.reject(call, error);
+    if (call.settled) return;
+    if (!call.isRepeatableIn(this.parts.replica.term)) {
+      this.parts.calls.reject(call, error.indeterminate ? error : call.errorFor(error));
       return;
     }
     if (error.indeterminate) call.uncertain = true;
     call.proposed = call.uncertain;
-    this.queue.add(call);
-    this.wake();
+    this.enqueue(call);
   }
 
   /** This attempt definitely reached no log: retries after a pause. */
-  private requeue(calls: readonly ApplyCall<R>[], pauseMs = this.limits.heartbeatIntervalMs): void {
-    for (const call of calls) call.proposed = call.uncertain;
-    this.queue.putBack(calls);
-    this.holdUntil = this.clock.now() + pauseMs;
-    this.clock.setTimer(this.wake, pauseMs);
+  private requeue(calls: readonly ApplyCall<R>[], pauseMs = this.parts.options.heartbeatIntervalMs): void {
+    const { clock, driver } = this.parts;
+    for (const call of calls) {
+      call.proposed = call.uncertain;
+      if (!call.settled) (call.isUrgent ? this.urgent : this.ordinary).queue.add(call);
+    }
+    this.holdUntil = clock.now() + pauseMs;
+    clock.setTimer(driver.wake, pauseMs);
+  }
+
+  /** What the queued commands were waiting for may have ended. */
+  private resume(): void {
+    if (this.queued > 0) this.parts.driver.wake();
   }
 
   /**
@@ -324,7 +362,8 @@ export class Proposals<R> {
    */
   leaderChanged(leader: string | null, term: number): void {
     this.holdUntil = 0;
-    if (this.queue.all.length > 0) this.wake();
+    this.backlog.reset();
+    this.resume();
     const isCurrent = (batch: { readonly term: number }): boolean => leader !== null && batch.term === term;
     for (const batch of this.logged.batches) if (isCurrent(batch)) batch.giveUpAt = Number.POSITIVE_INFINITY;
     this.giveUpLater(this.taken.filter((batch) => isUntimed(batch) && !isCurrent(batch)));
@@ -332,45 +371,64 @@ export class Proposals<R> {
 
   /** Messages to the peer were lost, possibly including forwarded commands. */
   unreachable(peer: string): void {
-    const asked = [...this.forwarded.values()].filter((one) => one.leader === peer);
-    this.giveUpLater(asked.filter(isRepeatable), 2 * this.limits.heartbeatIntervalMs);
+    const asked = this.forwarded.filter((one) => one.leader === peer);
+    for (const one of asked) one.mayBeLost = true;
     this.giveUpLater(asked.filter(isUntimed));
   }
 
-  private giveUpLater(waiting: readonly { giveUpAt: number }[], graceMs = 2 * this.limits.electionTimeoutMaxMs): void {
-    const giveUpAt = this.clock.now() + graceMs;
+  private giveUpLater(
+    waiting: readonly { giveUpAt: number }[],
+    graceMs = 2 * this.parts.options.electionTimeoutMaxMs,
+  ): void {
+    const { clock } = this.parts;
+    const giveUpAt = clock.now() + graceMs;
     const later = waiting.filter((one) => one.giveUpAt > giveUpAt);
     if (later.length === 0) return;
     for (const one of later) one.giveUpAt = giveUpAt;
-    this.clock.setTimer(() => this.giveUp(), graceMs);
+    clock.setTimer(() => this.giveUp(), graceMs);
   }
 
   private giveUp(): void {
-    const now = this.clock.now();
-    const forwarded = [...this.forwarded].filter(([, { giveUpAt }]) => giveUpAt <= now);
-    for (const [id] of forwarded) this.forwarded.delete(id);
-    const lost = [...forwarded.flatMap(([, { calls }]) => calls), ...this.logged.giveUp(now)];
-    if (lost.length === 0) return;
-    const error = unsettled(LeadershipLostError, 'leadership was lost while the command was in flight');
-    for (const call of lost) this.lose(call, error);
+    const now = this.parts.clock.now();
+    for (const { forwarder } of this.lanes)
+      if (forwarder.pending !== null && forwarder.pending.giveUpAt <= now) forwarder.giveUp();
+    const lost = this.logged.giveUp(now);
+    if (lost.length > 0) this.loseAll(lost);
   }
 
   /** Whether the entries from `first` to `last`, all of `term`, affect any pending call. */
   concerns(first: number, last: number, term: number): boolean {
-    for (const forwarded of this.forwarded.values()) if (forwarded.term < term) return true;
-    return this.logged.concerns(first, last, term);
+    return this.awaitsFormerLeader(term) || this.logged.concerns(first, last, term);
+  }
+
+  private awaitsFormerLeader(term: number): boolean {
+    return (
+      (this.ordinary.forwarder.pending?.term ?? term) < term || (this.urgent.forwarder.pending?.term ?? term) < term
+    );
   }
 
   /** The entries from `first` on, all of `term`, are applied with these results. */
   applied(first: number, term: number, results: readonly (R | Rejection)[]): void {
     this.logged.applied(first, term, results);
-    // An older leader has responded by now, or will shortly respond that it is not the leader.
-    const asked = [...this.forwarded.values()].filter((forwarded) => forwarded.term < term);
-    this.giveUpLater(asked, 2 * this.limits.heartbeatIntervalMs);
+    this.resume();
+    if (!this.awaitsFormerLeader(term)) return;
+    // A former leader has responded by now, or will shortly. Only a command that cannot be sent again gains from waiting for that.
+    for (const one of this.forwarded.filter((forwarded) => forwarded.term < term)) {
+      const waits = !one.mayBeLost && one.calls.some((call) => !call.settled && !call.isRepeatableIn(one.term));
+      this.giveUpLater([one], waits ? 2 * this.parts.options.heartbeatIntervalMs : 0);
+    }
   }
 
   /** A snapshot replaced the entries up to `index`. */
   skipped(index: number): void {
     this.logged.skipped(index);
+    this.resume();
   }
+}
+
+const none: readonly never[] = [];
+
+function tooLate(waitMs: number): RaftError {
+  const why = `commands arrive faster than the cluster applies them, and it would wait for ${Math.round(waitMs)} ms`;
+  return overloaded(why, Math.min(longWait.ms, Math.ceil(waitMs / 4)));
 }

@@ -45,6 +45,8 @@ class WrittenCall extends Call<void> {
 }
 
 const idPattern = /^[\x21-\x7e]{1,128}$/;
+/** More than a session's owner has pending. The limit is for a caller that goes on numbering in such a session for good. */
+const maxOpenCommands = 200_000;
 const noCommand = new Uint8Array(0);
 
 type Options<C, R> = Pick<
@@ -74,6 +76,8 @@ export interface SessionCallsParts<C, R> {
     readonly capabilities: Capabilities;
   };
   knowsLeader(): boolean;
+  /** Whether a `ClientSession` has opened this session, as far as this node has applied. */
+  hasOwner(id: string): boolean;
 }
 
 /** Proposes session commands, and turns their deduplication results into results or errors. */
@@ -95,14 +99,29 @@ export class SessionCalls<C, R> {
     return session.apply(command as never, others) as Promise<ApplyResult<R>>;
   }
 
+  /** The options for the command `i` places after the first. `acknowledged` stays, because the earlier responses are still pending. */
+  numbered(options: ApplyOptions | undefined, i: number): ApplyOptions | undefined {
+    if (options?.session === undefined || !('sequence' in options.session)) return options;
+    const { sequence, acknowledged = this.acknowledgedBefore(options.session) } = options.session;
+    return { ...options, session: { ...options.session, sequence: sequence + i, acknowledged } };
+  }
+
+  /** The default of `acknowledged`. A retry in a session that numbers its own commands must not acknowledge the others. */
+  private acknowledgedBefore({ id, sequence }: SessionCommand): number {
+    const hasOwner = isGeneratedId(id) || this.parts.hasOwner(id);
+    return Math.max(0, sequence - (hasOwner ? maxOpenCommands : openingNumbers));
+  }
+
   private async applyNumbered(command: C, session: SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
-    const { sequence, acknowledged = acknowledgedBefore(sequence) } = session;
+    const { sequence, acknowledged = this.acknowledgedBefore(session) } = session;
     const id = checkedId(session.id);
     if (!isNumber(sequence) || sequence === 0 || !isNumber(acknowledged) || acknowledged >= sequence) {
       const message = `sequence number ${sequence} of session '${id}' must be a positive integer above the acknowledged one`;
       throw new RaftError('RAFT_INVALID_COMMAND', message);
     }
-    return this.apply(command, { id, holder: 0, sequence, acknowledged }, options);
+    // While a member runs an older release, which cannot check the order, the command is applied wherever it arrives.
+    const inOrder = session.inOrder === true && this.parts.running().capabilities.use(FeatureLevel.orderedRetries);
+    return this.apply(command, { id, holder: 0, sequence, acknowledged, inOrder }, options);
   }
 
   async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
@@ -125,7 +144,7 @@ export class SessionCalls<C, R> {
 
   /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
   async open(id: string, holder: number): Promise<number> {
-    const { decision } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, {});
+    const { decision } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, { urgent: true });
     if (decision.type !== 'opened') throw RaftError.internal(`opening a session returned '${decision.type}'`);
     return decision.next;
   }
@@ -144,8 +163,8 @@ export class SessionCalls<C, R> {
     const { term, forward = true } = options;
     // Only when needed, so that a cluster with few sessions can still be downgraded to the previous release.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
-    const { id, holder, sequence, acknowledged } = numbered;
-    const data = encodeRequest({ id, holder, sequence, acknowledged, ttlMs, command, keepsEvicted });
+    const { id, holder, sequence, acknowledged, inOrder = false } = numbered;
+    const data = encodeRequest({ id, holder, sequence, acknowledged, ttlMs, command, keepsEvicted, inOrder });
     let call: ApplyCall<DeduplicationResult>;
     const { value: decision } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
@@ -187,9 +206,9 @@ function notPersisted(why: string): string {
   return `${why}; the command was applied nevertheless`;
 }
 
-/** The default of `acknowledged`. */
-function acknowledgedBefore(sequence: number): number {
-  return Math.max(0, sequence - openingNumbers);
+/** `ClientSession` and `@raft/client` make ids of this shape, so that any node can tell them from a caller's own. */
+function isGeneratedId(id: string): boolean {
+  return /^~[\w-]{16,22}$/.test(id);
 }
 
 /** Validates a session id. */
@@ -201,14 +220,4 @@ export function checkedId(id: string): string {
 
 function isNumber(value: number): boolean {
   return Number.isInteger(value) && value >= 0 && value < sequenceLimit;
-}
-
-/**
- * The options for the command `i` places after the first. `acknowledged` stays, because the earlier responses are still
- * pending.
- */
-export function numbered(options: ApplyOptions | undefined, i: number): ApplyOptions | undefined {
-  if (options?.session === undefined || !('sequence' in options.session)) return options;
-  const { id, sequence, acknowledged = acknowledgedBefore(sequence) } = options.session;
-  return { ...options, session: { id, sequence: sequence + i, acknowledged } };
 }

@@ -16,7 +16,7 @@ import { machineParts } from '../support/machine-parts.js';
 
 /** A persistent state machine at `lastApplied` 10 is given the snapshot of entry 5, in which the total is 50. */
 async function restored() {
-  const metadata = { index: 5, term: 1, clusterTime: 77 } as SnapshotMetadata;
+  const metadata = { index: 5, term: 1, clusterTime: 77, configuration: {} } as SnapshotMetadata;
   const machine = new Counter();
   const sessions = new Sessions(jsonCodec<number>(), null, () => {});
   const log = new RaftLog(metadata);

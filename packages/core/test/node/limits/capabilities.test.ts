@@ -36,13 +36,13 @@ describe('the cluster feature level', () => {
     ]);
     await a.barrier();
     await after(100);
-    expect(a.clusterInfo().nodes.map(({ featureLevel }) => featureLevel)).toEqual([3, 3, 1]);
+    expect(a.clusterInfo().nodes.map(({ featureLevel }) => featureLevel)).toEqual([4, 4, 1]);
     expect(() => a.requireFeatureLevel(2)).toThrow(
       expect.objectContaining({ code: 'RAFT_UNSUPPORTED_VERSION', details: { level: 2, members: ['c'] } }),
     );
     await cluster.node('c').stop();
     await (await cluster.start('c')).barrier();
-    expect(a.clusterInfo().featureLevel).toBe(3);
+    expect(a.clusterInfo().featureLevel).toBe(4);
     await cluster.node('c').stop();
     await (await cluster.start('c', asFirstRelease(cluster, 'c'))).barrier();
     expect(a.clusterInfo().featureLevel).toBe(1);
@@ -55,10 +55,10 @@ describe('the cluster feature level', () => {
         cluster
           .node('a')
           .clusterInfo()
-          .nodes.filter(({ featureLevel }) => featureLevel === 3).length === 3,
+          .nodes.filter(({ featureLevel }) => featureLevel === 4).length === 3,
     );
     for (const node of cluster.nodes.values()) await node.stop({ graceful: false });
-    expect((await cluster.start('a')).clusterInfo().featureLevel).toBe(3);
+    expect((await cluster.start('a')).clusterInfo().featureLevel).toBe(4);
   });
 
   it('keeps an older release out once it is in use', async () => {

@@ -9,7 +9,7 @@ const maxBatchDelayMs = 5;
 function queueOf() {
   const seen = { wakes: 0 };
   const calls = new Calls(clock);
-  const limits = { replicationBatchSize: 3, maxBatchDelayMs, maxUncommittedBytes: 10 };
+  const limits = { replicationBatchSize: 3, maxBatchDelayMs };
   const queue = new ProposalQueue<number>(calls, clock, limits, () => seen.wakes++);
   const add = (bytes: number): void => {
     const ignore = (): void => {};
@@ -20,11 +20,11 @@ function queueOf() {
   return { queue, add, seen };
 }
 
-it('a command larger than all that may be uncommitted goes alone, and does not hold up the others', () => {
+it('a command larger than a batch goes alone, and does not hold up the others', () => {
   const { queue, add } = queueOf();
-  for (const bytes of [20, 5, 5, 1]) add(bytes);
-  const batches = [1, 2, 3].map(() => queue.take(1, true).map(({ data }) => data.length));
-  expect(batches).toEqual([[20], [5, 5], [1]]);
+  for (const bytes of [60, 5, 5, 1]) add(bytes);
+  const batches = [1, 2, 3].map(() => queue.take(1, true, 42).map(({ data }) => data.length));
+  expect(batches).toEqual([[60], [5, 5], [1]]);
 });
 
 it('every batch is waited for, and only until it is full or its first command has waited long enough', async () => {
@@ -34,7 +34,7 @@ it('every batch is waited for, and only until it is full or its first command ha
     expect(queue.gathers(clock.now())).toBe(true);
     await after(maxBatchDelayMs);
     expect([seen.wakes, queue.gathers(clock.now())]).toEqual([round, false]);
-    queue.take(1, true);
+    queue.take(1, true, 42);
   }
   for (let i = 0; i < 3; i++) add(1);
   expect(queue.gathers(clock.now())).toBe(false);

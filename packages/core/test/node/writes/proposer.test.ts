@@ -3,7 +3,7 @@ import type { Replica } from '../../../src/consensus/replica.js';
 import { EntryType } from '../../../src/contracts/entry-block.js';
 import type { ProposeRequest } from '../../../src/contracts/messages.js';
 import { NotLeaderError, type RaftError, type Transport } from '../../../src/index.js';
-import { overloaded, tooLarge } from '../../../src/node/loop/error-factories.js';
+import { fenced, overloaded, tooLarge } from '../../../src/node/loop/error-factories.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 import type { ProposalMetrics } from '../../../src/node/telemetry/proposal-metrics.js';
@@ -21,6 +21,7 @@ const limits = {
   maxCommandBytes: 1024,
   maxPendingProposals: 100,
   maxAppendBytes: 1_000,
+  maxInflightBytes: 4_000,
 };
 
 const notLeader = new NotLeaderError({ nodeId: 'l', leaderId: null, leaderAddress: null });
@@ -40,18 +41,9 @@ class Follower {
     const wake = (): void => {
       this.woken = true;
     };
-    this.proposals = new Proposals(
-      new Calls(clock),
-      clock,
-      transport,
-      limits,
-      wake,
-      ids,
-      proposalMetrics,
-      memory,
-      capabilities,
-      disk,
-    );
+    const replica = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
+    const parts = { replica, clock, transport, ids, proposalMetrics, memory, capabilities, disk };
+    this.proposals = new Proposals({ ...parts, calls: new Calls(clock), options: limits, driver: { wake } });
   }
 
   /** Resolves with what the command ends with. */
@@ -64,8 +56,7 @@ class Follower {
   }
 
   forward(): void {
-    const replica = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
-    this.proposals.feed(replica, { now: clock.now(), wall: 0 }, () => null);
+    this.proposals.feed({ now: clock.now(), wall: 0 });
   }
 
   /** Flushes for as long as the commands request it. */
@@ -76,22 +67,33 @@ class Follower {
     }
   }
 
+  /** Accepts batches until no more are sent. */
+  acceptAll(): void {
+    for (let accepted = 0; ; accepted++) {
+      this.settle();
+      if (this.sent.length === accepted) return;
+      expect(this.sent).toHaveLength(accepted + 1);
+      this.answered({ term: 4, firstIndex: 100 * (accepted + 1), error: '' });
+    }
+  }
+
   refused(error: RaftError): void {
     this.answered({ term: 0, firstIndex: 0, error: JSON.stringify(error) });
   }
 
   answered(answer: { term: number; firstIndex: number; error: string }, appliedIndex = 0, from = 'l'): void {
     const { id } = this.sent.at(-1)!;
-    this.proposals.answered(from, { type: 'proposeResponse', id, ...answer }, appliedIndex, 4);
+    this.proposals.answered(from, { type: 'proposeResponse', id, ...answer }, appliedIndex);
   }
 
-  /** A command of a session that was forwarded, never answered, and forwarded again. */
+  /** A command of a session that was forwarded, found lost by a probe, and forwarded again. */
   async repeated(): Promise<{ readonly ended: Promise<unknown> }> {
     const ended = this.apply('x', { type: EntryType.session });
     this.forward();
-    await after(2 * limits.electionTimeoutMaxMs);
+    await after(3 * limits.heartbeatIntervalMs);
+    this.refused(notLeader);
     this.forward();
-    expect(this.sent).toHaveLength(2);
+    expect(this.sent.map(({ commands }) => commands.length)).toEqual([1, 0, 1]);
     return { ended };
   }
 }
@@ -100,12 +102,36 @@ describe('commands that are forwarded', () => {
   it('are sent separately when they are fenced to different terms', () => {
     const follower = new Follower();
     for (const fence of [undefined, 4, 4, 5]) void follower.apply('x', fence === undefined ? {} : { fence });
-    follower.forward();
+    follower.acceptAll();
     expect(follower.sent.map(({ term, commands }) => [term, commands.length])).toEqual([
-      [0, 1],
-      [4, 2],
+      [4, 3],
       [5, 1],
     ]);
+  });
+
+  it('do not share the fate of a fenced one in their batch', async () => {
+    const follower = new Follower();
+    void follower.apply('free');
+    const refused = follower.apply('fenced', { fence: 4 });
+    follower.forward();
+    follower.refused(fenced(4, 5));
+    expect(await refused).toMatchObject({ code: 'RAFT_TERM_MISMATCH', indeterminate: false });
+    follower.forward();
+    expect(follower.sent.at(-1)).toMatchObject({ term: 0, commands: [{ data: Buffer.from('free') }] });
+  });
+
+  it('are not sent again because the leader is slow', async () => {
+    const follower = new Follower();
+    void follower.apply('x', { type: EntryType.session });
+    for (let i = 0; i < 10; i++, await after(limits.electionTimeoutMaxMs)) follower.settle();
+    expect(follower.sent.flatMap(({ commands }) => commands)).toHaveLength(1);
+  });
+
+  it('wait while a quarter of maxInflightBytes is not applied', () => {
+    const follower = new Follower();
+    for (let i = 0; i < 10; i++) void follower.apply('x'.repeat(400));
+    follower.acceptAll();
+    expect(follower.sent.flatMap(({ commands }) => commands)).toHaveLength(3);
   });
 
   it('stay here when they are meant for a term that is over, also for one without a leader', async () => {
@@ -119,7 +145,7 @@ describe('commands that are forwarded', () => {
   it('all leave, however many batches they are', () => {
     const follower = new Follower();
     for (let i = 0; i < 25; i++) void follower.apply('x');
-    follower.settle();
+    follower.acceptAll();
     expect(follower.sent.map(({ commands }) => commands.length)).toEqual([10, 10, 5]);
   });
 

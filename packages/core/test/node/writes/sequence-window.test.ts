@@ -17,10 +17,17 @@ it('acknowledges everything before the oldest pending command', () => {
 it('keeps an indeterminate command unacknowledged for a thousand sequence numbers', () => {
   const window = new Window(10);
   window.ended(window.take(), false);
-  for (let i = 0; i < 999; i++) window.ended(window.take(), true);
+  for (let i = 0; i < 1_000; i++) window.ended(window.take(), true);
   expect(window.acknowledged).toBe(9);
   const slow = window.take();
   expect(window.acknowledged).toBe(slow - 1);
   for (let i = 0; i < 2_000; i++) window.ended(window.take(), true);
   expect(window.acknowledged).toBe(slow - 1);
+});
+
+it('counts those thousand from the error, however many were pending then', () => {
+  const window = new Window(1);
+  for (const sequence of Array.from({ length: 5_000 }, () => window.take())) window.ended(sequence, false);
+  window.ended(window.take(), true);
+  expect(window.acknowledged).toBe(0);
 });

@@ -92,10 +92,11 @@ describe('a client session', () => {
     await using cluster = await TestCluster.start(['a'], { maxPendingProposals: 1 });
     const node = await cluster.leader();
     const session = node.session();
-    const before = node.apply({ add: 1 });
+    // Opening a session is urgent, so the reserve has to be taken too.
+    const before = [node.apply({ add: 1 }), node.apply({ add: 1 }, { urgent: true })];
     await expect(session.apply({ add: 1 })).rejects.toMatchObject({ code: 'RAFT_OVERLOADED' });
-    await before;
-    expect((await session.apply({ add: 1 })).value).toBe(2);
+    await Promise.all(before);
+    expect((await session.apply({ add: 1 })).value).toBe(3);
   });
 
   it('settles when the node stops', async () => {

@@ -210,25 +210,20 @@ describe('commands that are in a log', () => {
       maxAppendBytes: 1_000,
     };
     const ids = new RequestIds(() => 0);
-    const proposals = new Proposals<number>(
-      calls,
-      clock,
-      transport,
-      limits,
-      () => {},
-      ids,
-      proposalMetrics,
-      {
-        admits: () => true,
-      },
-      capabilities,
-      disk,
-    );
+    const replica = { id: 'f', leader: 'l', leadership: null, term: 4 };
+    const parts = { replica, calls, clock, transport, ids, proposalMetrics, capabilities, disk };
+    const options = { ...limits, maxInflightBytes: 4_000 };
+    const proposals = new Proposals<number>({
+      ...parts,
+      options,
+      driver: { wake() {} },
+      memory: { admits: () => true },
+    });
     const startedAt = clock.now();
     const lost = new Promise((resolve) => proposals.add(applyCall(resolve), undefined, 30_000));
-    const follower = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
-    proposals.feed(follower, { now: startedAt, wall: 0 }, () => null);
-    proposals.answered('l', { type: 'proposeResponse', id: sent[0]!, term: 4, firstIndex: 102, error: '' }, 101, 5);
+    proposals.feed({ now: startedAt, wall: 0 });
+    replica.term = 5;
+    proposals.answered('l', { type: 'proposeResponse', id: sent[0]!, term: 4, firstIndex: 102, error: '' }, 101);
     expect(await lost).toMatchObject({ code: 'RAFT_LEADERSHIP_LOST', indeterminate: true });
     expect(clock.now() - startedAt).toBeLessThan(1_000);
   });

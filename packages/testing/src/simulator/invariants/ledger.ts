@@ -15,6 +15,7 @@ interface EntrySeen {
 }
 
 interface Committed {
+  readonly index: number;
   readonly term: number;
   /** The term of the leader that committed it. */
   readonly inTerm: number;
@@ -25,8 +26,12 @@ export class Ledger {
   /** By index and term. */
   private readonly entries = new Map<number, EntrySeen>();
   private readonly checkedBlocks = new WeakMap<BlockRecord, number | undefined>();
-  /** By index; the first is the position before the log. */
-  private readonly committed: Committed[] = [{ term: 0, inTerm: 0 }];
+  /** In order; the first is the position before the log. The indexes have one gap, after a restore or recovery. */
+  private readonly committed: Committed[] = [{ index: 0, term: 0, inTerm: 0 }];
+  /** The size of that gap, and the index after it. */
+  private jump = { size: 0, to: Number.POSITIVE_INFINITY };
+  /** The last index of the cluster that this one is made from; null if there was none. */
+  private lostUpTo: number | null = null;
   private readonly leaders = new Map<number, string>();
   /** The last term that had a leader. */
   newestTerm = 0;
@@ -43,6 +48,7 @@ export class Ledger {
 
   /** Inherits a lost cluster's committed entries up to `last`. The recovered cluster must have exactly those. */
   inherit(old: Ledger, last: number): void {
+    this.lostUpTo = old.lastCommitted;
     for (const entry of old.committed.slice(1, last + 1)) this.committed.push(entry);
     for (const [command, index] of old.commandIndexes) if (index <= last) this.commandIndexes.set(command, index);
     for (const [index, chain] of old.chains) if (index <= last) this.chains.set(index, chain);
@@ -50,11 +56,18 @@ export class Ledger {
   }
 
   get lastCommitted(): number {
-    return this.committed.length - 1;
+    return this.committed.at(-1)!.index;
   }
 
   termCommittedAt(index: number): number | undefined {
-    return this.committed[index]?.term;
+    return this.committed[this.positionOf(index)]?.term;
+  }
+
+  /** Counts the entries up to `index`, without the gap. -1 within the gap. */
+  private positionOf(index: number): number {
+    const { size, to } = this.jump;
+    if (index >= to) return index - size;
+    return index < to - size ? index : -1;
   }
 
   /** The index at which a command was applied. */
@@ -66,6 +79,9 @@ export class Ledger {
   leads(id: string, term: number): void {
     const known = this.leaders.get(term);
     this.newestTerm = Math.max(this.newestTerm, term);
+    const hasJumped = this.jump.size > 0 && this.jump.to > (this.lostUpTo ?? 0);
+    if (this.lostUpTo !== null && !hasJumped)
+      this.world.violate('indexes are new', `${id} leads with indexes that the lost cluster has used`);
     if (known === undefined) this.leaders.set(term, id);
     else if (known !== id) this.world.violate('election safety', `${known} and ${id} both lead in term ${term}`);
   }
@@ -100,7 +116,8 @@ export class Ledger {
 
   private keyOf(index: number, term: number): number {
     if (!this.termNumbers.has(term)) this.termNumbers.set(term, this.termNumbers.size);
-    return index * 2 ** 22 + this.termNumbers.get(term)!;
+    // No term has entries that far apart.
+    return (index % 2 ** 30) * 2 ** 22 + this.termNumbers.get(term)!;
   }
 
   /** Whether the entry is a configuration; undefined if it was never seen. */
@@ -110,28 +127,29 @@ export class Ledger {
 
   /** Records that a node considers `index` with `term` committed. Returns true if it is the first. */
   commit(id: string, index: number, term: number, inTerm: number, byLeader: boolean): boolean {
-    const known = this.committed[index];
+    const known = this.committed[this.positionOf(index)];
     if (known !== undefined) {
       if (known.term === term) return false;
       const what = `${id} considers entry ${index} of term ${term} committed, but term ${known.term} was committed there`;
       this.world.violate('committed never changes', what);
       return false;
     }
-    if (!byLeader) {
+    // The first node of a restored or recovered cluster commits what it has inherited, and jumps, before it is elected.
+    const isInheriting = this.lostUpTo !== null && this.newestTerm === 0;
+    if (isInheriting && index > this.lastCommitted + 1) this.jump = { size: index - this.lastCommitted - 1, to: index };
+    if (!byLeader && !isInheriting) {
       this.world.violate(
         'leaders commit',
         `${id} considers entry ${index} committed before any leader has committed it`,
       );
     }
-    this.committed.push({ term, inTerm });
+    this.committed.push({ index, term, inTerm });
     return true;
   }
 
   /** The last position that was committed in a term before `term`. */
   lastCommittedBefore(term: number): { readonly index: number; readonly term: number } {
-    let index = this.lastCommitted;
-    while (index > 0 && this.committed[index]!.inTerm >= term) index--;
-    return { index, term: this.committed[index]!.term };
+    return this.committed.findLast(({ index, inTerm }) => index === 0 || inTerm < term)!;
   }
 
   /** The state after `index` is the same wherever it is reached. */

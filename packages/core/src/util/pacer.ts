@@ -1,7 +1,12 @@
 /** How long tasks may run in one event-loop iteration. */
 const sliceMs = 5;
 
-/** Runs tasks in order: at once while they are quick, and otherwise spread over event-loop iterations. */
+/**
+ * Runs tasks in order: at once while they are quick, and otherwise spread over event-loop iterations. A server that handled a burst
+ * of large requests in one iteration would hold up its node's heartbeats, and cause an election.
+ *
+ * @internal For the servers of other `@raft` packages.
+ */
 export class Pacer {
   private readonly waiting = new Set<() => void>();
   private spentMs = 0;
@@ -10,6 +15,12 @@ export class Pacer {
   run(task: () => void): void {
     this.waiting.add(task);
     this.work();
+  }
+
+  /** Like `run`, for a task whose work up to its first `await` counts. */
+  start<T>(task: () => Promise<T>): Promise<T> {
+    const neverThrows = async (): Promise<T> => task();
+    return new Promise((resolve) => this.run(() => resolve(neverThrows())));
   }
 
   private work(): void {

@@ -1,0 +1,33 @@
+/** A shorter sample would mistake a pause of the event loop or the disk for the cluster's speed. */
+const leastSampleMs = 1_500;
+/** Older progress counts half from then on, so that the estimate follows a change. */
+const halfLifeMs = 10_000;
+
+/** Estimates how long queued commands will wait, from the bytes that were applied since the queue was last empty. */
+export class Backlog {
+  /** The start of the sample, and the count of applied bytes then; null while nothing is queued. */
+  private start: { readonly at: number; readonly bytes: number } | null = null;
+  /** Bytes per millisecond; Infinity while unknown. */
+  private rate = Number.POSITIVE_INFINITY;
+
+  /** Call while commands stay queued. A sample of fewer than `leastBytes` shows a stall, not a speed. */
+  sample(now: number, appliedBytes: number, leastBytes: number): void {
+    this.start ??= { at: now, bytes: appliedBytes };
+    const elapsedMs = now - this.start.at;
+    const bytes = appliedBytes - this.start.bytes;
+    if (elapsedMs < leastSampleMs || bytes < leastBytes) return;
+    this.rate = bytes / elapsedMs;
+    if (elapsedMs >= halfLifeMs) this.start = { at: now - elapsedMs / 2, bytes: appliedBytes - bytes / 2 };
+  }
+
+  /** The queue is empty, or the leader has changed. */
+  reset(): void {
+    this.start = null;
+    this.rate = Number.POSITIVE_INFINITY;
+  }
+
+  /** How long a command waits behind this many bytes; 0 while that is unknown. */
+  waitMs(bytesAhead: number): number {
+    return bytesAhead / this.rate;
+  }
+}
