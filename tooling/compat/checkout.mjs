@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { runCaptured } from '../processes/command.mjs';
 import { withLock } from '../scripts/lib/lock.mjs';
-import { runCaptured } from '../scripts/lib/process.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 
 /**

@@ -17,6 +17,9 @@ import { Worker } from './worker.mjs';
  * @typedef {ClusterPlan & import('./worker.mjs').WorkerOptions} ClusterOptions
  */
 
+/** Long enough to load a state of several GiB. */
+const startTimeoutMs = 300_000;
+
 /**
  * The members n1, n2, … in a process each, on free ports of 127.0.0.1. They keep their ports and data across restarts.
  * @template {MemberMethods} M
@@ -84,7 +87,8 @@ export class Cluster {
     this.#members.set(id, new Worker(id, this.#program, this.#options));
     const peers = this.places.map(({ id, address, port }) => ({ id, address, port }));
     const plan = { ...place, peers, ...this.#options.settings, ...settings };
-    await this.#common(id).call('start', /** @type {never} */ (plan));
+    const { error } = await this.#common(id).attempt('start', [/** @type {never} */ (plan)], startTimeoutMs);
+    if (error !== undefined) throw new Error(`${id} did not start: ${error.details ?? error.message}`);
   }
 
   /** Ends a member at once, as a crash would. @param {string} id */

@@ -7,7 +7,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runInherited } from './lib/process.mjs';
+import { runInherited } from '../processes/command.mjs';
 import { isProcessTest } from './lib/process-tests.mjs';
 import { runWithRerun } from './lib/rerun.mjs';
 import { readReport, totalsOf } from './lib/test-totals.mjs';

@@ -4,9 +4,9 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
+import { runInherited } from '../processes/command.mjs';
 import { requireNode } from './lib/node-version.mjs';
 import { copyPackage, exportedFile, packages } from './lib/packages.mjs';
-import { runInherited } from './lib/process.mjs';
 import { compiler } from './lib/targets.mjs';
 import { root } from './lib/workspace.mjs';
 

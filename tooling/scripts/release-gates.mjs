@@ -4,8 +4,8 @@
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { runCaptured } from '../processes/command.mjs';
 import { pnpm } from './lib/pnpm.mjs';
-import { runCaptured } from './lib/process.mjs';
 import { localTool } from './lib/targets.mjs';
 import { root } from './lib/workspace.mjs';
 

@@ -7,10 +7,11 @@
  * It needs nothing but Node and npm: it installs what the lockfile names if necessary, builds, and runs the target
  * with the terminal handed through.
  */
+
+import { runInherited } from '../processes/command.mjs';
 import { build } from './lib/build.mjs';
 import { requireNode } from './lib/node-version.mjs';
 import { pnpmCommand } from './lib/pnpm.mjs';
-import { runInherited } from './lib/process.mjs';
 import { setUp } from './lib/setup.mjs';
 import { targetNames, targets } from './lib/targets.mjs';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCaptured } from '../scripts/lib/process.mjs';
+import { runCaptured } from '../processes/command.mjs';
 
 /** Shared libraries, without those that belong to the machine's own loader or are never loaded here. */
 const neededLibrary = /^(?!libc6|libc-bin|libcrypt1|libjs-|libllvm|libz3)(lib.*|.*-libs)(?<!-dev|-perl)$/;

@@ -1,4 +1,4 @@
-import { runCaptured } from '../scripts/lib/process.mjs';
+import { runCaptured } from '../processes/command.mjs';
 
 /**
  * Creates an environment with packages of conda-forge in `target`, which must not exist yet.

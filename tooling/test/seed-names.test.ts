@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -9,17 +10,14 @@ interface Row {
   readonly section: string;
   readonly seed: string;
   readonly here: string | null;
-  readonly state: 'there' | 'planned' | 'dropped';
+  readonly state: 'there' | 'dropped';
   /** The package, or why the name was dropped. */
   readonly where: string;
   readonly note: string;
 }
 
-/** Packages that later work brings. */
-const coming: readonly string[] = [];
-
-/** The names that the Go package's documentation exports or shows, by the section that they belong to. */
-const seedNames = JSON.parse(read('tooling/test/fixtures/seed-names.json')) as Record<string, string[]>;
+/** The names that the Go package's documentation exports or shows never change, so their number and hash stand for them. */
+const seedNames = { count: 394, sha256: 'c8d881ffdf0c0c22f0c22a129d6f96a4cfe3998712d10f6bd3bea3726fd1efa4' };
 const rows = parse(read('tooling/test/fixtures/seed-names.md'));
 const { exported, checker } = program();
 
@@ -32,19 +30,15 @@ const measured = [...read('packages/observability/src/catalogue.ts').matchAll(/^
 );
 
 const alive = rows.filter(({ state }) => state === 'there');
-const planned = rows.filter(({ state }) => state === 'planned');
 
 describe('tooling/test/fixtures/seed-names.md', () => {
   test('has exactly one row for every name of the Go package, in its section, and no other', () => {
-    const documented = rows.map(({ section, seed }) => `${section}: ${seed}`);
-    const wanted = Object.entries(seedNames).flatMap(([section, names]) => names.map((name) => `${section}: ${name}`));
-    expect(documented.sort()).toEqual(wanted.sort());
-    const all = Object.values(seedNames).flat();
-    expect(all.length).toBeGreaterThan(350);
-    expect(new Set(all).size).toBe(all.length);
+    const names = rows.map(({ section, seed }) => `${section}: ${seed}`).sort();
+    const sha256 = createHash('sha256').update(names.join('\n')).digest('hex');
+    expect({ count: names.length, sha256 }).toEqual(seedNames);
   });
 
-  test('names something for what is there or planned, and a reason for what is dropped', () => {
+  test('names something for what is there, and a reason for what is dropped', () => {
     for (const { seed, here, state, where } of rows) {
       expect(here === null, seed).toBe(state === 'dropped');
       if (state === 'dropped') expect(where.split(' ').length, `${seed}: ${where}`).toBeGreaterThan(2);
@@ -54,12 +48,6 @@ describe('tooling/test/fixtures/seed-names.md', () => {
   test('claims only what its package exports', () => {
     expect(alive.length).toBeGreaterThan(150);
     expect(alive.filter(({ here, where }) => !isThere(where, here!)).map(titleOf)).toEqual([]);
-  });
-
-  test('plans only for packages that are known, and nothing that is there already', () => {
-    const packages = [...exported.keys(), ...coming.map((name) => `@raft/${name}`)];
-    expect(planned.filter(({ where }) => !packages.includes(where)).map(titleOf)).toEqual([]);
-    expect(planned.filter(({ here, where }) => isThere(where, here!)).map(titleOf)).toEqual([]);
   });
 
   test('says why where a name departs from the rule of its section', () => {
@@ -142,14 +130,14 @@ function nameOf(cell: string): string {
 }
 
 function placeOf(cell: string): Pick<Row, 'state' | 'where'> {
-  const [, plan, name] = /^(planned: )?`(@raft\/[a-z-]+)`$/.exec(cell) ?? [];
-  if (name !== undefined) return { state: plan === undefined ? 'there' : 'planned', where: name };
+  const name = /^`(@raft\/[a-z-]+)`$/.exec(cell)?.[1];
+  if (name !== undefined) return { state: 'there', where: name };
   const reason = /^dropped: (.+)$/.exec(cell)?.[1];
-  if (reason === undefined) throw new Error(`neither a package, nor planned, nor dropped: ${cell}`);
+  if (reason === undefined) throw new Error(`neither a package nor dropped: ${cell}`);
   return { state: 'dropped', where: reason };
 }
 
-/** What decision 10 of the specification makes of a name. */
+/** Whether a name follows the rule of its section. */
 function followsRule({ section, seed }: Pick<Row, 'section' | 'seed'>, here: string): boolean {
   const last = seed.split('.').at(-1)!;
   const ours = here.split('.').at(-1)!;

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { runCaptured } from '../scripts/lib/process.mjs';
+import { runCaptured } from '../processes/command.mjs';
 import { isProcessTest, processTests } from '../scripts/lib/process-tests.mjs';
 import { runWithRerun } from '../scripts/lib/rerun.mjs';
 import { type Report, readReport, summaryOf, type TestResult, totalsOf } from '../scripts/lib/test-totals.mjs';

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { runCaptured } from '../../processes/command.mjs';
 import { withLock } from '../../scripts/lib/lock.mjs';
-import { runCaptured } from '../../scripts/lib/process.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { unpack } from '../../services/apt.mjs';
 

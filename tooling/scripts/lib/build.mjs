@@ -1,4 +1,4 @@
-import { runInherited } from './process.mjs';
+import { runInherited } from '../../processes/command.mjs';
 import { compiler } from './targets.mjs';
 
 /** Compiles what has changed since the last time. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { runCaptured } from './process.mjs';
+import { runCaptured } from '../../processes/command.mjs';
 import { manifest } from './workspace.mjs';
 
 /** The pinned pnpm version, without the optional hash that may follow it. */
@@ -19,7 +19,7 @@ export async function pnpm(args, env) {
 /**
  * The pinned pnpm: the one on PATH when it has that very version, or else a copy fetched by npx.
  * @param {string[]} args
- * @returns {Promise<import('./process.mjs').Command>}
+ * @returns {Promise<import('../../processes/command.mjs').Command>}
  */
 export async function pnpmCommand(args) {
   const env = environment();

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runCaptured } from '../../processes/command.mjs';
 import { copyPackage, packages } from './packages.mjs';
-import { runCaptured } from './process.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
 

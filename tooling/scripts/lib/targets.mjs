@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from './workspace.mjs';
 
-/** @typedef {import('./process.mjs').Command} Command */
+/** @typedef {import('../../processes/command.mjs').Command} Command */
 /**
  * @typedef {object} Target
  * @property {boolean} needsBuild

@@ -1,5 +1,5 @@
+import { runInherited } from '../../processes/command.mjs';
 import { rejectArguments } from '../../scripts/lib/arguments.mjs';
-import { runInherited } from '../../scripts/lib/process.mjs';
 import { localTool } from '../../scripts/lib/targets.mjs';
 
 /**

@@ -5,15 +5,13 @@
  *
  * Without `--release`, every pinned release is built from the git history.
  */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { builtCheckout, hasPackage } from '../../compat/checkout.mjs';
 import { pinnedReleases } from '../../compat/releases.mjs';
-import { freePorts } from '../../services/ports.mjs';
-import { Cluster } from '../upgrade/cluster.mjs';
+import { Cluster } from '../../processes/cluster.mjs';
+import { LoadedCluster } from '../upgrade/loaded-cluster.mjs';
 
+const program = new URL('../upgrade/member.mjs', import.meta.url);
 const ids = ['n1', 'n2', 'n3'];
 const variants = /** @type {const} */ ([
   { transport: 'tcp', engine: 'sqlite' },
@@ -35,19 +33,17 @@ export async function run({ root, args, log }) {
     for (const variant of chosen) {
       const name = `${release}, ${variant.transport}, ${variant.engine}`;
       log(name);
-      const ports = await freePorts(ids.length);
-      const peers = ids.map((id, i) => ({ id, address: '127.0.0.1', port: ports[i] ?? 0 }));
-      const folder = await mkdtemp(join(tmpdir(), 'raft-upgrade-'));
-      const cluster = new Cluster({ ...variant, peers, folder, usesLeases: hasPackage(old, 'coordination') });
+      const settings = { ...variant, checkout: old, usesLeases: hasPackage(old, 'coordination') };
+      let cluster;
       try {
+        cluster = new LoadedCluster(await Cluster.start(program, { settings }));
         await upgrade(cluster, { old, current: root }, log);
         runs[name] = { acknowledged: cluster.acknowledged.size, unacknowledged: cluster.unacknowledged };
       } catch (error) {
         log(`  FAILED: ${error instanceof Error ? error.message : String(error)}`);
         runs[name] = { error: String(error) };
       } finally {
-        await cluster.close();
-        await rm(folder, { recursive: true, force: true });
+        await cluster?.close();
       }
     }
   }
@@ -55,7 +51,7 @@ export async function run({ root, args, log }) {
 }
 
 /**
- * @param {Cluster} cluster
+ * @param {LoadedCluster} cluster
  * @param {{ old: string, current: string }} checkouts
  * @param {(line: string) => void} log
  */
@@ -68,7 +64,6 @@ async function upgrade(cluster, { old, current }, log) {
     log(`  ${what}: ${cluster.acknowledged.size} acknowledged writes, none lost`);
   };
 
-  await Promise.all(ids.map((id) => cluster.start(id, old)));
   cluster.startWrites();
   await stage('n1', 'all old');
 
@@ -108,7 +103,7 @@ async function upgrade(cluster, { old, current }, log) {
 
 /**
  * Keeps a member down until both others have compacted the entries that it lacks, so that it needs a snapshot.
- * @param {Cluster} cluster
+ * @param {LoadedCluster} cluster
  * @param {string} id
  * @param {string} checkout
  */

@@ -1,14 +1,14 @@
 /** One member of a cluster, in a process of its own, that runs the code of the checkout it is given. */
-import { serve } from '../../bench/lib/worker.mjs';
+
 import { loaderOf } from '../../compat/checkout.mjs';
 import { storageOf } from '../../compat/stores.mjs';
+import { serve } from '../../processes/serve.mjs';
 
 /**
- * @typedef {object} MemberPlan
+ * @typedef {import('../../processes/cluster.mjs').MemberPlan & Settings} MemberPlan
+ *
+ * @typedef {object} Settings
  * @property {string} checkout
- * @property {import('@raft/core').PeerAddress} self
- * @property {import('@raft/core').PeerAddress[]} peers
- * @property {string} folder
  * @property {'tcp' | 'grpc'} transport
  * @property {import('../../compat/stores.mjs').StoreKind['engine']} engine
  * @property {boolean} usesLeases  Whether the release has transactions and leases.
@@ -22,17 +22,17 @@ let writes = 0;
 const expiring = 'expiring/';
 
 /** @param {MemberPlan} plan */
-async function create({ checkout, self, peers, folder, transport, engine, usesLeases }) {
+async function create({ checkout, id, address, port, peers, folder, transport, engine, usesLeases }) {
   const load = loaderOf(checkout);
   const { RaftNode } = await load('core/index');
   const { KvClient, KvStateMachine } = await load('kv/index');
-  const listen = { host: self.address, port: self.port };
+  const listen = { host: address, port };
   const node = new RaftNode({
-    nodeId: self.id,
+    nodeId: id,
     clusterId: 'upgrade',
     peers,
     stateMachine: new KvStateMachine(),
-    storage: await storageOf(load, { name: self.id, engine, encrypted: false }, folder),
+    storage: await storageOf(load, { name: id, engine, encrypted: false }, folder),
     transport:
       transport === 'tcp'
         ? (await load('transport-tcp/index')).tcpTransport(listen)
@@ -50,6 +50,7 @@ const methods = {
     member.node.on('snapshot.restored', () => void restoredSnapshots++);
     await member.node.start();
   },
+  isLeader: () => member.node.isLeader,
   stop: () => member.node.stop(),
   /** Writes in a client session, and returns the version of the key. @param {string} key */
   async set(key) {

@@ -1,39 +1,33 @@
 import { deepStrictEqual } from 'node:assert';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { WorkerProcess } from '../../bench/lib/worker-process.mjs';
+import { until } from '../../processes/until.mjs';
 
-/** @typedef {WorkerProcess<import('./member.mjs').MemberMethods>} Member */
-/** @typedef {Omit<import('./member.mjs').MemberPlan, 'checkout' | 'self'>} ClusterPlan */
+/** @typedef {import('../../processes/cluster.mjs').Cluster<import('./member.mjs').MemberMethods>} Cluster */
 
-const deadlineMs = 60_000;
 const writers = 6;
 
-/** Members in processes of their own, and clients that write through all of them while they are replaced. */
-export class Cluster {
+/** Clients that write through all members while these are replaced. */
+export class LoadedCluster {
   /** The version of every key whose write was acknowledged. @type {Map<string, number>} */
   acknowledged = new Map();
   /** Writes that failed, or whose outcome is unknown. */
   unacknowledged = 0;
-  #plan;
-  /** @type {Map<string, Member>} */
-  #members = new Map();
+  #cluster;
   /** Acknowledged writes by the id of each member that has started. @type {Map<string, number>} */
-  #serving = new Map();
+  #serving;
   /** @type {Promise<void>[]} */
   #writers = [];
   #isWriting = false;
 
-  /** @param {ClusterPlan} plan */
-  constructor(plan) {
-    this.#plan = plan;
+  /** @param {Cluster} cluster */
+  constructor(cluster) {
+    this.#cluster = cluster;
+    this.#serving = new Map(cluster.ids.map((id) => [id, 0]));
   }
 
   /** @param {string} id */
   member(id) {
-    const member = this.#members.get(id);
-    if (member === undefined) throw new Error(`${id} is not running`);
-    return member;
+    return this.#cluster.member(id);
   }
 
   /**
@@ -41,17 +35,7 @@ export class Cluster {
    * @param {string} checkout
    */
   async start(id, checkout) {
-    const self = this.#plan.peers.find((peer) => peer.id === id);
-    if (self === undefined) throw new Error(`${id} is not a member`);
-    this.#members.set(id, new WorkerProcess(id, new URL('./member.mjs', import.meta.url)));
-    const started = this.member(id).call('start', {
-      ...this.#plan,
-      checkout,
-      self,
-      folder: join(this.#plan.folder, id),
-    });
-    const late = sleep(deadlineMs, true, { ref: false });
-    if (await Promise.race([started, late])) throw new Error(`${id} did not start within ${deadlineMs} ms`);
+    await this.#cluster.start(id, { checkout });
     this.#serving.set(id, 0);
   }
 
@@ -60,11 +44,9 @@ export class Cluster {
    * @param {'graceful' | 'SIGKILL'} how
    */
   async stop(id, how) {
-    const member = this.member(id);
     this.#serving.delete(id);
-    if (how === 'graceful') await member.call('stop');
-    await member.kill();
-    this.#members.delete(id);
+    if (how === 'graceful') await this.member(id).call('stop');
+    await this.#cluster.kill(id);
   }
 
   /** @param {string} id */
@@ -72,9 +54,7 @@ export class Cluster {
     return this.until(`${id} is leader`, async () => {
       if ((await this.member(id).call('status')).role === 'leader') return true;
       // Rejected while there is no leader or the target lags; the next attempt tells.
-      await this.member(id)
-        .call('transfer', id)
-        .catch(() => undefined);
+      await this.member(id).attempt('transfer', [id]);
       return false;
     });
   }
@@ -100,8 +80,9 @@ export class Cluster {
   /** Throws unless every member has every write that was acknowledged before the call. */
   async checkAcknowledged() {
     const acknowledged = [...this.acknowledged];
-    const states = await Promise.all([...this.#members.values()].map((member) => member.call('entries')));
-    for (const [i, id] of [...this.#members.keys()].entries()) {
+    const { ids } = this.#cluster;
+    const states = await Promise.all(ids.map((id) => this.member(id).call('entries')));
+    for (const [i, id] of ids.entries()) {
       const stored = new Map(states[i]?.map((entry) => [entry.key, entry]));
       const lost = acknowledged.filter(
         ([key, version]) => stored.get(key)?.version !== version || stored.get(key)?.value !== key,
@@ -123,19 +104,15 @@ export class Cluster {
    * @param {() => Promise<boolean>} holds
    */
   async until(what, holds) {
-    const deadline = Date.now() + deadlineMs;
-    while (!(await holds())) {
-      if (Date.now() > deadline) {
-        const states = await Promise.all([...this.#members.values()].map((member) => member.call('status')));
-        throw new Error(`timed out waiting until ${what}:\n${states.map(({ why }) => why).join('\n')}`);
-      }
-      await sleep(50);
-    }
+    await until(what, holds, { everyMs: 50 }).catch(async (error) => {
+      const replies = await Promise.all(this.#cluster.ids.map((id) => this.member(id).attempt('status', [], 5_000)));
+      throw new Error([error.message, ...replies.map((reply) => reply.value?.why ?? reply.error?.message)].join('\n'));
+    });
   }
 
   async close() {
     this.#isWriting = false;
-    await Promise.all([...this.#members.values()].map((member) => member.kill()));
+    await this.#cluster.stop();
     await this.stopWrites();
   }
 

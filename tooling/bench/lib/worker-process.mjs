@@ -1,1 +1,0 @@
-export { Worker as WorkerProcess } from '../../processes/worker.mjs';
