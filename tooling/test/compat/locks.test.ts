@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, linkSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,6 +9,7 @@ import { storeTypeOfFile, storeTypesIn } from '@raft/core/storage';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { storageOf } from '../../compat/stores.mjs';
+import { Program } from '../../processes/program.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 const opener = fileURLToPath(new URL('./opener.mjs', import.meta.url));
@@ -23,13 +23,10 @@ async function inThread(engine: string, path: string): Promise<string> {
 }
 
 async function inProcess(how: 'store' | 'library', engine: string, path: string): Promise<string> {
-  const child = spawn(process.execPath, [opener, how, engine, path], { stdio: ['pipe', 'pipe', 'inherit'] });
-  const closed = once(child, 'close');
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await closed;
-  });
-  return String(await once(child.stdout, 'data'));
+  const program = new Program(process.execPath, [opener, how, engine, path], { stdio: ['pipe', 'pipe', 'inherit'] });
+  onTestFinished(async () => void (await program.kill()));
+  await program.prints(/./);
+  return program.stdout;
 }
 
 async function openStore(engine: 'sqlite' | 'leveldb' | 'rocksdb') {
