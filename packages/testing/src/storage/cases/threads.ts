@@ -74,7 +74,11 @@ export function threadCases<Place>(
       await store.set(bytes('a'), bytes('1'), { sync: true });
       await store.close();
       const owner = new StorageThread(child(place), task);
-      assert.equal(await owner.firstLine.finally(() => (task === 'leave' ? owner.ended : owner.terminate())), 'open');
+      try {
+        assert.equal(await owner.firstLine, 'open');
+      } finally {
+        await (task === 'leave' ? owner.ended : owner.terminate());
+      }
       await store.open();
       await store.set(bytes('c'), bytes('3'), { sync: true });
       assert.deepEqual(await contents(store), task === 'leave' ? ['a=1', 'b=2', 'c=3'] : ['a=1', 'c=3']);
