@@ -49,9 +49,8 @@ export const calls = [
   {
     name: 'forwarded commands are sent again when the leader changes',
     file: 'node/writes/proposer.ts',
-    find: 'const lost = [...forwarded.flatMap(([, { calls }]) => calls), ...this.logged.giveUp(now)];',
-    replace:
-      'this.requeue(forwarded.flatMap(([, { calls }]) => calls));\n' + '    const lost = [...this.logged.giveUp(now)];',
+    find: 'new Forwarder(parts, (lost) => this.loseAll(lost))',
+    replace: 'new Forwarder(parts, (lost) => this.requeue(lost))',
     only: ['links', 'drops', 'transfers'],
   },
   {
@@ -89,8 +88,8 @@ export const calls = [
   {
     name: 'commands that have left the queue are not counted against the limit',
     file: 'node/writes/proposer.ts',
-    find: 'if (this.queue.all.length + this.inFlight < maxPendingProposals) return false;',
-    replace: 'if (this.queue.all.length < maxPendingProposals) return false;',
+    find: 'if (this.queued + this.inFlight < limit) return false;',
+    replace: 'if (this.queued < limit) return false;',
     only: ['bursts', 'partitions', 'slow-disks'],
   },
   {
@@ -120,8 +119,8 @@ export const calls = [
   },
   {
     name: 'a forwarded command counts as proposed only when the leader has said so',
-    file: 'node/writes/proposer.ts',
-    find: 'for (const call of group) call.proposed = true;',
+    file: 'node/writes/forwarder.ts',
+    find: 'for (const call of calls) call.proposed = true;',
     replace: '',
   },
   {

@@ -20,7 +20,7 @@ export const snapshots = [
   {
     name: 'an installed snapshot does not reach the state machine',
     file: 'node/apply/applier.ts',
-    find: 'await stateMachine.restore(state.machine, { version: runner.version, index: snapshot.metadata.index });',
+    find: 'await stateMachine.restore(state.machine, restoreContext(snapshot.metadata, runner.version));',
     replace: 'void stateMachine;',
     only: ['crashes', 'partitions'],
   },

@@ -66,7 +66,8 @@ export class IndexJump {
   private fail(cause: unknown): void {
     if (this.stopped) return;
     const what = `the first snapshot of the restored or recovered cluster failed: ${RaftError.from(cause).message}`;
-    const next = "Nothing was lost. Free disk space, or fix the state machine's snapshot(), and start the node again";
+    const next =
+      'Nothing was lost. Free disk space, or fix how the state machine writes its snapshot, and start the node again';
     this.parts.onFailure(new RaftError('RAFT_SNAPSHOT_FAILED', `${what}. ${next}`, { cause, fatal: true }));
   }
 }

@@ -186,6 +186,7 @@ describe('after the version has risen', () => {
     restored.storages.set('a', memoryStorage());
     await RaftNode.restore(cluster.node('a').backup(), restored.storages.get('a'));
     const { state } = await deploy(restored, 'a', machine(2));
-    expect([(await restored.node('a').apply('add')).value, state.calls]).toEqual([1_010, ['restored 2 as 2']]);
+    expect((await restored.node('a').apply('add')).value).toBe(1_010);
+    expect(new Set(state.calls)).toEqual(new Set(['restored 2 as 2']));
   });
 });

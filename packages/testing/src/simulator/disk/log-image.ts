@@ -36,8 +36,8 @@ export class LogImage {
   /** The key prefix of the snapshot's chunks. */
   private chunks = '';
   private blocks: BlockRecord[] = [];
-  /** The term of each index; 0 or missing where there is no entry. */
-  private readonly terms: number[] = [];
+  /** The term of each entry, by its index. No array, because the indexes jump after a restore. */
+  private terms = new Map<number, number>();
 
   copy(): LogImage {
     const image = new LogImage();
@@ -46,7 +46,7 @@ export class LogImage {
     image.snapshot = this.snapshot;
     image.chunks = this.chunks;
     image.blocks = [...this.blocks];
-    for (const term of this.terms) image.terms.push(term);
+    image.terms = new Map(this.terms);
     return image;
   }
 
@@ -61,7 +61,7 @@ export class LogImage {
   /** The term at `index`, also at the start and where the snapshot ends; undefined where the log has nothing. */
   termAt(index: number): number | undefined {
     const { start, snapshot, terms } = this;
-    if (index > start.index && terms[index]) return terms[index];
+    if (index > start.index && terms.get(index)) return terms.get(index);
     if (index === snapshot?.index) return snapshot.term;
     return index === start.index ? start.term : undefined;
   }
@@ -73,7 +73,7 @@ export class LogImage {
 
   /** Whether the entry is here, or within a snapshot. */
   holds(index: number, term: number): boolean {
-    return this.termAt(index) === term || (index < this.covered && !this.terms[index]);
+    return this.termAt(index) === term || (index < this.covered && !this.terms.get(index));
   }
 
   /** Marks a record, and its content, as corrupt or missing. */
@@ -131,14 +131,13 @@ export class LogImage {
       // A block that was cut by a truncation.
       blocks.splice(--at, 1);
       removed.push(same);
-      for (let index = same.first; index <= same.last; index++) terms[index] = 0;
+      for (let index = same.first; index <= same.last; index++) terms.delete(index);
     }
     if (at === blocks.length) this.checkFollows(block, watcher);
     watcher?.appended(block, this.termAt(block.first - 1));
     // A repair rewrites a corrupt block in the middle of the log.
     blocks.splice(at, 0, block);
-    while (terms.length < block.first) terms.push(0);
-    for (let index = block.first; index <= block.last; index++) terms[index] = block.term;
+    for (let index = block.first; index <= block.last; index++) terms.set(index, block.term);
   }
 
   private checkFollows(block: BlockRecord, watcher: LogWatcher | null): void {
@@ -174,14 +173,14 @@ export class LogImage {
         continue;
       }
       removed.push(block);
-      for (let index = block.first; index <= block.last; index++) terms[index] = 0;
+      for (let index = block.first; index <= block.last; index++) terms.delete(index);
     }
     this.blocks = kept;
   }
 
   private reportRemoved(block: BlockRecord, watcher: LogWatcher): void {
     for (let index = Math.max(block.first, this.start.index + 1); index <= block.last; index++) {
-      if (this.terms[index] !== block.term) watcher.removed(index, block.term);
+      if (this.terms.get(index) !== block.term) watcher.removed(index, block.term);
     }
   }
 }
