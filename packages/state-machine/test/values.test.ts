@@ -131,9 +131,10 @@ it.each(rejected)('a value that %s is rejected everywhere, with its path (%#)', 
   expect(() => machine.apply(after(() => ({ value: make() })))).toThrow(message('result'));
   expect(() => machine.query(() => ({ value: make() }))).toThrow(message('result'));
   expect(await machine.snapshot()).toBe(before);
-  expect(() => machineOf({ value: make() })).toThrow(message('initial'));
+  const error = (code, root) => expect.objectContaining({ code, message: expect.stringMatching(message(root)) });
+  expect(() => machineOf({ value: make() })).toThrow(error('RAFT_INVALID_CONFIG', 'initial'));
   for (const { encode } of [codec, codec.remote]) {
-    expect(() => encode({ type: 'a', payload: { value: make() } })).toThrow(message('payload'));
+    expect(() => encode({ type: 'a', payload: { value: make() } })).toThrow(error('RAFT_INVALID_COMMAND', 'payload'));
   }
 });
 
