@@ -18,14 +18,22 @@ export async function startCluster(count: number, serverOptions = {}, nodeOption
       const server = etcdServer(node, { port: 0, ...serverOptions });
       await server.start();
       await node.start();
-      return { node, server, url: server.url, kv: new KvClient(node), client: new Etcd3({ hosts: server.url }) };
+      const { url } = server;
+      return {
+        node,
+        server,
+        url,
+        machine: parts.stateMachine,
+        kv: new KvClient(node),
+        client: new Etcd3({ hosts: url }),
+      };
     }),
   );
   const stop = async () => {
     for (const { client } of members) client.close();
     await Promise.all(members.flatMap(({ server, node }) => [server.stop(), node.stop({ graceful: false })]));
   };
-  return { members, stop, [Symbol.asyncDispose]: stop };
+  return { members, network, stop, [Symbol.asyncDispose]: stop };
 }
 
 /** A watch stream without the client's logic, and everything that it has received. */

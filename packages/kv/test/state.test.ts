@@ -1,0 +1,208 @@
+/** What the map remembers besides its keys. Each test runs on one member, and on one that restores a snapshot before each call. */
+import { describe, expect, it } from 'vitest';
+import { all, LoneMap, set, times } from './lone-map.ts';
+
+class RestartingMap extends LoneMap {
+  override async apply(command) {
+    await this.restart();
+    return super.apply(command);
+  }
+
+  override async read(query) {
+    const digest = this.machine.digest();
+    await this.restart();
+    expect(this.machine.digest()).toBe(digest);
+    return super.read(query);
+  }
+}
+
+const expired = { code: 'RAFT_LEASE_EXPIRED' };
+const compacted = (oldestRevision) => ({
+  code: 'RAFT_COMPACTED',
+  details: expect.objectContaining({ oldestRevision }),
+});
+const append = async ({ kv }) => (await kv.txn({ then: [{ type: 'append', prefix: 'q/', value: 1 }] })).results[0];
+
+describe.each([
+  ['a member that applies the log', LoneMap],
+  ['a member that restores snapshots', RestartingMap],
+])('%s', (_, Member) => {
+  it('keeps a lease until its deadline, rounded up, which a renewal moves', async () => {
+    const map = Object.assign(new Member(), { time: 0.5 });
+    const { id } = await map.kv.grant({ ttlMs: 100 });
+    await map.kv.txn({ then: ['c', 'a', 'b'].map((key) => set(key, 1, { lease: id })) });
+    expect(await map.kv.timeToLive(id)).toEqual({ id, ttlMs: 100, remainingMs: 100, keys: 3 });
+    expect(map.machine.nextWakeTime()).toBe(101);
+    map.wakeAt(100.75);
+    expect(await map.kv.timeToLive(id)).toMatchObject({ remainingMs: 1 });
+    await map.kv.keepAlive(id);
+    map.wakeAt(200);
+    expect([await map.keys(), map.machine.nextWakeTime()]).toEqual([['a', 'b', 'c'], 201]);
+    map.wakeAt(201);
+    expect([await map.keys(), await all(map.kv.leases()), map.machine.nextWakeTime()]).toEqual([[], [], undefined]);
+    expect(map.batchesFrom(map.index)[0].events.map(({ key }) => key)).toEqual(['a', 'b', 'c']);
+  });
+
+  it('treats a lease as ended at its deadline, also before the wake-up', async () => {
+    const map = new Member();
+    const { kv } = map;
+    const { id: lease } = await kv.grant({ ttlMs: 100 });
+    await kv.set('k', 1, { lease });
+    map.time = 100;
+    await expect(kv.keepAlive(lease)).rejects.toMatchObject({ ...expired, details: { lease } });
+    for (const step of [set('new'), { type: 'append', prefix: 'q/', value: 1 }, { type: 'increment', key: 'new' }]) {
+      await expect(kv.txn({ then: [{ ...step, lease }] })).rejects.toMatchObject({ ...expired, details: { lease } });
+    }
+    const { results } = await kv.txn({ then: [{ type: 'timeToLive', prefix: 'k' }] });
+    expect([await kv.timeToLive(lease), results, map.machine.nextWakeTime()]).toEqual([null, [null], 100]);
+    expect([await kv.revoke(lease), await map.keys()]).toEqual([{ existed: false, deleted: 1 }, []]);
+  });
+
+  it('ends leases in the order of their deadlines, whatever their ids and digits', async () => {
+    const map = new Member();
+    await map.kv.txn({ then: [1_000, 20, 9, 100].map((ttlMs) => set(`k${ttlMs}`, 1, { ttlMs })) });
+    for (const [i, time] of [9, 20, 100, 1_000].entries()) {
+      expect([await map.kv.count(), map.machine.nextWakeTime()]).toEqual([4 - i, time]);
+      map.wakeAt(time);
+    }
+  });
+
+  it('keeps a granted lease without keys, and drops that of a ttlMs with its last key', async () => {
+    const { kv } = new Member();
+    const { id } = await kv.grant({ ttlMs: 100 });
+    await kv.set('granted', 1, { lease: id });
+    await kv.txn({ then: [set('own', 1, { ttlMs: 50 }), set('brief', 1, { ttlMs: 50 }), set('brief')] });
+    const { lease } = await kv.get('own');
+    await kv.keepAlive(lease);
+    await kv.set('joined', 1, { lease });
+    await kv.delete('own');
+    await kv.delete('granted');
+    const empty = { id, ttlMs: 100, keys: 0 };
+    expect(await all(kv.leases())).toEqual([empty, { id: lease, ttlMs: 50, keys: 1 }]);
+    await kv.set('joined', 2);
+    expect(await all(kv.leases())).toEqual([empty]);
+    expect(await kv.revoke(id)).toEqual({ existed: true, deleted: 0 });
+  });
+
+  it('moves a key between leases, and takes the lease of an increment only for a new key', async () => {
+    const { kv } = new Member();
+    const [one, two] = [await kv.grant({ ttlMs: 100 }), await kv.grant({ ttlMs: 200 })];
+    await kv.txn({ then: [...['a', 'b', 'c'].map((key) => set(key, 1, { lease: one.id })), set('permanent')] });
+    const increments = ['a', 'permanent', 'new'].map((key) => ({ type: 'increment', key, lease: two.id }));
+    await kv.txn({ then: [...increments, set('b', 1, { lease: two.id }), set('c', 2, { lease: one.id })] });
+    const leases = Object.fromEntries((await kv.range()).entries.map(({ key, lease }) => [key, lease]));
+    expect(leases).toEqual({ a: one.id, b: two.id, c: one.id, new: two.id, permanent: undefined });
+    const { results } = await kv.txn({ then: ['b', '', 'p', 'z'].map((prefix) => ({ type: 'timeToLive', prefix })) });
+    expect(results).toMatchObject([{ id: two.id, keys: 2 }, { id: one.id, keys: 2 }, null, null]);
+    expect([await kv.revoke(one.id), await kv.count()]).toEqual([{ existed: true, deleted: 2 }, 3]);
+  });
+
+  it('never repeats a sequence number, also after its key was deleted, and follows the cluster time', async () => {
+    const map = Object.assign(new Member(), { time: 2 });
+    const first = await append(map);
+    expect(first).toEqual({ key: 'q/0000000000002000', version: map.index, sequence: 2_000 });
+    await map.kv.delete(first.key);
+    const failing = [{ type: 'append', prefix: 'q/', value: 1 }, set('k', 1, { lease: '9' })];
+    await expect(map.kv.txn({ then: failing })).rejects.toMatchObject(expired);
+    expect((await append(map)).sequence).toBe(2_001);
+  });
+
+  it('keeps past values with their leases, the limits of the history, and where it starts', async () => {
+    const map = new Member();
+    const { kv } = map;
+    const { index: first } = await kv.set('k', Buffer.of(0), { ttlMs: 100 });
+    const entry = await kv.get('k');
+    await kv.limitHistory({ maxChanges: 3 });
+    await kv.limitHistory({ maxBytes: 5_000 });
+    const { index: second } = await kv.delete('k');
+    const { index: third } = await kv.set('k', 3);
+    expect(await kv.get('k', { revision: first })).toEqual(entry);
+    expect(await kv.history()).toEqual({ oldestRevision: 0, changes: 3, maxChanges: 3, maxBytes: 5_000 });
+    await kv.set('k', 4);
+    await kv.set('k', 5);
+    expect(await kv.history()).toMatchObject({ oldestRevision: second + 1, changes: 3 });
+    expect(await kv.get('k', { revision: second })).toBeNull();
+    await expect(kv.get('k', { revision: second - 1 })).rejects.toMatchObject(compacted(second));
+    expect(map.batchesFrom(third)[0].events.map(({ value }) => value)).toEqual([3, 4, 5]);
+    expect(() => map.batchesFrom(second)).toThrow(expect.objectContaining(compacted(third)));
+    await kv.limitHistory({ maxChanges: 1 });
+    expect(await kv.history()).toMatchObject({ oldestRevision: third + 2, changes: 1, maxBytes: 5_000 });
+  });
+
+  it('compacts up to a revision, which can still be read and watched, and never goes back', async () => {
+    const map = new Member();
+    const { kv } = map;
+    await kv.set('k', 1);
+    const { index: revision } = await kv.set('k', 2);
+    await kv.set('k', 3);
+    await kv.compact(revision);
+    await kv.compact(1);
+    expect(await kv.history()).toMatchObject({ oldestRevision: revision, changes: 2 });
+    expect(map.batchesFrom(revision)[0].events).toMatchObject([{ value: 2 }, { value: 3 }]);
+    expect((await kv.get('k', { revision })).value).toBe(2);
+    for (const read of [kv.count('', { revision: revision - 1 }), kv.range({}, { revision: revision - 1 })]) {
+      await expect(read).rejects.toMatchObject(compacted(revision));
+    }
+    await expect(kv.compact(map.index + 2)).rejects.toThrow('in the future');
+    await kv.compact(map.index + 1);
+  });
+
+  it('counts the bytes of its history', async () => {
+    const { kv } = new Member();
+    await kv.limitHistory({ maxBytes: 2_500 });
+    for (let i = 0; i < 6; i++) await kv.set('k', 'x'.repeat(1_000));
+    expect((await kv.history()).changes).toBe(2);
+  });
+
+  it('has the keys of application version 1 after the upgrade', async () => {
+    const map = new Member({ isUpgraded: false });
+    const { version } = await map.kv.set('old', 1);
+    map.upgrade();
+    const { ok, index } = await map.kv.txn({ if: [{ key: 'old', version }], then: [set('old', 2)] });
+    expect([ok, await map.kv.get('old', { revision: index - 1 })]).toEqual([true, { key: 'old', value: 1, version }]);
+  });
+});
+
+it('a digest tells members apart that differ in a key, a value, a version or a lease', async () => {
+  const scripts = [
+    [],
+    [(kv) => kv.set('a', 1)],
+    [(kv) => kv.set('b', 1)],
+    [(kv) => kv.set('a', 2)],
+    [(kv) => kv.delete('a'), (kv) => kv.set('a', 1)],
+    [(kv) => kv.set('a', 1), (kv) => kv.delete('a')],
+    [(kv) => kv.grant({ ttlMs: 5 })],
+    [(kv) => kv.grant({ ttlMs: 5 }), (kv) => kv.set('a', 1)],
+    [(kv) => kv.grant({ ttlMs: 5 }), (kv, { id }) => kv.set('a', 1, { lease: id })],
+  ];
+  const digests = new Set();
+  for (const script of scripts) {
+    const { kv, machine } = new LoneMap();
+    let result;
+    for (const step of script) result = await step(kv, result);
+    digests.add(machine.digest());
+  }
+  expect(digests.size).toBe(scripts.length);
+});
+
+it('after the restore of a backup, sequence numbers and the history start at its index, and stay there', async () => {
+  const map = new LoneMap();
+  await append(map);
+  const restoredIndex = 1_000_000;
+  map.index = restoredIndex;
+  await map.restart({ restoredIndex });
+  expect(await map.kv.history()).toMatchObject({ oldestRevision: restoredIndex + 1, changes: 0 });
+  expect((await append(map)).sequence).toBe(restoredIndex + 1);
+  const digest = map.machine.digest();
+  await map.restart({ restoredIndex });
+  expect(await map.kv.history()).toMatchObject({ restoredRevision: restoredIndex, changes: 1 });
+  expect([map.machine.digest(), await map.kv.count('', { revision: restoredIndex })]).toEqual([digest, 1]);
+});
+
+it('a wake-up ends about a thousand leases, but all of one deadline', async () => {
+  const map = new LoneMap();
+  await map.kv.txn({ then: times(999, (i) => set(`a${i}`, 1, { ttlMs: 1 + i })) });
+  await map.kv.txn({ then: [1_000, 1_000, 1_001].map((ttlMs, i) => set(`b${i}`, 1, { ttlMs })) });
+  map.wakeAt(5_000);
+  expect([await map.keys(), map.machine.nextWakeTime()]).toEqual([['b2'], 1_001]);
+});
