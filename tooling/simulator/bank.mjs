@@ -8,14 +8,15 @@ const accounts = ['a', 'b', 'c', 'd'].map((name) => prefix + name);
 
 /** Transfers between accounts that add up to 0, and reads of the present and the past. */
 export class Bank {
-  #nextId = 1;
+  #lastId = 0;
   /** The highest index that any client has seen acknowledged. */
   #acknowledged = 0;
   /** Transfers that were reported as not applied. @type {number[]} */
   #refused = [];
 
-  /** @param {import('./oracle.mjs').Oracle} oracle */
-  constructor(oracle) {
+  /** @param {import('./oracle.mjs').Oracle} oracle @param {Bank} [lost] */
+  constructor(oracle, lost) {
+    if (lost !== undefined) this.#acknowledged = lost.#acknowledged;
     this.oracle = oracle;
     this.world = oracle.world;
     this.rng = oracle.world.rng.stream('bank');
@@ -24,7 +25,7 @@ export class Bank {
   /** Either computes the balances from a read that may be stale, or increments them. @param {Process} process @param {number} timeoutMs */
   async transfer({ kv, run }, timeoutMs) {
     const { rng, world } = this;
-    const id = this.#nextId++;
+    const id = world.epoch * 1e9 + ++this.#lastId;
     const amount = rng.int(1, 50);
     const from = rng.pick(accounts);
     const moves = [
@@ -70,7 +71,7 @@ export class Bank {
     if (latest < acknowledged)
       this.world.violate('linearizable reads', `revision ${latest} is read after ${acknowledged}`);
     const expected = this.oracle.stateAt(revision).filter(({ key }) => key.startsWith(prefix));
-    if (isDeepStrictEqual(entries, expected)) return;
+    if (revision >= this.oracle.restoredIndex && isDeepStrictEqual(entries, expected)) return;
     this.world.violate(
       'past reads',
       `revision ${revision} reads as ${JSON.stringify(entries)}, not ${JSON.stringify(expected)}`,

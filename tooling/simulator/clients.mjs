@@ -1,5 +1,6 @@
 import { Bank } from './bank.mjs';
 import { Holders } from './holders.mjs';
+import { Pipelines } from './pipelines.mjs';
 import { clusterError, Process } from './process.mjs';
 import { Watcher } from './watcher.mjs';
 
@@ -7,22 +8,33 @@ import { Watcher } from './watcher.mjs';
 
 const pollMs = 500;
 
-/** The workload: a bank, watchers, and holders of leases and locks, on every node. */
+/** The workload: a bank, watchers, holders of leases and locks, and clients that pipeline their commands. */
 export class Clients {
   pending = 0;
   calls = 0;
+  /** @type {Bank} */
+  bank;
+  /** @type {Watcher[]} */
+  watchers;
   #isStopped = false;
   #isLimited = false;
   /** @type {WeakMap<import('./kv.mjs').Run, Process>} */
   #processes = new WeakMap();
 
-  /** @param {import('./kv.mjs').World} world @param {import('./oracle.mjs').Oracle} oracle */
-  constructor(world, oracle) {
+  /**
+   * @param {import('./kv.mjs').World} world @param {import('./oracle.mjs').Oracle} oracle
+   * @param {Clients} [lost] The clients of the cluster that this one is made from. They keep the numbers that it gave them.
+   */
+  constructor(world, oracle, lost) {
     this.world = world;
+    this.oracle = oracle;
     this.rng = world.rng.stream('clients');
-    this.bank = new Bank(oracle);
+    this.bank = new Bank(oracle, lost?.bank);
     this.holders = new Holders(oracle);
-    this.watchers = ['', 'bank/account/', 'resource'].map((prefix) => new Watcher(oracle, prefix));
+    this.pipelines = new Pipelines(world, () => this.#follower());
+    this.watchers = ['', 'bank/account/', 'resource'].map(
+      (prefix, i) => new Watcher(oracle, prefix, lost?.watchers[i]),
+    );
     /** Small, because snapshots travel in chunks as small as 100 bytes. */
     this.maxChanges = this.rng.pick([10, 60, 200]);
   }
@@ -67,8 +79,15 @@ export class Clients {
         const host = this.#someHost();
         if (host?.isMember && !host.isPaused) watcher.poll(this.#processOf(host));
       }
+      const process = !this.#isStopped && this.rng.chance(0.3) ? this.#follower() : null;
+      if (process !== null) void this.pipelines.run(process);
       this.#poll();
     });
+  }
+
+  #follower() {
+    const host = this.#someHost();
+    return host === null || host.leads || host.isPaused ? null : this.#processOf(host);
   }
 
   /** @param {number} client */

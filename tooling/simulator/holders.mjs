@@ -39,7 +39,7 @@ export class Holders {
   async #lease(process) {
     const { rng, world } = this;
     const ttlMs = Math.ceil(rng.scaled(200, 8_000));
-    const key = `lease/${this.#promised.size}`;
+    const key = `lease/${world.epoch}/${this.#promised.size}`;
     let sentAt = world.now;
     this.#promised.set(key, sentAt + ttlMs);
     if (rng.chance(0.3)) {

@@ -9,20 +9,21 @@ import { Oracle } from './oracle.mjs';
  * @typedef {import('../../packages/testing/src/simulator/run.js').Run} Run
  */
 
-/** The first two need the simulator's own state machine; the others begin a second history. */
-export const without = ['deploys', 'timers', 'restores', 'recoveries'];
+/** These need the simulator's own state machine. */
+export const without = ['deploys', 'timers'];
 
-/** @type {WeakMap<World, Oracle>} */
-const oracles = new WeakMap();
+/** The latest workload of each seed, by the counters that a restored cluster shares with the lost one. @type {WeakMap<object, Clients>} */
+const workloads = new WeakMap();
 
 /** @type {import('../../packages/testing/src/simulator/model.js').Application} */
 export const application = {
   // Members can differ in how far back their histories reach.
   snapshotsMayDiffer: true,
   workload(world) {
-    const oracle = new Oracle(world);
-    oracles.set(world, oracle);
-    return new Clients(world, oracle);
+    const lost = workloads.get(world.coverage);
+    const clients = new Clients(world, new Oracle(world, lost?.oracle), lost);
+    workloads.set(world.coverage, clients);
+    return clients;
   },
-  machine: (host, run) => new Machine(host, run, /** @type {Oracle} */ (oracles.get(host.world))),
+  machine: (host, run) => new Machine(host, run, /** @type {Clients} */ (workloads.get(host.world.coverage)).oracle),
 };

@@ -65,7 +65,9 @@ export class Machine {
     this.lastIndex = bytes.readDoubleLE(0);
     this.chain = bytes.readDoubleLE(8);
     this.restores++;
-    if (!this.run.dead) this.host.watch.restored(this);
+    if (this.run.dead) return;
+    this.host.watch.restored(this);
+    if (context?.restoredIndex !== undefined) this.oracle.restored(context.restoredIndex, this.map);
   }
 
   /** @param {Uint8Array} first @param {AsyncIterable<Uint8Array> | Uint8Array[]} rest */

@@ -8,12 +8,26 @@ export class Oracle {
   expiredAt = new Map();
   /** The index of each transfer. @type {Map<unknown, number>} */
   transfers = new Map();
+  /** The first revision of a restored or recovered cluster; otherwise -1. */
+  restoredIndex = -1;
   #last = 0;
   #token = 0;
 
-  /** @param {import('./kv.mjs').World} world */
-  constructor(world) {
+  /** @param {import('./kv.mjs').World} world @param {Oracle} [lost] That of the cluster which this one is made from. */
+  constructor(world, lost) {
     this.world = world;
+    if (lost === undefined) return;
+    this.#token = lost.#token;
+    // The inherited entries are those of the lost cluster, where they were checked.
+    this.#last = Number.POSITIVE_INFINITY;
+  }
+
+  /** @param {number} index @param {import('@raft/kv').KvStateMachine} map */
+  restored(index, map) {
+    if (this.restoredIndex === index) return;
+    this.restoredIndex = index;
+    this.#last = index;
+    this.steps = [{ index, events: [], state: map.query({ type: 'range', limit: 10_000 }).entries }];
   }
 
   /** @param {number} index @param {boolean} isWake @param {import('@raft/kv').KvStateMachine} map */

@@ -18,8 +18,9 @@ export class Process {
         return { cancel: () => Object.assign(scheduled, { cancelled: true }) };
       },
     };
+    this.node = /** @type {import('@raft/kv').KvNode & { term: number }} */ (run.node);
     /** @type {KvClient} */
-    this.kv = new KvClient(/** @type {import('@raft/kv').KvNode} */ (run.node), { clock });
+    this.kv = new KvClient(this.node, { clock });
   }
 
   get isRunning() {

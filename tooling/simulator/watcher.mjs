@@ -14,8 +14,9 @@ export class Watcher {
   #process = null;
   #abort = new AbortController();
 
-  /** @param {import('./oracle.mjs').Oracle} oracle @param {string} prefix */
-  constructor(oracle, prefix) {
+  /** @param {import('./oracle.mjs').Oracle} oracle @param {string} prefix @param {Watcher} [lost] Resumes where it was. */
+  constructor(oracle, prefix, lost) {
+    if (lost !== undefined) this.#from = lost.#from;
     this.oracle = oracle;
     this.world = oracle.world;
     this.prefix = prefix;
@@ -74,6 +75,8 @@ export class Watcher {
   /** @param {readonly Event[]} events @param {number} index */
   #compare(events, index) {
     const { oracle, prefix, world } = this;
+    if (this.#from !== null && this.#from <= oracle.restoredIndex)
+      world.violate('watches equal the log', `a watch goes on from revision ${this.#from} of the lost cluster`);
     const current = () => oracle.stateAt(index).filter(({ key }) => key.startsWith(prefix));
     const expected =
       this.#from === null

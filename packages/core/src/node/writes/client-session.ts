@@ -14,7 +14,7 @@ export interface SessionOptions {
 
 /**
  * Applies each command exactly once. A command is retried until its deadline, across leader changes, and a retry gets
- * the first response. Commands may run concurrently; to keep their order, await each.
+ * the first response. Commands may run concurrently, and are applied in the order of the calls.
  *
  * The first command opens the session. After `sessionTtlMs` without activity it expires: `RAFT_SESSION_EXPIRED`. If
  * another `ClientSession` resumes the same id, this one ends: `RAFT_SESSION_CONFLICT`.
@@ -27,8 +27,8 @@ export class ClientSession<C, R> {
   private opening: Promise<void> | null = null;
   /** Why it could not be opened. */
   private rejection: unknown = null;
-  /** Commands that wait for it to open. */
-  private waiting = 0;
+  /** Starts the commands that wait for it to open. */
+  private readonly waiting = new Set<(window: Window) => void>();
   private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
 
   constructor(
@@ -49,16 +49,24 @@ export class ClientSession<C, R> {
     const { applyTimeoutMs, clock, maxPendingProposals, heartbeatIntervalMs } = this.calls.parts.options;
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
-    if (this.waiting >= maxPendingProposals) {
-      throw overloaded(`${this.waiting} commands are waiting for their session to open`, heartbeatIntervalMs);
+    if (this.waiting.size >= maxPendingProposals) {
+      throw overloaded(`${this.waiting.size} commands are waiting for their session to open`, heartbeatIntervalMs);
     }
-    this.waiting++;
+    let result: Promise<ApplyResult<R>> | undefined;
+    const start = (window: Window): void => {
+      result = this.applyIn(window, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
+      // It can fail before this method returns it.
+      result.catch(() => {});
+    };
+    this.waiting.add(start);
     try {
       await this.opened(timeoutMs, options);
+    } catch (error) {
+      if (result === undefined) throw error;
     } finally {
-      this.waiting--;
+      this.waiting.delete(start);
     }
-    return this.applyIn(this.window!, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
+    return result!;
   }
 
   private async applyIn(window: Window, command: C, options: ApplyOptions): Promise<ApplyResult<R>> {
@@ -92,6 +100,8 @@ export class ClientSession<C, R> {
   private async open(): Promise<void> {
     try {
       this.window = new Window(await this.calls.open(this.id, this.holder));
+      // At once, because the next call would otherwise overtake them.
+      for (const start of this.waiting) start(this.window);
     } catch (error) {
       if (!isLate(error)) this.rejection = error;
     }

@@ -113,3 +113,20 @@ it.each([{}, { id: 'chosen' }])(
     expect(inDoubt.length).toBeGreaterThan(10);
   },
 );
+
+it('a command that is issued just as its session opens does not overtake those that waited', async () => {
+  await using test = await start();
+  const session = test.follower.session();
+  const calls = [session.apply({ add: 1 })];
+  // The window of sequence numbers appears when the session opens, some microtasks before the waiting call learns of it.
+  let window = null;
+  Object.defineProperty(session, 'window', {
+    get: () => window,
+    set(value) {
+      window = value;
+      queueMicrotask(() => calls.push(session.apply({ add: 10 })));
+    },
+  });
+  await calls[0];
+  expect((await Promise.all(calls)).map(({ value }) => value)).toEqual([1, 11]);
+});

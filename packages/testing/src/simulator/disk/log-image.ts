@@ -37,7 +37,7 @@ export class LogImage {
   private chunks = '';
   private blocks: BlockRecord[] = [];
   /** The term of each entry, by its index. No array, because the indexes jump after a restore. */
-  private terms = new Map<number, number>();
+  private readonly terms = new Map<number, number>();
 
   copy(): LogImage {
     const image = new LogImage();
@@ -46,7 +46,7 @@ export class LogImage {
     image.snapshot = this.snapshot;
     image.chunks = this.chunks;
     image.blocks = [...this.blocks];
-    image.terms = new Map(this.terms);
+    for (const [index, term] of this.terms) image.terms.set(index, term);
     return image;
   }
 
