@@ -2,24 +2,25 @@
  * Checks before publishing: each packed package is well-formed (publint) and its types resolve (attw), and the
  * workspace has no unused files, exports or dependencies (knip).
  */
-import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCaptured } from '../processes/command.mjs';
-import { pnpm } from './lib/pnpm.mjs';
+import { packages } from './lib/packages.mjs';
+import { stage } from './lib/publishing.mjs';
 import { localTool } from './lib/targets.mjs';
 import { root } from './lib/workspace.mjs';
 
-const packs = '.cache/packs';
-rmSync(join(root, packs), { recursive: true, force: true });
-mkdirSync(join(root, packs), { recursive: true });
+const packs = join(root, '.cache/packs');
+rmSync(packs, { recursive: true, force: true });
 
 /** @type {string[]} */
 const failures = [];
-for (const name of publishedPackages()) {
-  const tarball = `${packs}/${name.replace('/', '-')}.tgz`;
-  gate(`pack ${name}`, await pnpm(['--filter', name, 'pack', '--out', join(root, tarball)]));
-  gate(`publint ${name}`, await runCaptured(localTool('publint/src/cli.js', ['--strict', tarball])));
-  gate(`attw ${name}`, await runCaptured(localTool('@arethetypeswrong/cli/dist/index.js', attw(tarball))));
+for (const [name, source] of packages) {
+  const folder = join(packs, source.folder);
+  stage(source, folder, '@raft');
+  gate(`publint ${name}`, await runCaptured(localTool('publint/src/cli.js', ['--strict', '--pack', 'npm', folder])));
+  const attw = ['--pack', folder, '--profile', 'esm-only', '--format', 'ascii'];
+  gate(`attw ${name}`, await runCaptured(localTool('@arethetypeswrong/cli/dist/index.js', attw)));
 }
 gate('knip', await runCaptured(localTool('knip/bin/knip.js', ['--no-config-hints'])));
 
@@ -35,16 +36,4 @@ function gate(name, { code, output }) {
   if (code === 0) return;
   failures.push(name);
   process.stdout.write(output);
-}
-
-/** @param {string} tarball */
-function attw(tarball) {
-  return [tarball, '--profile', 'esm-only', '--format', 'ascii'];
-}
-
-function publishedPackages() {
-  return readdirSync(join(root, 'packages')).map((folder) => {
-    const { name } = JSON.parse(readFileSync(join(root, 'packages', folder, 'package.json'), 'utf8'));
-    return /** @type {string} */ (name);
-  });
 }

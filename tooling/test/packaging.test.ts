@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { exportedFile, packages } from '../scripts/lib/packages.mjs';
+import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { blocksIn } from './manual/pages.ts';
 
 const all = [...packages.values()];
 const isOurs = (name: string) => name.startsWith('@raft/');
@@ -42,7 +44,29 @@ describe('the root package, which a git URL installs,', () => {
     }
   });
 
-  test('has the version of the packages', () => {
-    expect(new Set(all.map(({ manifest }) => manifest.version))).toEqual(new Set([rootManifest.version]));
+  test('has the version of the core', () => {
+    expect(rootManifest.version).toBe(packages.get('@raft/core').manifest.version);
+  });
+});
+
+describe('a release', () => {
+  test('publishes each package after those that it needs', () => {
+    const order = inPublishingOrder().map(({ manifest }) => manifest);
+    expect(order).toHaveLength(all.length);
+    for (const [index, { dependencies, peerDependencies }] of order.entries()) {
+      const needed = Object.keys({ ...dependencies, ...peerDependencies }).filter(isOurs);
+      expect(order.slice(0, index).map(({ name }) => name)).toEqual(expect.arrayContaining(needed));
+    }
+  });
+
+  test('under another scope renames modules, and nothing that two builds must agree on', () => {
+    const modules = `import '@raft/core/storage'; require("@raft/cli/package.json");`;
+    const shared = "Symbol.for('@raft/core/RaftError'); lock(`@raft/storage-postgres raft`);";
+    expect(inScope('@acme', 'index.js', modules + shared)).toBe(modules.replaceAll('@raft', '@acme') + shared);
+  });
+
+  test('outdates no file name in the manual', () => {
+    const commands = blocksIn('sh').filter(({ code }) => /\d\.tgz/.test(code));
+    expect(commands.map(({ place }) => place)).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import { root } from './workspace.mjs';
  * @property {string} name
  * @property {string} version
  * @property {string[]} files
- * @property {{ exports: Record<string, string | { default: string }> }} publishConfig
+ * @property {{ access: string, exports: Record<string, string | { default: string }> }} publishConfig
  * @property {Ranges} [bin]
  * @property {Ranges} [dependencies]
  * @property {Ranges} [peerDependencies]

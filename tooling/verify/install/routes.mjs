@@ -146,7 +146,7 @@ async function checkDev(project, manager) {
  * The checkout's driver, which saves compiling it for each project; `minimalSet` installs it as printed.
  * @param {Project} project
  */
-function linkDriver(project) {
+export function linkDriver(project) {
   const built = realpathSync(join(root, 'tooling/node_modules/better-sqlite3'));
   symlinkSync(built, join(project.folder, 'node_modules/better-sqlite3'));
 }

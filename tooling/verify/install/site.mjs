@@ -12,6 +12,10 @@ import { Project } from './project.mjs';
 /** @typedef {import('./project.mjs').NodeBinary} NodeBinary */
 /** @typedef {Awaited<ReturnType<typeof openSite>>} OpenSite */
 
+/** Shell lines that commit all changes. */
+export const commit =
+  'git add -A && git -c user.name=verify -c user.email=verify@localhost -c commit.gpgsign=false commit --allow-empty -qm snapshot';
+
 /** @type {NodeBinary} */
 export const thisNode = { file: process.execPath, major: Number.parseInt(process.versions.node, 10) };
 
@@ -62,8 +66,7 @@ export async function openSite(tools) {
     shell.run(printedLines('pack').replace('/path/to/project', folder), root),
   ]);
   copyWorkingTree(site.repository);
-  const commit = 'git -c user.name=verify -c user.email=verify@localhost -c commit.gpgsign=false commit -qm snapshot';
-  await shell.run(`git init -q && git add -A && ${commit}`, site.repository);
+  await shell.run(`git init -q && ${commit}`, site.repository);
   return site;
 }
 

@@ -1,0 +1,134 @@
+/**
+ * Releases a copy of the checkout to a Verdaccio on loopback, and installs from there: everything, then a patch of one
+ * package, then everything under another scope.
+ */
+import { deepStrictEqual, match } from 'node:assert/strict';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePorts } from '../../processes/ports.mjs';
+import { packages } from '../../scripts/lib/packages.mjs';
+import { serveRecords, startService } from '../../services/index.mjs';
+import { Project } from '../install/project.mjs';
+import { runQuickStart } from '../install/quick-start.mjs';
+import { linkDriver } from '../install/routes.mjs';
+import { commit, openSite, thisNode } from '../install/site.mjs';
+
+/** @typedef {import('../install/site.mjs').OpenSite} Site */
+
+/** The last version that runs on Node 20. */
+const verdaccio = 'verdaccio@6.8.0';
+
+/** @param {{ log: (line: string) => void }} context */
+export async function run({ log }) {
+  const [port] = await freePorts(1);
+  const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };
+  const owner = new Project(site, 'owner', thisNode);
+  const registry = await startRegistry(owner, site);
+  return check(owner, site, log).finally(() => registry.kill());
+}
+
+/** @param {Project} owner @param {Site} site @param {(line: string) => void} log */
+async function check(owner, site, log) {
+  const first = await release(owner, site, '@raft');
+  deepStrictEqual(first.length, packages.size);
+  for (const { folder, manifest } of packages.values()) {
+    if (first.includes(`${manifest.name}@${manifest.version}`)) continue;
+    match(readFileSync(join(site.repository, 'packages', folder, 'CHANGELOG.md'), 'utf8'), /^## \d/m);
+  }
+  log(`published ${first.join(' ')}`);
+  const user = await runsQuickStart(site, '@raft');
+  log("the README's programs run");
+
+  await user.run('npm install @raft/discovery-dns @raft/transport-tcp');
+  const before = installed(user);
+  appendFileSync(join(site.repository, 'packages/discovery-dns/src/index.ts'), "console.log('patched');\n");
+  writeFileSync(join(site.repository, '.changeset/patch.md'), "---\n'@raft/discovery-dns': patch\n---\n\nA patch.\n");
+  const patch = await release(owner, site, '@raft');
+  match(patch.join(), /^@raft\/discovery-dns@[\d.]+$/);
+  match(readFileSync(join(site.repository, 'packages/discovery-dns/CHANGELOG.md'), 'utf8'), /A patch\./);
+  await user.run('npm update --prefer-online');
+  deepStrictEqual(
+    installed(user).filter((one) => !before.includes(one)),
+    patch,
+  );
+  match(await runDnsQuickStart(user), /patched\nhello/);
+  log(`${patch} alone was published, and works with the other packages`);
+
+  deepStrictEqual((await release(owner, site, '@acme')).length, packages.size);
+  await runsQuickStart(site, '@acme');
+  log("the README's programs run under another scope");
+
+  // The released checkout must still pass its own checks.
+  const tests = 'node node_modules/vitest/vitest.mjs run tooling/test/packaging tooling/test/manual/links';
+  await owner.run(`npm run lint && ${tests}`, site.repository);
+  return { passed: true, first, patch };
+}
+
+/**
+ * A registry that forwards nothing and lets anyone publish.
+ * @param {Project} owner
+ * @param {Site} site
+ */
+async function startRegistry(owner, site) {
+  const { host } = new URL(site.registry);
+  const config = { storage: 'storage', listen: host, packages: { '**': { access: '$all', publish: '$all' } } };
+  owner.write('verdaccio.json', JSON.stringify({ ...config, max_body_size: '50mb', web: { enable: false } }));
+  owner.write('user.npmrc', `registry=${site.registry}\n//${host}/:_authToken=anyone\n`);
+  const server = owner.start('verdaccio --config ./verdaccio.json');
+  // Its own line shows that no other server has taken the port.
+  await server.prints(/http address/);
+  return server;
+}
+
+/**
+ * Commits the copy and releases it, with none of this machine's npm settings or logins. Resolves with what was published.
+ * @param {Project} owner
+ * @param {Site} site
+ * @param {string} scope
+ */
+async function release(owner, { repository, registry }, scope) {
+  await owner.run(`${commit} && npm run build`, repository);
+  const settings = Object.keys(owner.env).filter((name) => /^npm_config_/i.test(name));
+  const files = `npm_config_userconfig=${owner.folder}/user.npmrc npm_config_globalconfig=${owner.folder}/none`;
+  const command = `env ${settings.map((name) => `-u '${name}'`).join(' ')} ${files} npm run release -- --scope ${scope}`;
+  const target = /^registry: (.*)/m.exec(await owner.run(`${command} --dry-run`, repository))?.[1];
+  if (target !== registry) throw new Error(`npm would publish to ${target}, not to ${registry}. Remove .npmrc.`);
+  return [...((await owner.run(command, repository)).match(/(?<=^\+ )\S+/gm) ?? [])];
+}
+
+/** @param {Site} site @param {string} scope */
+async function runsQuickStart(site, scope) {
+  const user = new Project(site, scope.slice(1), thisNode);
+  user.scope = scope;
+  appendFileSync(join(user.folder, '.npmrc'), `${scope}:registry=${site.registry}\n`);
+  await user.run(`npm install ${scope}/node ${scope}/coordination`);
+  if (thisNode.major === 20) linkDriver(user);
+  await runQuickStart(user);
+  return user;
+}
+
+/** The project's packages of ours, as `name@version`. @param {Project} user */
+function installed(user) {
+  const lock = JSON.parse(readFileSync(join(user.folder, 'package-lock.json'), 'utf8'));
+  const ours = Object.keys(lock.packages).filter((path) => /@raft\/[^/]+$/.test(path));
+  return ours.map((path) => `${path.replace('node_modules/', '')}@${lock.packages[path].version}`);
+}
+
+/** Three nodes that find each other through a real DNS server, as the package's README has them. @param {Project} user */
+async function runDnsQuickStart(user) {
+  const readme = readFileSync(join(user.folder, 'node_modules/@raft/discovery-dns/README.md'), 'utf8');
+  const block = (/** @type {string} */ language) => readme.split(`\`\`\`${language}\n`)[1]?.split('\n```')[0] ?? '';
+  const [dns, ports] = [await startService('dns'), await freePorts(3)];
+  try {
+    await serveRecords(
+      dns,
+      block('zone')
+        .replace(/700(\d)/g, (_, n) => String(ports[n - 1]))
+        .split('\n'),
+    );
+    user.writeProgram('dns.mts', block('ts'));
+    return await user.run(`DNS_SERVER=${dns.url} PORTS=${ports} tsx dns.mts`);
+  } finally {
+    await dns.stop();
+  }
+}
