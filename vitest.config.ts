@@ -3,27 +3,54 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import preset from './tooling/vitest/preset.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
-const inFolder = (folder: string): string[] => readdirSync(join(root, folder)).map((name) => join(root, folder, name));
-const folders = [...inFolder('packages'), ...inFolder('apps'), join(root, 'tooling')];
+const inFolder = (folder: string): string[] => readdirSync(join(root, folder)).map((name) => `${folder}/${name}`);
+const folders = [...inFolder('packages'), ...inFolder('apps'), 'tooling'].filter((folder) =>
+  existsSync(join(root, folder, 'vitest.config.ts')),
+);
 
 // Projects with one root share compiled modules. Otherwise each would compile the packages that it imports again.
 const fsModuleCachePath = mkdtempSync(join(tmpdir(), 'raft-test-modules-'));
 process.once('exit', () => rmSync(fsModuleCachePath, { recursive: true, force: true }));
 const experimental = { fsModuleCache: true, fsModuleCachePath };
 
-function projectIn(dir: string) {
-  const { name } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
-  return { extends: join(dir, 'vitest.config.ts'), root, test: { name, dir, experimental } };
+/** For `--project @raft/NAME`. */
+function byPackage() {
+  return folders.map((folder) => {
+    const dir = join(root, folder);
+    const { name } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
+    return { extends: join(dir, 'vitest.config.ts'), root, test: { name, dir, experimental } };
+  });
+}
+
+/**
+ * Vitest starts new workers for each project, and each imports and optimizes the engine again. So the files of all packages
+ * share their workers, except for the slow ones and those that replace modules or register something globally.
+ */
+function byIsolation() {
+  const files = folders
+    .filter((folder) => existsSync(join(root, folder, 'test')))
+    .flatMap((folder) =>
+      readdirSync(join(root, folder, 'test'), { recursive: true, encoding: 'utf8' })
+        .filter((name) => name.endsWith('.test.ts'))
+        .map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
+    );
+  const changesWorker = /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|@opentelemetry\/sdk/;
+  const isIsolated = (file: string) =>
+    file.endsWith('.slow.test.ts') || changesWorker.test(readFileSync(join(root, file), 'utf8'));
+  return [true, false].map((isolate) => {
+    const include = files.filter((file) => isIsolated(file) === isolate);
+    const name = isolate ? 'isolated' : 'shared';
+    return { ...preset, root, test: { ...preset.test, name, include, isolate, experimental } };
+  });
 }
 
 export default defineConfig({
   test: {
-    projects: folders.filter((dir) => existsSync(join(dir, 'vitest.config.ts'))).map(projectIn),
+    projects: process.argv.some((arg) => arg.startsWith('--project')) ? byPackage() : byIsolation(),
     experimental,
-    // Many tests wait for other processes and for timers.
-    maxWorkers: 3,
-    passWithNoTests: true,
+    maxWorkers: preset.test?.maxWorkers,
   },
 });

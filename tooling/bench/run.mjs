@@ -1,13 +1,11 @@
 /** Runs benchmarks. */
 import { existsSync, readdirSync } from 'node:fs';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { statusOf } from '../processes/family.mjs';
 import { checkArguments, forms, readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
-import { describeCommit } from '../scripts/lib/commit.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { describeDisk } from './report/disk.mjs';
-import { describeMachine } from './report/machine.mjs';
 import { formatTable } from './report/table.mjs';
 
 /**
@@ -34,7 +32,6 @@ import { formatTable } from './report/table.mjs';
 const usage = `npm run bench                                    lists the suites
 npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
   --json                                         prints one object instead
-  --write                                        saves both forms in .cache/bench/reports
   --quick                                        a few short windows: a smoke test, not a measurement
   --clients 1,64  --bytes 16,256                 other loads
   --rounds 5  --seconds 2                        how many windows each, and how long
@@ -50,7 +47,6 @@ const { values } = readArguments(usage, {
   options: {
     suite: { type: 'string' },
     json: { type: 'boolean', default: false },
-    write: { type: 'boolean', default: false },
     quick: { type: 'boolean', default: false },
     profile: { type: 'boolean', default: false },
     clients: { type: 'string' },
@@ -103,17 +99,10 @@ async function measure(suite) {
   await mkdir(folder, { recursive: true });
   try {
     const { about, run } = await load(suite);
-    const machine = { ...describeMachine(folder), ...(await describeDisk(folder)) };
-    const commit = describeCommit();
+    const disk = await describeDisk(folder);
     const result = await run(await contextOf(folder));
-    const report = { suite, about, date: new Date().toISOString(), commit, command: commandFor(suite), machine };
-    const json = `${JSON.stringify({ ...report, ...result.data, tables: result.tables })}\n`;
+    const json = `${JSON.stringify({ suite, about, disk, ...result.data, tables: result.tables })}\n`;
     const text = `${result.tables.map(formatTable).join('\n\n')}\n`;
-    if (values.write) {
-      await mkdir(join(cache, 'reports'), { recursive: true });
-      await writeFile(join(cache, 'reports', `${suite}.json`), json);
-      await writeFile(join(cache, 'reports', `${suite}.md`), text);
-    }
     process.stdout.write(values.json ? json : text);
   } finally {
     await rm(folder, { recursive: true, force: true });
@@ -134,16 +123,6 @@ async function removeLeftovers() {
   const names = existsSync(place) ? readdirSync(place) : [];
   const left = names.filter((name) => /^data-\d+$/.test(name) && statusOf(Number(name.slice(5))) === undefined);
   await Promise.all(left.map((name) => rm(join(place, name), { recursive: true, force: true })));
-}
-
-/**
- * The command that repeats one suite's measurement, without the output options.
- * @param {string} suite
- */
-function commandFor(suite) {
-  const own = process.argv.slice(2).filter((arg) => arg !== '--write' && arg !== '--json');
-  const asked = new Set([`${values.suite}`, `--suite=${values.suite}`]);
-  return `npm run bench -- ${own.map((arg) => (asked.has(arg) ? arg.replace(`${values.suite}`, suite) : arg)).join(' ')}`;
 }
 
 /**

@@ -33,7 +33,7 @@ export class Cluster {
 
   /**
    * @param {{ size: number, storage: string, transport: string, folder: string, smallDisks: string[],
-   *   mutantUrl: string | undefined, records: import('./records.mjs').Records }} options
+   *   records: import('./records.mjs').Records }} options
    *   The first nodes have their data on `smallDisks`.
    * @param {(id: string, term: number) => void} onElected
    */
@@ -93,10 +93,7 @@ export class Cluster {
       security: withoutKey ? {} : { enable_encryption: true, encryption_key: this.encryptionKey },
       admin_api: { enabled: false },
     };
-    await node.start(
-      { config: /** @type {import('@raft/config').Config} */ (config), ...preparation },
-      this.options.mutantUrl,
-    );
+    await node.start({ config: /** @type {import('@raft/config').Config} */ (config), ...preparation });
     this.note(node.refusal ? `${node.id} refuses to start: ${node.refusal.message}` : `${node.id} is up`);
   }
 

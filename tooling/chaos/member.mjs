@@ -1,25 +1,20 @@
 // One node in a process of its own, made from a configuration and driven by its parent over IPC.
 import { createReadStream, createWriteStream } from 'node:fs';
-import { register, syncBuiltinESMExports } from 'node:module';
+import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createNode, createStorage } from '@raft/config';
+import { MemoryRegistry, memoryDiscovery, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
 import { failureOf, notify, serve } from '../processes/serve.mjs';
+import { recipeMethods } from './member-recipes.mjs';
 
 /**
  * What an operator does to the storage before the start, and the nodes that a registry lists in place of `peers`.
  * @typedef {{ restoreFrom?: string, recover?: boolean, registered?: import('@raft/core').DiscoveredNode[] }} Preparation
  * @typedef {Preparation & { host: string, config: import('@raft/config').Config }} Spec
  */
-
-// The engine is imported after this, so that a mutant can take its place.
-const mutantUrl = process.env.CHAOS_MUTANT_URL;
-if (mutantUrl) register('./mutant-hooks.mjs', import.meta.url, { data: mutantUrl });
-
-const { MemoryRegistry, memoryDiscovery, RaftNode } = await import('@raft/core');
-const { createNode, createStorage } = await import('@raft/config');
-const { KvClient, KvStateMachine } = await import('@raft/kv');
-const { recipeMethods } = await import('./member-recipes.mjs');
 
 /** The proxies identify the dialling node by its source address. Both transports dial with `net.connect`. @param {string} host */
 function dialFrom(host) {

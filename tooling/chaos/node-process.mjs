@@ -37,9 +37,8 @@ export class NodeProcess {
   }
 
   /** Resolves when the node is up or has refused to start. @param {Omit<import('./member.mjs').Spec, 'host'>} spec */
-  async start(spec, mutantUrl = '') {
-    const env = { CHAOS_MUTANT_URL: mutantUrl };
-    this.worker = new Worker(this.id, new URL('./member.mjs', import.meta.url), { env, log: this.#log });
+  async start(spec) {
+    this.worker = new Worker(this.id, new URL('./member.mjs', import.meta.url), { log: this.#log });
     this.worker.onNotice = ({ leaderIn, installedSnapshot, violation }) => {
       if (typeof leaderIn === 'number') this.onElected(leaderIn);
       if (installedSnapshot) this.installedSnapshots++;

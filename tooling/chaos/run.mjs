@@ -3,7 +3,6 @@ import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { SmallDisk, whyNoMount } from '../../packages/testing/dist/storage/mounts.js';
 import { readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { Cluster, ELECTION_TIMEOUT_MAX_MS } from './cluster.mjs';
@@ -15,7 +14,7 @@ import { Records } from './records.mjs';
 import { catalog, runRound } from './rounds.mjs';
 
 const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb] [--json]
-         [--transport grpc|tcp] [--faults NAME,...] [--mutant NAME] [--allow-cpu-wait]
+         [--transport grpc|tcp] [--faults NAME,...] [--allow-cpu-wait]
 faults: ${Object.keys(catalog).join(', ')}`;
 const HEAL_LIMIT_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
 /** A stage that takes longer is stuck. */
@@ -35,7 +34,6 @@ function readOptions() {
       storage: { type: 'string', default: 'sqlite' },
       transport: { type: 'string', default: 'grpc' },
       faults: { type: 'string' },
-      mutant: { type: 'string' },
       json: { type: 'boolean' },
       'allow-cpu-wait': { type: 'boolean', default: false },
     },
@@ -49,16 +47,6 @@ function readOptions() {
   const faults = values.faults?.split(',');
   for (const name of faults ?? []) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
   return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
-}
-
-/** @param {string} name */
-async function buildMutant(name) {
-  const { mutants } = await import('../mutants/list.mjs');
-  const { build } = await import('../mutants/mutant.mjs');
-  const mutant = mutants.find((one) => one.name === name) ?? reject(`no mutant in tooling/mutants is named '${name}'`);
-  const built = build(fileURLToPath(new URL('../..', import.meta.url)), mutant) ?? reject('the patch no longer fits');
-  cleanups.push(built.remove);
-  return built.url;
 }
 
 /** Run in reverse order on every exit. @type {(() => void)[]} */
@@ -77,7 +65,6 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
 const options = readOptions();
 const { seed, seconds, nodes: size, storage, transport } = options;
 if (process.platform !== 'linux') reject('chaos needs Linux, where all of 127.0.0.0/8 is loopback');
-const mutantUrl = options.mutant === undefined ? undefined : await buildMutant(options.mutant);
 const names = options.faults ?? Object.keys(catalog);
 const needsDisks = names.some((name) => diskFaults.includes(name));
 const noMount = needsDisks ? whyNoMount() : undefined;
@@ -93,7 +80,7 @@ const smallDisks = Array.from({ length: needsDisks ? (size + 1) / 2 : 0 }, () =>
 const folder = mkdtempSync(join(tmpdir(), 'raft-chaos-'));
 const records = new Records(seed);
 const load = new Load(new Dice(`${seed}/load`));
-const cluster = new Cluster({ size, storage, transport, folder, smallDisks, mutantUrl, records }, (id, term) => {
+const cluster = new Cluster({ size, storage, transport, folder, smallDisks, records }, (id, term) => {
   load.epoch.leaders.push({ id, term });
 });
 // The nodes are killed before this runs: `Program` has registered for the exit first.
@@ -180,7 +167,6 @@ const report = {
   nodes: size,
   transport,
   storage,
-  mutant: options.mutant,
   operations: history.length,
   indeterminate: history.filter(({ outcome }) => outcome === 'indeterminate').length,
   auditedWrites: load.ledger.length,

@@ -1,21 +1,9 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runCaptured } from '../processes/command.mjs';
+import { outputOf, runCaptured } from '../processes/command.mjs';
 import { withLock } from '../scripts/lib/lock.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
-
-/**
- * Runs a command and returns what it printed; throws when it fails.
- * @param {string} file
- * @param {string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv }} [options]
- */
-export async function outputOf(file, args, options) {
-  const { code, output } = await runCaptured({ file, args, ...options });
-  if (code !== 0) throw new Error(`${file} ${args.join(' ')} exited with code ${code}:\n${output.slice(-4_000)}`);
-  return output;
-}
 
 /**
  * The folder of a built checkout. A commit is taken from the git history and built once, under `.cache/releases`.
@@ -36,7 +24,7 @@ export async function builtCheckout(release, log) {
   const commit = found.output.trim();
   const folder = join(root, '.cache', 'releases', commit);
   const stamp = join(folder, `.built-for-abi-${process.versions.modules}`);
-  await withLock(`${folder}.lock`, async () => {
+  await withLock(dirname(folder), async () => {
     if (existsSync(stamp)) return;
     log(`building ${release} in ${folder}`);
     rmSync(folder, { recursive: true, force: true });

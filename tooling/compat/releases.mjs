@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { outputOf } from '../processes/command.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
-import { outputOf } from './checkout.mjs';
 
 /** One folder for each pinned release, named after its commit or tag. */
 export const releasesFolder = join(root, 'tooling', 'compat', 'releases');

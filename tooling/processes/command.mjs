@@ -51,6 +51,18 @@ export async function runCaptured({ file, args, env, cwd = root }) {
 }
 
 /**
+ * Runs a command and returns what it printed; throws when it fails.
+ * @param {string} file
+ * @param {string[]} args
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv }} [options]
+ */
+export async function outputOf(file, args, options) {
+  const { code, output } = await runCaptured({ file, args, ...options });
+  if (code !== 0) throw new Error(`${file} ${args.join(' ')} exited with code ${code}:\n${output.slice(-4_000)}`);
+  return output;
+}
+
+/**
  * Passes signals on to a child and resolves with its exit code once its output has ended; a child that a signal ended
  * counts as 128 + signal, as in a shell. Rejects when the child could not be started.
  * @param {import('node:child_process').ChildProcess} child

@@ -4,8 +4,8 @@ import { until } from './until.mjs';
 
 /**
  * The options of `spawn`. By default the program has no input, and its output is kept. With `detached`, signals go to all
- * that it has started. With `outlives`, it is not killed when this process exits.
- * @typedef {import('node:child_process').SpawnOptions & { outlives?: boolean }} ProgramOptions
+ * that it has started.
+ * @typedef {import('node:child_process').SpawnOptions} ProgramOptions
  */
 
 /** @type {Set<Program>} */
@@ -27,7 +27,7 @@ export class Program {
   #isGroup;
 
   /** @param {string} file @param {readonly string[]} args @param {ProgramOptions} [options] */
-  constructor(file, args, { outlives = false, ...options } = {}) {
+  constructor(file, args, options = {}) {
     this.name = [file, ...args].join(' ');
     this.#isGroup = options.detached === true;
     this.child = spawn(file, args, { stdio: ['ignore', 'pipe', 'pipe'], ...options });
@@ -38,7 +38,7 @@ export class Program {
       });
     }
     this.child.on('error', (error) => (this.output += String(error)));
-    if (!outlives) running.add(this);
+    running.add(this);
     this.exited = new Promise((resolve) => {
       this.child.once('close', (code, endedBy) => {
         this.isRunning = false;

@@ -1,31 +1,35 @@
 /**
- * Runs every test, as `npm test` does. Files in which only tests of real processes have failed run once more, one at a time;
- * what passes then is reported as flaky.
- *
- *   node tooling/scripts/ci-tests.mjs REPORT [VITEST ARGUMENTS]       writes the final report
+ * Runs the quick or the slow tests, and writes their report to `.cache/test-SET.json`. Slow tests wait for real processes, so a
+ * busy machine can fail them: their failed files run once more, one at a time, and what passes then is reported as flaky.
  */
 import { rmSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runInherited } from '../processes/command.mjs';
-import { isProcessTest } from './lib/process-tests.mjs';
-import { runWithRerun } from './lib/rerun.mjs';
-import { readReport, totalsOf } from './lib/test-totals.mjs';
+import { readReport, reportFileOf, totalsOf, withRerun } from './lib/test-totals.mjs';
 
-const [path, ...firstArgs] = process.argv.slice(2);
-if (path === undefined) throw new Error('usage: node tooling/scripts/ci-tests.mjs REPORT [VITEST ARGUMENTS]');
-const reporter = fileURLToPath(new URL('./lib/test-reporter.mjs', import.meta.url));
+const [set] = process.argv.slice(2);
+if (set !== 'quick' && set !== 'slow') throw new Error('usage: node tooling/scripts/ci-tests.mjs quick|slow');
+/** More failed files than this are not the fault of a busy machine. */
+const maxReruns = 12;
 
-const final = await runWithRerun(async (files) => {
-  const isRerun = files.length > 0;
-  if (isRerun) process.stdout.write(`\n=== rerun of tests of real processes:\n${files.join('\n')}\n`);
-  // The first report stays in place during the rerun, in case that is killed.
-  const file = resolve(isRerun ? `${path}.rerun` : path);
+let report = await (set === 'quick' ? run('test', []) : run('test:all', ['.slow.test.ts']));
+// The first report stays in place during the rerun, in case that is killed.
+writeFileSync(reportFileOf(set), JSON.stringify(report));
+const failed = new Set(report.tests.filter(({ status }) => status === 'failed').map(({ file }) => file));
+if (set === 'slow' && failed.size > 0 && failed.size <= maxReruns) {
+  report = withRerun(report, await run('test:all', [...failed, '--maxWorkers=1']));
+  writeFileSync(reportFileOf(set), JSON.stringify(report));
+}
+process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
+
+/** @param {string} script @param {string[]} selection */
+async function run(script, selection) {
+  const file = reportFileOf('running');
   rmSync(file, { force: true });
-  const selection = isRerun ? [...files, '--maxWorkers=1'] : firstArgs;
-  const args = ['test', '--silent', '--', ...selection, '--reporter=default', `--reporter=${reporter}`];
+  const reporter = fileURLToPath(new URL('./lib/test-reporter.mjs', import.meta.url));
+  const args = ['run', script, '--silent', '--', ...selection, '--reporter=default', `--reporter=${reporter}`];
   const code = await runInherited({ file: 'npm', args, env: { RAFT_TEST_REPORT: file } });
-  return { code, report: readReport(file) };
-}, isProcessTest);
-writeFileSync(path, JSON.stringify(final));
-process.exitCode = totalsOf(final).failed === 0 ? 0 : 1;
+  const result = readReport(file);
+  if (code !== 0 && totalsOf(result).failed === 0) result.errors.push(`the test run exited with code ${code}`);
+  return result;
+}

@@ -38,9 +38,8 @@ async function runTarget(name, targetArgs) {
   if (target === undefined) {
     throw new Error(`usage: node tooling/scripts/run.mjs <pnpm|${targetNames.join('|')}> [arguments]`);
   }
-  const { needsBuild, needsDrivers = false } = target;
-  const drivers = typeof needsDrivers === 'function' ? needsDrivers(targetArgs) : needsDrivers;
-  await setUp({ force: name === 'setup', drivers, afterInstall: needsBuild ? build : undefined });
+  const drivers = typeof target.drivers === 'function' ? target.drivers(targetArgs) : (target.drivers ?? []);
+  await setUp({ force: name === 'setup', drivers, afterInstall: target.needsBuild ? build : undefined });
   const command = target.command?.(targetArgs);
   return command === undefined ? 0 : runInherited(command);
 }

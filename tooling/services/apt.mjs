@@ -1,24 +1,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCaptured } from '../processes/command.mjs';
+import { outputOf, runCaptured } from '../processes/command.mjs';
 
 /** Shared libraries, without those that belong to the machine's own loader or are never loaded here. */
 const neededLibrary = /^(?!libc6|libc-bin|libcrypt1|libjs-|libllvm|libz3)(lib.*|.*-libs)(?<!-dev|-perl)$/;
 
-/**
- * @param {string} file
- * @param {string[]} args
- * @param {{ env?: NodeJS.ProcessEnv, cwd?: string }} [options]
- */
-async function output(file, args, options) {
-  const { code, output: text } = await runCaptured({ file, args, ...options });
-  if (code !== 0) throw new Error(`${file} ${args.join(' ')} exited with code ${code}: ${text.trim().slice(-2_000)}`);
-  return text;
-}
-
 /** The mirror of Debian that this machine is set up with. */
 async function mirror() {
-  const targets = await output('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Created-By: Packages']);
+  const targets = await outputOf('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Created-By: Packages']);
   const found = targets.split('\n').find((uri) => /\/debian\/?$/.test(uri));
   if (found === undefined) throw new Error('this machine has no mirror of Debian among its package sources');
   return found;
@@ -64,7 +53,7 @@ const updated = new Set();
  */
 export async function unpack({ packages, suite }, { target, scratch }) {
   const env = await privateApt(join(scratch, suite), suite);
-  if (!updated.has(suite)) await output('apt-get', ['update', '--error-on=any'], { env });
+  if (!updated.has(suite)) await outputOf('apt-get', ['update', '--error-on=any'], { env });
   updated.add(suite);
   const exact = packages.map((name) => `${name}/${suite}`);
   // Only a simulation. If installed packages conflict, the later check for missing libraries reports it.
@@ -77,8 +66,8 @@ export async function unpack({ packages, suite }, { target, scratch }) {
   const libraries = steps.flatMap(([, name = '', version]) => (neededLibrary.test(name) ? [`${name}=${version}`] : []));
   const archives = join(target, 'archives');
   mkdirSync(archives, { recursive: true });
-  await output('apt-get', ['download', ...exact, ...libraries], { env, cwd: archives });
-  await output('sh', ['-c', 'for file in archives/*.deb; do dpkg-deb -x "$file" . || exit 1; done; rm -r archives'], {
+  await outputOf('apt-get', ['download', ...exact, ...libraries], { env, cwd: archives });
+  await outputOf('sh', ['-c', 'for file in archives/*.deb; do dpkg-deb -x "$file" . || exit 1; done; rm -r archives'], {
     cwd: target,
   });
 }

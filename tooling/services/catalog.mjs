@@ -79,4 +79,3 @@ export const catalog = Object.freeze({
 /** @typedef {Exclude<ProgramName, 'chromium' | 'etcdctl' | 'helm' | 'kube-controller-manager' | 'kubectl' | 'promtool'>} ServiceName */
 
 export const programNames = /** @type {ProgramName[]} */ (Object.keys(catalog));
-export const serviceNames = /** @type {ServiceName[]} */ (programNames.filter((name) => 'server' in catalog[name]));

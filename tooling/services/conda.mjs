@@ -1,4 +1,4 @@
-import { runCaptured } from '../processes/command.mjs';
+import { outputOf } from '../processes/command.mjs';
 
 /**
  * Creates an environment with packages of conda-forge in `target`, which must not exist yet.
@@ -7,8 +7,5 @@ import { runCaptured } from '../processes/command.mjs';
  */
 export async function createEnvironment(packages, target) {
   const args = ['create', '--yes', '--quiet', '--prefix', target, '--override-channels', '--channel', 'conda-forge'];
-  const { code, output } = await runCaptured({ file: 'micromamba', args: [...args, ...packages] }).catch((error) => {
-    throw new Error(`${packages.join(', ')} need micromamba on the PATH: ${error}`);
-  });
-  if (code !== 0) throw new Error(`micromamba exited with code ${code}: ${output.trim().slice(-2_000)}`);
+  await outputOf('micromamba', [...args, ...packages]);
 }

@@ -1,8 +1,12 @@
 import { execFile } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { freePorts } from '../processes/ports.mjs';
+import { catalog } from './catalog.mjs';
 import { locate, problemOf } from './install.mjs';
-import { launch } from './launch.mjs';
+import { Service } from './instance.mjs';
 
 export { Service } from './instance.mjs';
 export { serveRecords, zone } from './servers/dns.mjs';
@@ -29,10 +33,22 @@ export async function whyNoService(name) {
  * @param {import('./catalog.mjs').ServiceName} name
  * @param {import('./instance.mjs').ServiceOptions} [options]
  */
-export async function startService(name, options) {
+export async function startService(name, options = {}) {
   const problem = await problemOf(name);
   if (problem !== undefined) throw new Error(problem);
-  return launch(name, options);
+  for (let attempt = 1; ; attempt++) {
+    const folder = mkdtempSync(join(tmpdir(), `raft-${name}-`));
+    const service = new Service(name, { folder, ports: await freePorts(catalog[name].server.ports) }, options);
+    try {
+      await service.prepare();
+      await service.start();
+      return service;
+    } catch (error) {
+      await service.stop();
+      // Another process may have taken a port since it was found free.
+      if (attempt === 3) throw error;
+    }
+  }
 }
 
 /**

@@ -27,7 +27,7 @@ const ownFile = (name) => join('/', catalog[name].executable);
 const isGoodAsItIs = (name) => 'anyVersion' in catalog[name] && existsSync(ownFile(name));
 
 /** @param {ProgramName} name */
-export const isInstalled = (name) => existsSync(folderOf(name));
+const isInstalled = (name) => existsSync(folderOf(name));
 
 /**
  * Where a program is: the unpacked one, or else the machine's own.
@@ -56,11 +56,10 @@ export function locate(name) {
 /**
  * Unpacks a program into `.cache/services` if it is missing, atomically and under a lock.
  * @param {ProgramName} name
- * @param {{ onWait?: (holder: string) => void }} [options]
  */
-export async function install(name, options) {
+export async function install(name) {
   if (isInstalled(name) || isGoodAsItIs(name)) return;
-  await withLock(join(cache, 'install.lock'), () => installAlone(name), options);
+  await withLock(cache, () => installAlone(name));
 }
 
 /** @param {ProgramName} name */
@@ -105,6 +104,7 @@ function assertComplete(name) {
  * @returns {Promise<string | undefined>}
  */
 export async function problemOf(name) {
+  if (process.env.RAFT_TESTS === 'quick') throw new Error(`a test that needs ${name} belongs in a *.slow.test.ts file`);
   try {
     const failure = `${folderOf(name)}.failed`;
     const isRecent = existsSync(failure) && Date.now() - statSync(failure).mtimeMs < retryAfterMs;

@@ -18,7 +18,6 @@ import { nobody, privileges } from './privileges.mjs';
  * @property {Record<string, string>} [files]  Content by path, relative to the server's folder, which it runs in. Written
  *   before the first start, over those that it would have.
  * @property {NodeJS.ProcessEnv} [env]  Further environment variables.
- * @property {boolean} [outlives]  Goes on when this process ends. Default `false`: it is killed then, whatever happens.
  */
 
 const readyWithinMs = 120_000;
@@ -66,16 +65,14 @@ export class Service {
   /** Starts it on its data and ports, and waits until it answers. */
   async start() {
     const log = openSync(join(this.folder, 'server.log'), 'a');
-    const { outlives = false, args } = this.#options;
+    const { args } = this.#options;
     const { file, env, loader = [] } = locate(this.name);
     const command = [...loader, file, ...this.#server.args(this), ...(args?.(this) ?? [])];
-    const [first = file, ...rest] = [...privileges({ drop: this.#dropsRoot, outlives }), ...command];
+    const [first = file, ...rest] = [...privileges(this.#dropsRoot), ...command];
     const { child } = new Program(first, rest, {
       cwd: this.folder,
       env: { ...process.env, ...env, ...this.#options.env },
       stdio: ['ignore', log, log],
-      detached: outlives,
-      outlives,
     });
     closeSync(log);
     child.unref();
@@ -130,7 +127,7 @@ export class Service {
     if (this.#dropsRoot) chownSync(this.folder, nobody, nobody);
     if (prepare !== undefined) {
       const program = locate(this.name);
-      const [file = '', ...args] = [...privileges({ drop: this.#dropsRoot, outlives: false }), ...prepare(program)];
+      const [file = '', ...args] = [...privileges(this.#dropsRoot), ...prepare(program)];
       const env = { ...process.env, ...program.env };
       await promisify(execFile)(file, args, { cwd: this.folder, env });
     }

@@ -10,9 +10,9 @@ test.each([
   ['tooling/bench/run.mjs', '--suite cluster --seconds 0.0', '--seconds must be a number above 0'],
   ['tooling/bench/run.mjs', '--suite cluster --against missing', 'missing is not a built checkout'],
   ['tooling/chaos/run.mjs', '--seconds 1 --transport udp', '--transport must be grpc or tcp'],
-  ['tooling/verify/run.mjs', 'membership --seeds 1k', '--seeds must be an integer above 0, not "1k"'],
-  ['tooling/verify/run.mjs', 'transport kit', 'unknown part "kit"'],
-  ['tooling/verify/run.mjs', 'storage --only sqlite,lmbd', '--only takes some of'],
+  ['tooling/verify/run.mjs', 'upgrade --stor lmdb', "Unknown option '--stor'"],
+  ['tooling/scripts/release.mjs', '--scope acme', '--scope must be like @acme'],
+  ['tooling/services/run.mjs', 'install postgress', 'unknown: install postgress'],
   ['tooling/scripts/new-package.mjs', '--ap', "Unknown option '--ap'"],
   ['packages/testing/dist/simulator/cli.js', '--seeds many', '--seeds must be an integer'],
 ])('%s %s fails with the problem and the usage', (script, args, problem) => {

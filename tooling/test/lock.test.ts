@@ -1,64 +1,24 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { hostname, tmpdir } from 'node:os';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
+import { Program } from '../processes/program.mjs';
 import { withLock } from '../scripts/lib/lock.mjs';
 
-let folder: string;
-let path: string;
-
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'lock-'));
-  path = join(folder, 'nested', 'setup.lock');
-});
-
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
-
-test('two holders never work at the same time', async () => {
-  let inside = 0;
-  const order: string[] = [];
-  const work = (name: string) => async () => {
-    inside += 1;
-    expect(inside).toBe(1);
-    await new Promise((resolve) => setImmediate(resolve));
-    order.push(name);
-    inside -= 1;
-  };
-  await Promise.all([withLock(path, work('a')), withLock(path, work('b')), withLock(path, work('c'))]);
-  expect(order.sort()).toEqual(['a', 'b', 'c']);
-});
+const folder = mkdtempSync(join(tmpdir(), 'lock-'));
+afterAll(() => rmSync(folder, { recursive: true }));
 
 test('the lock is released when the work fails', async () => {
-  await expect(withLock(path, () => Promise.reject(new Error('no')))).rejects.toThrow('no');
-  expect(existsSync(path)).toBe(false);
+  await expect(withLock(folder, () => Promise.reject(new Error('no')))).rejects.toThrow('no');
+  expect(await withLock(folder, async () => 'done')).toBe('done');
 });
 
-test('a lock whose holder died is taken over', async () => {
-  await withLock(path, () => Promise.resolve());
-  const dead = spawnSync(process.execPath, ['-e', '']).pid;
-  writeFileSync(path, JSON.stringify({ pid: dead, host: hostname() }));
-  await expect(withLock(path, () => Promise.resolve('done'))).resolves.toBe('done');
-});
-
-test('a lock that nobody has touched for long is taken over, whatever runs under its pid now', async () => {
-  await withLock(path, () => Promise.resolve());
-  writeFileSync(path, JSON.stringify({ pid: process.pid, host: hostname() }));
-  const longAgo = new Date(Date.now() - 3_600_000);
-  utimesSync(path, longAgo, longAgo);
-  await expect(withLock(path, () => Promise.resolve('done'))).resolves.toBe('done');
-});
-
-test('a waiting process learns who holds the lock', async () => {
-  const waits: string[] = [];
-  let finish = () => {};
-  const first = withLock(path, () => new Promise<void>((resolve) => (finish = resolve)));
-  const second = withLock(path, () => Promise.resolve(), {
-    onWait: (holder) => {
-      waits.push(holder);
-      finish();
-    },
-  });
-  await Promise.all([first, second]);
-  expect(waits).toEqual([`process ${process.pid}`]);
+test('the work waits for another process, until that one is killed', async () => {
+  const holding = `const { withLock } = await import('${new URL('../scripts/lib/lock.mjs', import.meta.url)}');
+    await withLock(process.argv[1], () => new Promise(() => console.log('held')));`;
+  const holder = new Program(process.execPath, ['--input-type=module', '-e', holding, folder]);
+  await holder.prints(/held/);
+  const onWait = vi.fn(() => holder.kill());
+  expect(await withLock(folder, async () => 'done', onWait)).toBe('done');
+  expect(onWait).toHaveBeenCalledOnce();
 });

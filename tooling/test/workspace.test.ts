@@ -4,23 +4,6 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { root } from '../scripts/lib/workspace.mjs';
 
-interface Manifest {
-  name: string;
-  version: string;
-  private?: boolean;
-  description?: string;
-  license?: string;
-  type?: string;
-  sideEffects?: boolean;
-  engines?: { node?: string };
-  files?: string[];
-  exports?: Record<string, string | Record<string, string>>;
-  publishConfig?: { exports?: Record<string, string | Record<string, string>> };
-  dependencies?: Record<string, string>;
-  peerDependencies?: Record<string, string>;
-  devDependencies?: Record<string, string>;
-}
-
 const packages = membersOf('packages');
 const apps = membersOf('apps');
 const folderByName = new Map([...packages, ...apps].map((folder) => [manifestOf(folder).name, folder]));
@@ -97,14 +80,25 @@ test("the tooling's README names every folder, and no other", () => {
   expect(new Set(named)).toEqual(new Set(files.match(/^[^/\n]+\//gm)));
 });
 
+test('every test file is either quick or slow, and every package has quick ones', () => {
+  const linesOf = (file: string, args: string[], env = {}) =>
+    execFileSync(file, args, { cwd: root, encoding: 'utf8', env: { ...process.env, ...env } }).match(/\S+$/gm);
+  const listed = (RAFT_TESTS: string, ...filter: string[]) =>
+    linesOf(process.execPath, ['node_modules/vitest/vitest.mjs', 'list', ...filter, '--filesOnly'], { RAFT_TESTS });
+  const files = linesOf('git', ['ls-files', '-co', '--exclude-standard', '*.test.*[jt]s', '*.test.tsx']);
+  const [quick, slow] = [listed('quick'), listed('all', '.slow.test.ts')];
+  expect([...quick, ...slow].sort()).toEqual(files.filter((file) => existsSync(join(root, file))).sort());
+  expect([...packages, ...apps].filter((folder) => !quick.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
+});
+
 function membersOf(folder: string): string[] {
   return readdirSync(join(root, folder))
     .map((name) => `${folder}/${name}`)
     .filter((path) => existsSync(join(root, path, 'package.json')));
 }
 
-function manifestOf(folder: string): Manifest {
-  return JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as Manifest;
+function manifestOf(folder: string) {
+  return JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
 }
 
 function referencesOf(file: string): string[] {

@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 
 /**
@@ -14,6 +15,8 @@ export default defineConfig({
   oxc: { target: 'es2023' },
   test: {
     include: ['test/**/*.test.ts', 'src/**/*.test.ts'],
+    // `npm test` leaves out the files that need a server, a browser, a second SQLite driver or long-running processes.
+    exclude: process.env.RAFT_TESTS === 'quick' ? ['**/*.slow.test.ts'] : [],
     environment: 'node',
     pool: 'forks',
     // Many tests make a node without a logger fail.
@@ -22,8 +25,9 @@ export default defineConfig({
     env: { NODE_EXTRA_CA_CERTS: '' },
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    maxWorkers: 3,
-    passWithNoTests: true,
+    // More than the cores of a small machine, because many tests wait for other processes and for timers.
+    maxWorkers: 4,
     restoreMocks: true,
+    setupFiles: [fileURLToPath(new URL('after-each-file.ts', import.meta.url))],
   },
 });

@@ -28,3 +28,16 @@ export async function stubFreePorts(name: string, count: number): Promise<number
   vi.stubEnv(name, ports.join());
   return ports;
 }
+
+/** The README's table of options has a row for each member of the options in `source`. */
+export function optionsTest(packageFolder: URL, source: string): void {
+  const read = (path: string): string => readFileSync(new URL(path, packageFolder), 'utf8');
+
+  it('the README has a row for every option', () => {
+    const declared = /export interface \w+(?:Discovery|Storage)Options \{([\s\S]*?)\n\}/.exec(read(source))?.[1] ?? '';
+    const names = [...declared.matchAll(/^ {2}readonly (\w+)\??:/gm)].map(([, name]) => name);
+    const section = read('README.md').split('## Options')[1]?.split('\n## ')[0] ?? '';
+    expect(names.length).toBeGreaterThan(0);
+    expect([...section.matchAll(/^\| `(\w+)` +\|/gm)].map(([, name]) => name)).toEqual(names);
+  });
+}

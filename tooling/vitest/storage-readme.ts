@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { optionsTest } from './readme.ts';
 
 /**
  * What holds for the README of every storage package: its quick start is `test/quick-start.ts`, whose node counts its runs
@@ -28,14 +29,6 @@ export function readmeTests(packageFolder: URL, quickStart: () => Promise<unknow
       }
       expect(log.mock.calls).toEqual([['run 1'], ['run 2']]);
     }, 120_000);
-
-    it('has a row for every option', () => {
-      const declared = /export interface \w+StorageOptions \{([\s\S]*?)\n\}/.exec(read('src/options.ts'))?.[1] ?? '';
-      const names = [...declared.matchAll(/readonly (\w+)\??:/g)].map(([, name]) => name);
-      const section = readme.slice(readme.indexOf('## Options')).split('\n## ')[0] ?? '';
-      const rows = [...section.matchAll(/^\| `(\w+)` +\|/gm)].map(([, name]) => name);
-      expect(names.length).toBeGreaterThan(0);
-      expect(rows).toEqual(names);
-    });
   });
+  optionsTest(packageFolder, 'src/options.ts');
 }

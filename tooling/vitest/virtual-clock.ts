@@ -15,7 +15,7 @@ const quietTurns = 3;
 class VirtualClock implements Clock {
   private time = 0;
   private quiet = 0;
-  private timers: Armed[] = [];
+  timers: Armed[] = [];
   private turning = false;
 
   now(): number {
@@ -65,8 +65,14 @@ class VirtualClock implements Clock {
   }
 }
 
+const virtual = new VirtualClock();
+
 /** The time of all nodes of a test file. */
-export const clock: Clock = new VirtualClock();
+export const clock: Clock = virtual;
+
+export function dropTimers(): void {
+  virtual.timers = [];
+}
 
 export interface UntilOptions {
   /** What is awaited, for the message. Default: the source text of the check. */

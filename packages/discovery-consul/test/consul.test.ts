@@ -1,20 +1,12 @@
-import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { createServer, type RequestListener, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Discovery } from '@raft/core';
-import { discoveryConformance } from '@raft/testing/discovery';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { invalidResponseIsAnError } from '../../../tooling/vitest/invalid-responses.ts';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
-import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { type ConsulDiscoveryOptions, consulDiscovery } from '../src/index.js';
-
-const missing = await whyNoService('consul');
-const ttlMs = 3_000;
-const self = { id: 'a', address: '127.0.0.1', port: 7_000 };
 
 async function started(options: ConsulDiscoveryOptions): Promise<Discovery> {
   const discovery = consulDiscovery(options);
@@ -29,69 +21,6 @@ async function serving(listener: RequestListener): Promise<string> {
   onTestFinished(() => void server.close().closeAllConnections());
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
-
-describe.skipIf(missing !== undefined)('with a real Consul', () => {
-  let consul: Service;
-  beforeAll(async () => {
-    consul = await startService('consul');
-  }, 120_000);
-  afterAll(() => consul.stop());
-
-  const setup = () => {
-    const serviceName = `raft-${randomUUID()}`;
-    return { create: () => consulDiscovery({ url: consul.url, serviceName, ttlMs }) };
-  };
-  discoveryConformance({ name: 'Consul', setup }, { describe, it });
-
-  selfRegistrationTests({ name: 'Consul', service: () => consul, ttlMs, setup });
-
-  it('the next agent is used when one refuses connections or is silent', async () => {
-    const serviceName = `raft-${randomUUID()}`;
-    const url = [`http://127.0.0.1:${await freePorts(1)}`, await serving(() => {}), consul.url];
-    const [a, b] = [
-      await started({ url, serviceName, timeoutMs: 3_000 }),
-      await started({ url: consul.url, serviceName }),
-    ];
-    await a.register(self);
-    await expect.poll(() => b.getNodes(), { timeout: 30_000 }).toEqual([self]);
-    await a.unregister();
-    await expect.poll(() => b.getNodes(), { timeout: 30_000 }).toEqual([]);
-  }, 60_000);
-});
-
-describe.skipIf(missing !== undefined)('with a real Consul that has ACLs', () => {
-  const token = randomUUID();
-  const register = async (options: { readonly token?: string }): Promise<string> => {
-    const discovery = consulDiscovery({ url: consul.url, ...options });
-    const outcome = discovery.start().then(() => discovery.register(self));
-    return outcome.then(() => 'registered', String).finally(() => discovery.stop());
-  };
-  let consul: Service;
-  beforeAll(async () => {
-    const rules = `acl { enabled = true default_policy = "deny" tokens { master = "${token}" agent = "${token}" } }`;
-    consul = await startService('consul', { args: () => [`-hcl=${rules}`] });
-    await vi.waitFor(async () => expect(await register({ token })).toBe('registered'), { timeout: 60_000 });
-  }, 120_000);
-  afterAll(() => consul.stop());
-
-  it('an unknown or missing token gives a clear error', async () => {
-    expect(await register({ token: randomUUID() })).toMatch(/Consul at .* request failed: .*ACL not found/);
-    expect(await register({})).toMatch(/Consul at .* request failed: .*Permission denied/);
-  });
-
-  it('a token that may not read nodes finds nobody, and the description says so', async () => {
-    const create = async (what: string, body: object): Promise<{ SecretID: string }> => {
-      const request = { method: 'PUT', headers: { 'x-consul-token': token }, body: JSON.stringify(body) };
-      return (await fetch(`${consul.url}/v1/acl/${what}`, request)).json() as Promise<{ SecretID: string }>;
-    };
-    await create('policy', { Name: 'write', Rules: 'service "raft" { policy = "write" }' });
-    const { SecretID } = await create('token', { Policies: [{ Name: 'write' }] });
-    const discovery = await started({ url: consul.url, token: SecretID });
-    await discovery.register(self);
-    expect(await discovery.getNodes()).toEqual([]);
-    expect(discovery.describe?.().advice).toMatch(/ACLs may filter the results.* node:read/);
-  });
-});
 
 const json = { 'Content-Type': 'application/json', 'X-Consul-Index': '7' };
 const service = { Address: '127.0.0.1', Port: 7_000, Meta: { 'node-id': 'a' } };

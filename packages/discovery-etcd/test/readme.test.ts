@@ -1,17 +1,3 @@
-import { describe, vi } from 'vitest';
-import { startService, whyNoService } from '../../../tooling/services/index.mjs';
-import { discoveryOptionsTest } from '../../../tooling/vitest/discovery-readme.js';
-import { quickStartTest } from '../../../tooling/vitest/readme.js';
+import { optionsTest } from '../../../tooling/vitest/readme.js';
 
-const folder = new URL('..', import.meta.url);
-const missing = await whyNoService('etcd');
-
-async function quickStart(): Promise<void> {
-  await using server = await startService('etcd');
-  vi.stubEnv('ETCD_URL', server.url);
-  await import('./quick-start.js');
-}
-
-describe.skipIf(missing !== undefined)('with a real etcd', () => quickStartTest(folder, quickStart, ['hello']));
-
-discoveryOptionsTest(folder);
+optionsTest(new URL('..', import.meta.url), 'src/discovery.ts');

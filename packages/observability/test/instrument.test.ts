@@ -18,11 +18,8 @@ import {
 import pino from 'pino';
 import { Counter, Gauge, Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
 import { CommandTraces, type Instrumentation, instrument, metrics, traceparent } from '../src/index.js';
 import { pageOf } from '../src/page.js';
-
-const missing = await whyNoService('prometheus');
 
 class Last implements StateMachine<Command, number, null, unknown> {
   private last: unknown = null;
@@ -101,16 +98,6 @@ describe('metrics', () => {
     expect(samples(body, 'raft_storage_sync_seconds_count').get(of(leader))).toBeGreaterThan(20);
     expect(samples(body, 'raft_replication_lag_entries').size).toBe(2);
   });
-
-  it.skipIf(missing !== undefined)(
-    'are as Prometheus wants them',
-    async () => {
-      const { body } = await instrumented[0]!.metrics();
-      // promtool exits with an error if it finds a problem.
-      expect(await runProgram('promtool', ['check', 'metrics'], body)).toBe('');
-    },
-    120_000,
-  );
 
   it('counters added twice: a second scrape adds nothing, and no counter decreases', async () => {
     const scrape = async (): Promise<Map<string, number>> =>

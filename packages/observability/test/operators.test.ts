@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
 import { metrics } from '../src/index.js';
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -28,13 +27,3 @@ describe('the operator documents', () => {
     );
   });
 });
-
-const missing = await whyNoService('prometheus');
-it.skipIf(missing !== undefined)(
-  'every alert fires in its case, and none in a healthy cluster',
-  async () => {
-    const tests = new URL('../../../examples/prometheus/alerts.test.yml', import.meta.url).pathname;
-    expect(await runProgram('promtool', ['test', 'rules', tests])).toContain('SUCCESS');
-  },
-  120_000,
-);

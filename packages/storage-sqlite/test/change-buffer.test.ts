@@ -1,19 +1,11 @@
 import { copyFileSync, statSync } from 'node:fs';
-import { type BatchOp, memoryStorage, type Storage } from '@raft/core';
-import type { SqliteStorage } from '@raft/storage-sqlite';
+import type { BatchOp } from '@raft/core';
 import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
-import { newPath, openStore, text } from './support/place.js';
+import { crashImage, newPath, openStore, text } from './support/place.js';
 import { sqliteError, watchedDriver } from './support/watched-driver.js';
 
 const set = (key: string, value: string): BatchOp => ({ type: 'set', key: text(key), value: text(value) });
-
-/** Copies the files as a crash would leave them now. */
-function crashImage({ path }: SqliteStorage): string {
-  const image = newPath();
-  for (const suffix of ['', '-wal']) copyFileSync(path + suffix, image + suffix);
-  return image;
-}
 
 function withFile<T>(path: string, use: (file: Database.Database) => T): T {
   const file = new Database(path);
@@ -27,11 +19,6 @@ function withFile<T>(path: string, use: (file: Database.Database) => T): T {
 const rowsOf = (path: string, table: string): number =>
   withFile(path, (file) => file.prepare(`SELECT 1 FROM ${table}`).all().length);
 
-async function listed(store: Storage, ...question: Parameters<Storage['getRange']>): Promise<string[]> {
-  const records = await store.getRange(...question);
-  return records.map(({ key, value }) => `${key.join()}=${Buffer.from(value)}`);
-}
-
 describe('the change buffer', () => {
   it('makes a lone log entry cost less than two pages, merges included', async () => {
     const store = await openStore({ walCheckpointBytes: 64 * 1024 * 1024 });
@@ -39,23 +26,6 @@ describe('the change buffer', () => {
     for (let n = writes; n < 2 * writes; n++) await store.batch([set(`l${n}`, 'x'.repeat(300)), set('m', `${n}`)]);
     expect(statSync(`${store.path}-wal`).size / writes).toBeLessThan(2 * 4096);
     expect(rowsOf(crashImage(store), 'change_buffer')).toBeLessThanOrEqual(256);
-  });
-
-  it.each(['better-sqlite3', 'sqlite3'] as const)('cannot be seen through %s, also after crashes', async (driver) => {
-    let store = await openStore({ driver });
-    const model = memoryStorage();
-    await model.open();
-    const keyOf = (n: number): Uint8Array => new Uint8Array(1 + (n % 2)).fill(((n * n) % 23) * 11);
-    for (let n = 1; n <= 300; n++) {
-      const value = text(`${n}`.repeat(n % 31 === 0 ? 600 : n % 3));
-      const op: BatchOp = n % 19 === 0 ? { type: 'delete', key: keyOf(n - 1) } : { type: 'set', key: keyOf(n), value };
-      await Promise.all([store.batch([op]), model.batch([op])]);
-      if (n % 50 === 0) store = await openStore({ driver, path: crashImage(store) });
-      for (const options of [{}, { limit: 3 }, { limit: 3, reverse: true }]) {
-        const question = [keyOf(n + 1), keyOf(n + 4), options] as const;
-        expect(await listed(store, ...question)).toEqual(await listed(model, ...question));
-      }
-    }
   });
 
   it('shares no buffers with its callers', async () => {

@@ -1,18 +1,14 @@
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { describe, expect, it } from 'vitest';
+import { driverCases } from './support/driver-cases.js';
 import { newPath, openStore, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
 const hasNodeSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
 
-describe('the driver', () => {
-  it.each(['better-sqlite3', 'sqlite3'] as const)('can be named: %s', async (driver) => {
-    const store = await openStore({ driver });
-    expect(store.driver).toBe(driver);
-    await store.close();
-    expect(store.driver).toBeUndefined();
-  });
+driverCases('better-sqlite3');
 
+describe('the driver', () => {
   it('is picked when none is named', async () => {
     const store = sqliteStorage({ path: newPath() });
     await store.open();

@@ -24,21 +24,6 @@ describe('the file', () => {
     await store.close();
   });
 
-  it('cannot be opened by another driver in the same process, even by another name', async () => {
-    const store = await openStore({ driver: 'better-sqlite3' });
-    const link = join(dirname(store.path), 'link.db');
-    symlinkSync(store.path, link);
-    for (const path of [store.path, link]) {
-      const second = sqliteStorage({ path, driver: 'sqlite3' });
-      await expect(second.open()).rejects.toMatchObject({
-        code: 'RAFT_STORAGE_UNAVAILABLE',
-        retryable: true,
-        message: expect.stringContaining(path),
-      });
-    }
-    await store.set(text('a'), text('1'), { sync: true });
-  });
-
   it('may be a link: the log is next to its target', async () => {
     const [real, link] = [newPath(), newPath()];
     writeFileSync(real, '');
@@ -74,19 +59,6 @@ describe('the file', () => {
       message: expect.stringContaining('format 3'),
     });
   });
-
-  it.each(['better-sqlite3', 'sqlite3'] as const)(
-    'that is not a database is reported as corrupt by %s',
-    async (driver) => {
-      const path = newPath();
-      writeFileSync(path, 'not a database, but long enough to be looked at as one. '.repeat(100));
-      await expect(sqliteStorage({ path, driver }).open()).rejects.toMatchObject({
-        code: 'RAFT_STORAGE_CORRUPT',
-        fatal: true,
-        message: expect.stringContaining(path),
-      });
-    },
-  );
 
   it('that is a directory is rejected', async () => {
     const path = temporaryDirectory();

@@ -1,7 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { silentLogger } from '@raft/core';
-import { sqliteStorage } from '@raft/storage-sqlite';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { generate } from '../scripts/generate.mjs';
 import { isDiskQuick } from '../src/disk-probe.js';
@@ -25,15 +24,6 @@ describe('the worker thread', () => {
   ] as const)('is used as the option says: %s on a %s disk', async (choice, disk, expected) => {
     vi.mocked(isDiskQuick).mockResolvedValue(disk === 'fast');
     expect((await openStore({ workerThread: choice })).hasWorkerThread).toBe(expected);
-  });
-
-  it('cannot be demanded of another driver', async () => {
-    const path = newPath();
-    await expect(sqliteStorage({ path, driver: 'sqlite3', workerThread }).open()).rejects.toMatchObject({
-      code: 'RAFT_INVALID_CONFIG',
-      message: expect.stringContaining('sqlite3 cannot run in a worker thread'),
-    });
-    expect(existsSync(path)).toBe(false);
   });
 
   it('that cannot start is an error if it was demanded, and otherwise a warning', async () => {

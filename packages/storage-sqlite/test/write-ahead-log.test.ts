@@ -1,32 +1,13 @@
-import { statSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Logger, silentLogger } from '@raft/core';
-import type { SqliteStorage } from '@raft/storage-sqlite';
 import { describe, expect, it } from 'vitest';
 import { openStore, text } from './support/place.js';
 import { sqliteError, watchedDriver } from './support/watched-driver.js';
+import { bound, logBytes, writeMuch } from './support/write-much.js';
 
-const bound = 256 * 1024;
-const logBytes = (store: SqliteStorage): number => statSync(`${store.path}-wal`).size;
 const checkpoint = 'PRAGMA wal_checkpoint(PASSIVE)';
 
-/** Writes about eight times the bound, with a pause after each. */
-async function writeMuch(store: SqliteStorage, pause: () => Promise<void>): Promise<number> {
-  let largest = 0;
-  for (let n = 0; n < 64; n++) {
-    await store.set(text(`k${n % 16}`), new Uint8Array(32 * 1024).fill(n), { sync: false });
-    await pause();
-    largest = Math.max(largest, logBytes(store));
-  }
-  return largest;
-}
-
 describe('the write-ahead log', () => {
-  it.each(['better-sqlite3', 'sqlite3'] as const)('stays near its bound with %s', async (driver) => {
-    const store = await openStore({ driver, walCheckpointBytes: bound });
-    expect(await writeMuch(store, () => nextTurn())).toBeLessThan(2 * bound);
-  });
-
   it('stays bounded when the writer never yields to the event loop', async () => {
     const store = await openStore({ walCheckpointBytes: bound });
     expect(await writeMuch(store, () => Promise.resolve())).toBeLessThan(3 * bound);

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runCaptured } from '../../processes/command.mjs';
+import { outputOf } from '../../processes/command.mjs';
 import { withLock } from '../../scripts/lib/lock.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { unpack } from '../../services/apt.mjs';
@@ -38,7 +38,7 @@ const packages = [
  */
 export async function buildMember() {
   const program = join(cache, 'member');
-  await withLock(`${cache}.lock`, async () => {
+  await withLock(cache, async () => {
     await installCompiler();
     if (!existsSync(program) || statSync(program).mtimeMs < statSync(source).mtimeMs) await compile(program);
   });
@@ -65,10 +65,5 @@ async function compile(program) {
     GO111MODULE: 'off',
     CGO_ENABLED: '0',
   };
-  const { code, output } = await runCaptured({
-    file: join(debian, 'usr', 'lib', go, 'bin', 'go'),
-    args: ['build', '-o', program, source],
-    env,
-  });
-  if (code !== 0) throw new Error(`hashicorp/raft could not be compiled:\n${output}`);
+  await outputOf(join(env.GOROOT, 'bin', 'go'), ['build', '-o', program, source], { env });
 }

@@ -7,54 +7,40 @@ import { root } from './workspace.mjs';
 
 /** Records the last installation. It is in node_modules, so that it is removed with it. */
 const stampFile = join(root, 'node_modules', '.setup-stamp');
-const lockFile = join(root, '.cache', 'setup.lock');
 
 /**
  * Brings the workspace up to date, one process at a time: installs when the manifests or the lockfile have changed
- * since the last successful install, then runs `afterInstall`. Only with `drivers` does it build the SQLite drivers that
- * may have to be compiled.
- * @param {{ force?: boolean, drivers?: boolean, afterInstall?: (() => Promise<void>) | undefined }} options
+ * since the last successful install, then runs `afterInstall`. Of the SQLite drivers, which may have to be compiled, it
+ * builds only `drivers`.
+ * @param {{ force?: boolean, drivers: string[], afterInstall?: (() => Promise<void>) | undefined }} options
  */
-export async function setUp({ force = false, drivers = false, afterInstall }) {
-  const waiting = (/** @type {string} */ holder) =>
-    process.stderr.write(`waiting for ${holder} to finish its set-up\n`);
-  await withLock(
-    lockFile,
-    async () => {
-      if (force || !isInstalled(drivers)) await install(drivers);
-      await afterInstall?.();
-    },
-    { onWait: waiting },
-  );
+export async function setUp({ force = false, drivers, afterInstall }) {
+  const work = async () => {
+    const [installed, ...built] = existsSync(stampFile) ? readFileSync(stampFile, 'utf8').split('\n') : [];
+    const missing = drivers.filter((name) => !built.includes(name));
+    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers);
+    await afterInstall?.();
+  };
+  await withLock(root, work, () => process.stderr.write('waiting for another process to finish its set-up\n'));
 }
 
-/** @param {boolean} drivers */
-function isInstalled(drivers) {
-  const stamp = existsSync(stampFile) ? readFileSync(stampFile, 'utf8') : '';
-  return stamp === stampOf(true) || stamp === stampOf(drivers);
-}
-
-/** @param {boolean} drivers */
-function stampOf(drivers) {
-  return `${fingerprint()} ${drivers ? 'with' : 'without'} drivers`;
-}
-
-/** @param {boolean} drivers */
+/** @param {string[]} drivers */
 async function install(drivers) {
-  const note = drivers ? '; two SQLite drivers may compile, which takes a few minutes' : '';
+  const note = drivers.length > 0 ? `; ${drivers.join(' and ')} may compile, which takes a few minutes` : '';
   process.stderr.write(`installing dependencies${note}\n`);
-  const env = drivers ? { pnpm_config_allow_builds: JSON.stringify(everyListedBuild()) } : {};
+  const env = { pnpm_config_allow_builds: JSON.stringify(allowedBuilds(drivers)) };
   const { code, output } = await pnpm(['install', '--frozen-lockfile'], env);
   if (code !== 0) throw new Error(`${output}\nThe installation failed (exit code ${code}).`);
   mkdirSync(join(root, 'node_modules'), { recursive: true });
-  writeFileSync(stampFile, stampOf(drivers));
+  writeFileSync(stampFile, [fingerprint(), ...drivers].join('\n'));
 }
 
-/** `allowBuilds` of pnpm-workspace.yaml with every entry set to true. No YAML parser is installed yet. */
-function everyListedBuild() {
+/** `allowBuilds` of pnpm-workspace.yaml and the drivers. No YAML parser is installed yet. @param {string[]} drivers */
+function allowedBuilds(drivers) {
   const settings = readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8');
   const entries = /^allowBuilds:\r?\n((?: .*\r?\n)+)/m.exec(settings)?.[1] ?? '';
-  return Object.fromEntries([...entries.matchAll(/^ +"?([^\s":#]+)"?:/gm)].map(([, name]) => [name, true]));
+  const listed = [...entries.matchAll(/^ +"?([^\s":#]+)"?: (\w+)/gm)];
+  return Object.fromEntries(listed.map(([, name = '', value]) => [name, value === 'true' || drivers.includes(name)]));
 }
 
 /** A hash over everything that an installation depends on, the Node ABI included: native modules are built for it. */

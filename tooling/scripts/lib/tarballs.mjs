@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runCaptured } from '../../processes/command.mjs';
+import { outputOf } from '../../processes/command.mjs';
 import { copyPackage, packages } from './packages.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
@@ -24,9 +24,7 @@ export async function writeTarballs(destination) {
     }
     const folders = [...packages.values()].map(({ folder }) => `./${folder}`);
     const env = { npm_config_pack_destination: destination };
-    const args = ['pack', '--loglevel=error', ...folders];
-    const { code, output } = await runCaptured({ file: 'npm', args, env, cwd: staging });
-    if (code !== 0) throw new Error(`${output}\nnpm pack failed (exit code ${code}).`);
+    await outputOf('npm', ['pack', '--loglevel=error', ...folders], { env, cwd: staging });
     return [...packages.values()].map(tarballName);
   } finally {
     rmSync(staging, { recursive: true, force: true });

@@ -7,22 +7,26 @@ import { root } from './workspace.mjs';
 /**
  * @typedef {object} Target
  * @property {boolean} needsBuild
- * @property {boolean | ((args: string[]) => boolean)} [needsDrivers] The SQLite drivers, which may have to be compiled.
+ * @property {string[] | ((args: string[]) => string[])} [drivers] The SQLite drivers that it needs, which may have to be compiled.
  * @property {(args: string[]) => Command} [command]
  */
 
+const oneDriver = ['better-sqlite3'];
+const allDrivers = [...oneDriver, 'sqlite3'];
+
 /** What run.mjs can run. @type {Record<string, Target>} */
 export const targets = {
-  start: { ...script('apps/cluster/dist/start.js'), needsDrivers: opensSqliteData },
+  start: { ...script('apps/cluster/dist/start.js'), drivers: (args) => (opensSqliteData(args) ? oneDriver : []) },
   demo: script('apps/cluster/dist/demo.js'),
   observe: script('examples/observability/start.mjs'),
   sim: script('packages/testing/dist/simulator/cli.js'),
-  'sim:mutants': { ...script('tooling/mutants/run.mjs'), needsDrivers: true },
-  chaos: { ...script('tooling/chaos/run.mjs'), needsDrivers: true },
-  bench: { ...script('tooling/bench/run.mjs'), needsDrivers: true },
-  verify: { ...script('tooling/verify/run.mjs'), needsDrivers: true },
-  pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false, needsDrivers: true },
-  test: { needsBuild: true, needsDrivers: true, command: (args) => localTool('vitest/vitest.mjs', ['run', ...args]) },
+  'sim:mutants': { ...script('tooling/mutants/run.mjs'), drivers: oneDriver },
+  chaos: { ...script('tooling/chaos/run.mjs'), drivers: oneDriver },
+  bench: { ...script('tooling/bench/run.mjs'), drivers: allDrivers },
+  verify: { ...script('tooling/verify/run.mjs'), drivers: allDrivers },
+  pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false, drivers: allDrivers },
+  test: { needsBuild: true, drivers: oneDriver, command: (args) => vitest('quick', args) },
+  'test:all': { needsBuild: true, drivers: allDrivers, command: (args) => vitest('all', args) },
   lint: { needsBuild: false, command: (args) => biome(['--error-on-warnings', ...args]) },
   'lint:fix': { needsBuild: false, command: (args) => biome(['--write', ...args]) },
   typecheck: {
@@ -34,7 +38,8 @@ export const targets = {
   gates: script('tooling/scripts/release-gates.mjs'),
   docs: script('tooling/scripts/api-docs.mjs'),
   pack: script('tooling/scripts/pack.mjs'),
-  setup: { needsBuild: false, needsDrivers: true },
+  release: { ...script('tooling/scripts/release.mjs'), needsBuild: false },
+  setup: { needsBuild: false, drivers: oneDriver },
 };
 
 export const targetNames = Object.keys(targets);
@@ -63,6 +68,11 @@ function script(path) {
  */
 export function compiler(args) {
   return localTool('typescript-native/bin/tsc', ['-b', ...args]);
+}
+
+/** @param {'quick' | 'all'} set @param {string[]} args */
+function vitest(set, args) {
+  return { ...localTool('vitest/vitest.mjs', ['run', ...args]), env: { RAFT_TESTS: set } };
 }
 
 /** @param {string[]} args */

@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './workspace.mjs';
 
 /**
  * @typedef {object} TestResult
@@ -13,6 +15,9 @@ import { readFileSync } from 'node:fs';
  * @property {TestResult[]} [flaky]  Failed at first, and passed when rerun.
  */
 
+/** @param {string} name */
+export const reportFileOf = (name) => join(root, '.cache', `test-${name}.json`);
+
 /**
  * A run that left no report has failed.
  * @param {string} file
@@ -24,6 +29,24 @@ export function readReport(file) {
   } catch {
     return { tests: [], errors: ['the test run left no report'] };
   }
+}
+
+/**
+ * A file's rerun replaces its first results, unless it ran fewer tests: skipping clears nothing.
+ * @param {Report} first
+ * @param {Report} second
+ * @returns {Report}
+ */
+export function withRerun(first, second) {
+  /** @type {(report: Report, file: string) => TestResult[]} */
+  const ran = ({ tests }, file) =>
+    tests.filter((test) => test.file === file && test.status !== 'skipped' && !test.isHook);
+  const isReplaced = (/** @type {TestResult} */ { file }) =>
+    ran(second, file).length >= Math.max(1, ran(first, file).length);
+  const tests = [...first.tests.filter((test) => !isReplaced(test)), ...second.tests.filter(isReplaced)];
+  const failing = tests.filter(({ status }) => status === 'failed').map(({ file }) => file);
+  const flaky = first.tests.filter(({ status, file }) => status === 'failed' && !failing.includes(file));
+  return { tests, errors: [...first.errors, ...second.errors], flaky };
 }
 
 /** @param {Report} report */

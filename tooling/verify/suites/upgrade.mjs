@@ -1,16 +1,14 @@
 /**
  * Upgrades a three-node cluster of real processes from a release to this checkout, node by node and under writes.
- *
- *   npm run verify -- upgrade [--release COMMIT_OR_DIR] [--store NAME]
- *
  * Without `--release`, every pinned release is built from the git history.
  */
-import { parseArgs } from 'node:util';
 import { builtCheckout, hasPackage } from '../../compat/checkout.mjs';
 import { pinnedReleases } from '../../compat/releases.mjs';
 import { Cluster } from '../../processes/cluster.mjs';
+import { readArguments } from '../../scripts/lib/arguments.mjs';
 import { LoadedCluster } from '../upgrade/loaded-cluster.mjs';
 
+const usage = 'usage: npm run verify -- upgrade [--release COMMIT_OR_DIR] [--store NAME]';
 const program = new URL('../upgrade/member.mjs', import.meta.url);
 const ids = ['n1', 'n2', 'n3'];
 const variants = /** @type {const} */ ([
@@ -23,7 +21,10 @@ const variants = /** @type {const} */ ([
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} ctx */
 export async function run({ root, args, log }) {
-  const { values } = parseArgs({ args, options: { release: { type: 'string' }, store: { type: 'string' } } });
+  const { values } = readArguments(usage, {
+    args,
+    options: { release: { type: 'string' }, store: { type: 'string' } },
+  });
   const chosen = variants.filter(({ engine }) => engine === (values.store ?? engine));
   if (chosen.length === 0) throw new Error('--store must be sqlite, leveldb, rocksdb or lmdb');
   /** @type {Record<string, object>} */

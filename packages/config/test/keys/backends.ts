@@ -37,7 +37,7 @@ export const lmdb: Observations<NonNullable<StorageConfig['lmdb']>> = {
   ),
 };
 
-const server = (title: string): Observation => shownBy(['config/test/postgres.test.ts', title]);
+const server = (title: string): Observation => shownBy(['config/test/postgres.slow.test.ts', title]);
 
 export const postgres: Observations<NonNullable<StorageConfig['postgres']>> = {
   dsn_file: readsSecret,
@@ -46,7 +46,10 @@ export const postgres: Observations<NonNullable<StorageConfig['postgres']>> = {
   timeout: handedOn(
     { storage: { postgres: { timeout: 700 } } },
     ['storage.postgres.timeoutMs', 700],
-    ['storage-postgres/test/faults.test.ts', 'gives up on an unresponsive server after timeoutMs, then rejects writes'],
+    [
+      'storage-postgres/test/faults.slow.test.ts',
+      'gives up on an unresponsive server after timeoutMs, then rejects writes',
+    ],
   ),
   lock_timeout: handedOn(
     { storage: { postgres: { lock_timeout: 700 } } },

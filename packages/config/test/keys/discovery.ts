@@ -52,11 +52,11 @@ const asks = (says: string, keys: DiscoveryConfig, expected: string): Observatio
   async () => expect(await askedOfConsul(keys)).toContain(expected),
 ];
 
-const real = (title: string): Observation => shownBy(['config/test/discovery.test.ts', title]);
+const real = (title: string): Observation => shownBy(['config/test/discovery.slow.test.ts', title]);
 const found = real('nodes discover each other and bootstrap one cluster');
 
 const secured = shownBy([
-  'config/test/discovery-tls.test.ts',
+  'config/test/discovery-tls.slow.test.ts',
   'a registry that requires certificates is reached with the configured files',
 ]);
 
@@ -83,7 +83,7 @@ export const discovery: Observations<DiscoveryConfig> = {
   record_type: handedOn(
     { discovery: { type: 'dns', record_type: 'AAAA' } },
     ['discovery.dns.recordType', 'AAAA'],
-    ['discovery-dns/test/dns.test.ts', 'address records give nodes whose id is the address'],
+    ['discovery-dns/test/dns.slow.test.ts', 'address records give nodes whose id is the address'],
   ),
   service_name: asks('the nodes are registered under it', { service_name: 'orders' }, '/v1/health/service/orders'),
   token_file: readsSecret,

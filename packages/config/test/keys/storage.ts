@@ -78,16 +78,11 @@ export const storage: Observations<Omit<StorageConfig, 'sqlite' | 'level' | 'roc
 };
 
 export const sqlite: Observations<NonNullable<StorageConfig['sqlite']>> = {
-  driver: [
-    'the library is the one that it names',
-    async () => {
-      const opened = vi.spyOn(Database.prototype, 'exec');
-      await filesOf({ sqlite: { driver: 'sqlite3' } });
-      expect(opened).not.toHaveBeenCalled();
-      await filesOf({ sqlite: { driver: 'better-sqlite3', worker_thread: 'never' } });
-      expect(opened).toHaveBeenCalled();
-    },
-  ],
+  driver: handedOn(
+    { storage: { sqlite: { driver: 'sqlite3' } } },
+    ['storage.sqlite.driver', 'sqlite3'],
+    ['storage-sqlite/test/support/driver-cases.ts', 'can be named'],
+  ),
   worker_thread: handedOn(
     { storage: { sqlite: { worker_thread: 'always' } } },
     ['storage.sqlite.workerThread', 'always'],
@@ -98,6 +93,6 @@ export const sqlite: Observations<NonNullable<StorageConfig['sqlite']>> = {
   wal_checkpoint_size: handedOn(
     { storage: { sqlite: { wal_checkpoint_size: '1MiB' } } },
     ['storage.sqlite.walCheckpointBytes', MiB],
-    ['storage-sqlite/test/write-ahead-log.test.ts', 'stays near its bound with %s'],
+    ['storage-sqlite/test/support/driver-cases.ts', 'stays near its bound'],
   ),
 };

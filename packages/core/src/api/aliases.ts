@@ -1,6 +1,5 @@
 /*
- * Types under the names that they have in the Go package whose API this one follows: see tooling/test/fixtures/seed-names.md, which also
- * has the names that are the same, and those that are gone.
+ * Types under the names that they have in the Go package whose API this one follows.
  */
 import type { DiscoveryChange } from '../contracts/discovery.js';
 import type {

@@ -5,7 +5,7 @@ import { type LevelEngineName, levelStorage } from '@raft/storage-level';
 import type { StorageSubject } from '@raft/testing/storage';
 
 /** `@raft/storage-level` with one library, for the kit. A place is the path of a directory. */
-export function levelSubject(engine: LevelEngineName, script: () => string): StorageSubject<string> {
+export function levelSubject(engine: LevelEngineName, script = (): string => ''): StorageSubject<string> {
   return {
     name: `levelStorage on ${engine}`,
     setup: () => join(mkdtempSync(join(tmpdir(), 'raft-level-')), 'store'),

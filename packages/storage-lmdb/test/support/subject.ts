@@ -5,7 +5,7 @@ import { lmdbStorage } from '@raft/storage-lmdb';
 import type { StorageSubject } from '@raft/testing/storage';
 
 /** `@raft/storage-lmdb`, for the kit. A place is the path of a file. */
-export function lmdbSubject(script: () => string): StorageSubject<string> {
+export function lmdbSubject(script = (): string => ''): StorageSubject<string> {
   return {
     name: 'lmdbStorage',
     setup: () => join(mkdtempSync(join(tmpdir(), 'raft-lmdb-')), 'raft.mdb'),

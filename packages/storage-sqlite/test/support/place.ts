@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type SqliteStorage, type SqliteStorageOptions, sqliteStorage } from '@raft/storage-sqlite';
@@ -23,3 +23,10 @@ export async function openStore(options: Partial<SqliteStorageOptions> = {}): Pr
 }
 
 export const text = (content: string): Uint8Array => new TextEncoder().encode(content);
+
+/** Copies the files as a crash would leave them now. */
+export function crashImage({ path }: SqliteStorage): string {
+  const image = newPath();
+  for (const suffix of ['', '-wal']) copyFileSync(path + suffix, image + suffix);
+  return image;
+}

@@ -7,7 +7,7 @@ import type { StorageSubject } from '@raft/testing/storage';
 /** `@raft/storage-sqlite` with one driver, for the kit. A place is the path of a file. */
 export function sqliteSubject(
   driver: SqliteDriverName,
-  script: () => string,
+  script = (): string => '',
   workerThread: 'always' | 'never' = 'never',
 ): StorageSubject<string> {
   return {

@@ -3,8 +3,9 @@ import { expect, it } from 'vitest';
 import { changes } from '../../src/simulator/availability/changes.js';
 import { runAvailability } from '../../src/simulator/index.js';
 
-/** A small part of `npm run verify -- membership`. */
-it.each([1, 2])(
+const seeds = Array.from({ length: Number(process.env.RAFT_AVAILABILITY_SEEDS ?? 2) }, (_, i) => i + 1);
+
+it.each(seeds)(
   'writes go on during every change of the membership and of leadership, in seed %i',
   { timeout: 60_000 },
   async (seed) => {

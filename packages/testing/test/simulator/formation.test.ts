@@ -3,13 +3,17 @@ import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
 import { runFormation } from '../../src/simulator/index.js';
 
-/** A small part of `npm run verify -- discovery`. */
-it('six nodes with an unreliable registry bootstrap one cluster, in eight seeds', async () => {
-  let crashes = 0;
-  for (let seed = 9_001; seed <= 9_008; seed++) {
+const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? 8);
+
+it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 15_000 * seeds }, async () => {
+  let [crashes, splits] = [0, 0];
+  for (let seed = 9_001; seed <= 9_000 + seeds; seed++) {
     const result = await runFormation(seed, { engine, wire });
     expect({ seed, violation: result.violation }).toEqual({ seed, violation: null });
     crashes += result.crashes;
+    splits += Number(result.wasSplit);
   }
   expect(crashes).toBeGreaterThan(50);
-}, 120_000);
+  // A long run in which the nodes never disagree would prove little.
+  expect(splits).toBeGreaterThanOrEqual(Math.floor(seeds / 50));
+});

@@ -3,7 +3,7 @@ import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
 import { type Coverage, coverageNames, emptyCoverage, runSeed } from '../../src/simulator/index.js';
 
-/** A small part of what `npm run sim` does; the whole stands in tooling/verify/suites/sim.mjs. */
+/** A small part of what `npm run sim` does. */
 it('finds nothing in twelve short seeds, and exercises much', async () => {
   const total: Coverage = emptyCoverage();
   for (let seed = 9_001; seed <= 9_012; seed++) {

@@ -5,7 +5,6 @@ import { configurationOf } from '../../consensus/harness/logs.js';
 import { seededRandom } from '../../consensus/harness/random.js';
 import { InitialMembers } from '../support/initial-members.js';
 
-/** Many more in `npm run verify -- discovery`. */
 const seeds = Array.from({ length: Number(process.env.RAFT_FORMATION_ORDERS ?? 1_500) }, (_, i) => i + 1);
 
 describe('the bootstrap of a cluster by three nodes out of four', () => {

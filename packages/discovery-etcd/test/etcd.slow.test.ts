@@ -1,0 +1,100 @@
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { discoveryConformance } from '@raft/testing/discovery';
+import { Etcd3 } from 'etcd3';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
+import { etcdDiscovery } from '../src/index.js';
+
+const missing = await whyNoService('etcd');
+const ttlMs = 3_000;
+
+describe.skipIf(missing !== undefined)('with a real etcd', () => {
+  let etcd: Service;
+  beforeAll(async () => {
+    etcd = await startService('etcd');
+  }, 120_000);
+  afterAll(() => etcd.stop());
+
+  const setup = () => {
+    const prefix = `/raft/${randomUUID()}/`;
+    return { create: () => etcdDiscovery({ endpoints: [etcd.url], prefix, ttlMs }) };
+  };
+  discoveryConformance({ name: 'etcd', setup }, { describe, it });
+
+  selfRegistrationTests({ name: 'etcd', service: () => etcd, ttlMs, setup });
+
+  it('a registration that failed succeeds when etcd is back', async () => {
+    const place = setup();
+    const [a, b] = [place.create(), place.create()];
+    await Promise.all([a.start(), b.start()]);
+    const register = () => a.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
+    await etcd.kill();
+    await expect(register()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE' });
+    await etcd.start();
+    await register();
+    expect(await b.getNodes()).toHaveLength(1);
+    await Promise.all([a.stop(), b.stop()]);
+  }, 120_000);
+
+  it('works while one endpoint is down and another responds', async () => {
+    const discovery = etcdDiscovery({
+      endpoints: [`http://127.0.0.1:${await freePorts(1)}`, etcd.url],
+      prefix: `/raft/${randomUUID()}/`,
+    });
+    await discovery.start();
+    for (let i = 0; i < 20; i++) expect(await discovery.getNodes()).toEqual([]);
+    await discovery.stop();
+  });
+
+  it('a registration that was deleted externally is restored', async () => {
+    const prefix = `/raft/${randomUUID()}/`;
+    const [a, b] = [1, 2].map(() => etcdDiscovery({ endpoints: [etcd.url], prefix, ttlMs }));
+    await Promise.all([a!.start(), b!.start()]);
+    await a!.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
+    const client = new Etcd3({ hosts: etcd.url });
+    await client.delete().prefix(prefix);
+    expect(await b!.getNodes()).toEqual([]);
+    await a!.getNodes();
+    expect(await b!.getNodes()).toHaveLength(1);
+    client.close();
+    await Promise.all([a!.stop(), b!.stop()]);
+  });
+});
+
+describe.skipIf(missing !== undefined)('with a real etcd that issues JWTs', () => {
+  it('reads, watches and registrations continue after its users or roles change', async () => {
+    const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
+    const files = {
+      'jwt.pub': String(publicKey.export({ type: 'spki', format: 'pem' })),
+      'jwt.key': String(privateKey.export({ type: 'pkcs1', format: 'pem' })),
+    };
+    const args = () => ['--auth-token=jwt,pub-key=jwt.pub,priv-key=jwt.key,sign-method=RS256', '--bcrypt-cost=4'];
+    await using etcd = await startService('etcd', { files, args });
+    const auth = { username: 'root', password: 'secret' };
+    const administer = async (work: (client: Etcd3) => Promise<unknown>, options = {}): Promise<void> => {
+      const client = new Etcd3({ hosts: etcd.url, ...options });
+      await work(client).finally(() => client.close());
+    };
+    await administer(async (client) => {
+      await client.role('root').create();
+      await (await client.user('root').create('secret')).addRole('root');
+      await client.auth.authEnable();
+    });
+    const changeRoles = () => administer((client) => client.role(randomUUID()).create(), { auth });
+    const [a, b] = [1, 2].map(() => etcdDiscovery({ endpoints: [etcd.url], ...auth, refreshIntervalMs: 600_000 }));
+    await Promise.all([a!.start(), b!.start()]);
+    const changes = b!.watch()[Symbol.asyncIterator]();
+    for (const port of [7_000, 7_001, 7_002]) {
+      const change = changes.next();
+      await changeRoles();
+      await a!.register({ id: 'a', address: '127.0.0.1', port });
+      expect((await change).value).toMatchObject({ node: { id: 'a', port } });
+    }
+    await changeRoles();
+    await a!.unregister();
+    expect((await changes.next()).value).toMatchObject({ type: 'removed' });
+    await Promise.all([a!.stop(), b!.stop()]);
+  }, 120_000);
+});

@@ -1,0 +1,21 @@
+import { levelStorage } from '@raft/storage-level';
+import { storageConformance } from '@raft/testing/storage';
+import { MemoryLevel } from 'memory-level';
+import { describe, it } from 'vitest';
+import { childScript, storeKit } from '../../../tooling/vitest/store-kit.ts';
+import { levelSubject } from './support/subject.js';
+
+const script = childScript(new URL('./child.ts', import.meta.url));
+
+storeKit(levelSubject('leveldb', script), 'slow');
+storeKit(levelSubject('rocksdb', script), 'all');
+
+storageConformance<MemoryLevel>(
+  {
+    name: 'levelStorage over a database that was handed in',
+    setup: () => new MemoryLevel(),
+    storage: (database) => levelStorage({ database }),
+    teardown: () => {},
+  },
+  { describe, it },
+);
