@@ -18,7 +18,7 @@ export class KvCluster {
   static async start(ids: readonly string[] = ['a', 'b', 'c'], options = {}): Promise<KvCluster> {
     const cluster = new KvCluster(ids, options);
     await Promise.all(ids.map((id) => cluster.start(id)));
-    await until(() => [...cluster.nodes.values()].every((node) => node.clusterInfo().applicationVersion === 2));
+    await until(() => [...cluster.nodes.values()].every((node) => node.clusterInfo().applicationVersion > 1));
     return cluster;
   }
 

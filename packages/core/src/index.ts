@@ -132,6 +132,7 @@ export type {
 export { laneOf } from './contracts/messages.js';
 export type {
   AppliedEntry,
+  Attachment,
   Codec,
   EntryContext,
   SnapshotContext,
@@ -156,7 +157,8 @@ export { begun, startStream } from './disk/snapshot-format.js';
 export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
-export { jsonCodec, rawCodec } from './node/config/codecs.js';
+export { attachmentAt } from './node/config/attachments.js';
+export { jsonCodec, jsonTextOf, rawCodec } from './node/config/codecs.js';
 export { isHotOption } from './node/config/live-options.js';
 export { defaultTuning, type RaftNodeOptions } from './node/config/options.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
@@ -176,5 +178,7 @@ export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export { diskSpaceAt } from './storage/disk-space.js';
 export { boundedLogger } from './util/bounded-logger.js';
+export { type ByteAccount, ByteBudget, type ByteLimits, type Gate, heapBytes } from './util/byte-budget.js';
+export { defineJsonText } from './util/json-text.js';
 export { Pacer } from './util/pacer.js';
 export { systemClock, systemRandom } from './util/system-clock.js';

@@ -13,7 +13,9 @@ export type { KvLease, KvRenewedLease } from './client/lease.js';
 export type { KvNode } from './client/node.js';
 export type { KvWatchOptions } from './client/watch.js';
 export { type JsonValue, jsonEqual, maxJsonDepth } from './json.js';
+export type { KvLimitChanges, KvUsage } from './protocol.js';
 export { KvStateMachine } from './state-machine.js';
+export type { KvLimits, KvStateMachineOptions } from './store/limits.js';
 export type {
   KvComparison,
   KvCondition,

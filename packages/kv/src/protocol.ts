@@ -1,8 +1,9 @@
 /** What `KvClient` and `KvStateMachine` exchange beyond `KvCommand` and `KvQuery`. All of it is JSON. */
 import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
+import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
-import type { KvEntry, KvEvent, KvQuery } from './types.js';
+import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';
 
 /** With `encoding`, the value is bytes in base64. */
 export interface WireValue {
@@ -37,11 +38,46 @@ export type Version2Command =
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'limitHistory'; readonly maxChanges?: number; readonly maxBytes?: number };
 
-export type WireQuery =
+/** Null returns a limit to its default. */
+export type KvLimitChanges = { readonly [Name in keyof KvLimits]?: number | null };
+
+/** The commands of application version 3. */
+export type Version3Command =
+  | ({ readonly type: 'limit' } & KvLimitChanges)
+  /** What a member says about itself. */
+  | {
+      readonly type: 'memberQuota';
+      readonly member: string;
+      readonly quotaBytes: number;
+      readonly members: readonly string[];
+    };
+
+export type MapCommand = KvCommand | Version2Command | Version3Command;
+
+/** The size of the map, and the limits that hold on the member that answers. */
+export interface KvUsage {
+  readonly keys: number;
+  readonly leases: number;
+  /** What the quota limits: the keys, the values, and the memory that each key and lease needs besides. */
+  readonly bytes: number;
+  readonly limits: KvLimits;
+}
+
+/** Marks a query whose answer is not serialized. JSON drops the mark, so no remote client can set it. */
+export const inProcess: unique symbol = Symbol.for('@raft/kv.inProcess');
+
+export interface EtcdQuery {
+  readonly type: 'etcd';
+  readonly request: EtcdRead;
+  readonly [inProcess]?: true;
+}
+
+export type MapQuery =
   | KvQuery
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
-  | { readonly type: 'etcd'; readonly request: EtcdRead };
+  | { readonly type: 'usage' }
+  | EtcdQuery;
 
 const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
   'txn',
@@ -54,6 +90,8 @@ const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
 ]);
 
 /** New behaviour needs a new type: version 1 ignores the fields of `set`, `cas` and `delete` that it does not know. */
-export function isVersion2(command: unknown): command is Version2Command {
-  return version2Types.has((command as { readonly type?: unknown } | null | undefined)?.type);
+export function versionOf(command: unknown): number {
+  const type = (command as { readonly type?: unknown } | null | undefined)?.type;
+  if (type === 'limit' || type === 'memberQuota') return 3;
+  return version2Types.has(type) ? 2 : 1;
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   type AppliedEntry,
+  type Attachment,
   type EntryContext,
   RaftError,
   type SnapshotContext,
@@ -11,28 +12,35 @@ import {
 } from '@raft/core';
 import { commandProblem } from './checks/commands.js';
 import { isObject, type Problem } from './checks/fields.js';
+import { checkOptions } from './checks/options.js';
 import { queryProblem, watchProblem } from './checks/queries.js';
-import { expireLeases } from './commands/leases.js';
-import { invalid } from './commands/rejections.js';
-import { applySingleKey } from './commands/single-key.js';
-import { applyVersion2 } from './commands/version-2.js';
-import { watchEtcd } from './etcd/queries.js';
-import { isVersion2 } from './protocol.js';
-import { answer } from './queries.js';
+import { atOnce, type Sliced } from './engine/operations.js';
+import { applyEtcd } from './etcd/commands.js';
+import { etcdAttachments } from './etcd/compile.js';
+import { answerEtcd } from './etcd/queries.js';
+import { watchAll } from './etcd/watches.js';
+import { applyNative, nativeAttachments } from './native/commands.js';
+import { invalid } from './native/errors.js';
+import { answerNative, watchKeys } from './native/queries.js';
+import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
 import { decodeSnapshot } from './snapshot/decode.js';
+import { encodeRecords } from './snapshot/records.js';
 import { encodeVersion1 } from './snapshot/version-1.js';
-import { encodeVersion2 } from './snapshot/version-2.js';
 import type { KeySelector } from './store/key-range.js';
+import { expireLeases } from './store/lease-times.js';
+import type { KvStateMachineOptions } from './store/limits.js';
 import { Store } from './store/store.js';
 import type { KvAnswer, KvAnswerTo, KvCommand, KvQuery, KvResult } from './types.js';
-import { watchKeys } from './watch/open.js';
 import { Watches } from './watch/watches.js';
 
+const latestVersion = 3;
+/** A smaller map fits every heap, so members put nothing about theirs into the log. */
+const leastBytesForQuota = 1024 * 1024;
 /** Number of 64 KiB blocks to hash before yielding to the event loop: about a millisecond. */
 const blocksPerTurn = 8;
 
-const notUpgraded =
-  'transactions, leases and bytes need application version 2: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake';
+const notUpgraded = (version: number): string =>
+  `${version === 2 ? 'transactions, leases and bytes' : 'limits'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
 
 /** Flattens the common command shape `{ type, payload: { key, … } }` to `{ type, key, … }`. */
 function withoutPayload(command: KvCommand & { readonly payload?: unknown }): unknown {
@@ -44,15 +52,28 @@ function withoutPayload(command: KvCommand & { readonly payload?: unknown }): un
  * A replicated, ordered map from strings to JSON values or bytes, with transactions, leases and watches. Every key has a
  * version: the index of the command that last wrote it.
  *
- * Values are stored as text and parsed on every read, so callers never hold a reference into the state.
+ * Values are stored as immutable text, so callers never hold a reference into the state.
  */
 export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
-  /** Version 2 adds transactions, leases, byte values, and history in snapshots. */
-  readonly version: number = 2;
-  readonly #watches = new Watches(() => this.#store.history);
+  /** Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits and the quota. */
+  readonly version: number = latestVersion;
   #store = this.#watched(new Store());
+  readonly #watches = new Watches(this.#store);
+  #options: KvStateMachineOptions = {};
   /** The last entry that this state is known to include; undefined after a restore that did not say. */
   #index: number | undefined = 0;
+
+  /** Throws `RAFT_INVALID_CONFIG` for a wrong option. */
+  constructor(options: KvStateMachineOptions = {}) {
+    this.configure(options);
+  }
+
+  /** Replaces this member's settings, also while it runs. Throws `RAFT_INVALID_CONFIG` for a wrong option. */
+  configure(options: KvStateMachineOptions): void {
+    checkOptions(options);
+    this.#options = structuredClone(options);
+    this.#store.configure(this.#options);
+  }
 
   /** The number of keys. */
   get size(): number {
@@ -61,35 +82,80 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
 
   /** Throws `CommandRejected` for an invalid command. */
   apply(entry: AppliedEntry<KvCommand>): KvResult {
-    this.#advance(entry.index);
-    const command = withoutPayload(entry.command);
-    const problem = commandProblem(command);
+    this.#advance(entry);
+    const given = withoutPayload(entry.command);
+    const problem = commandProblem(given);
     if (problem !== undefined) throw invalid(problem);
-    if (!isVersion2(command)) return applySingleKey(this.#store, command as KvCommand, entry.index);
-    if (!this.#store.isUpgraded) throw invalid(notUpgraded);
-    // Only `KvClient` sends these commands, and it knows their results.
-    return applyVersion2(this.#store, command, entry) as KvResult;
+    const command = given as MapCommand;
+    if (versionOf(command) > this.#store.level) throw invalid(notUpgraded(versionOf(command)));
+    const result =
+      command.type === 'etcd'
+        ? applyEtcd(this.#store, command.request, entry)
+        : applyNative(this.#store, command, entry);
+    // The public types name only the commands that programs send themselves. `KvClient` knows the results of the others.
+    return result as KvResult;
   }
 
   /** Throws `RAFT_INVALID_COMMAND` for an invalid query, and `RAFT_COMPACTED` for a revision that is too old. */
   query<Q extends KvQuery>(query: Q): KvAnswerTo<Q> {
-    check('query', queryProblem(query));
-    return answer(this.#store, query) as KvAnswerTo<Q>;
+    return atOnce(this.#answer(query)) as KvAnswerTo<Q>;
+  }
+
+  /** A node calls it instead of `query`, unless a subclass has its own `query`. */
+  queryInSlices(query: KvQuery): Iterator<void, KvAnswer> | undefined {
+    if (this.query !== ownQuery) return undefined;
+    const { tree } = this.#store;
+    const slices = this.#answer(query) as Sliced<KvAnswer>;
+    let isFirst = true;
+    return {
+      next() {
+        const next = slices.next();
+        // From here on, writes copy what they change. Most queries end in their first slice, and save them that.
+        if (isFirst && next.done !== true) tree.view();
+        isFirst = false;
+        return next;
+      },
+    };
   }
 
   openWatch(query: unknown, context: WatchContext): Watcher {
-    if (isObject(query) && query.type === 'etcd') return watchEtcd(this.#watches, context);
+    if (isObject(query) && query.type === 'etcd') return watchAll(this.#watches, context);
     check('watch', watchProblem(query));
     return watchKeys(this.#watches, query as KeySelector, context);
   }
 
   versionOf(command: KvCommand): number {
-    return isVersion2(command) ? 2 : 1;
+    return versionOf(command);
   }
 
-  onVersionChange({ index }: EntryContext): void {
-    this.#advance(index);
-    this.#store.upgrade(index);
+  onVersionChange(entry: EntryContext): void {
+    this.#advance(entry);
+    this.#store.upgrade(entry.version ?? latestVersion, entry.index);
+  }
+
+  /** @internal */
+  attachmentsOf(command: unknown): readonly Attachment[] {
+    if (this.#store.level < 3 || !isObject(command) || command.payload !== undefined) return [];
+    return command.type === 'etcd' ? etcdAttachments(command.request, ['request']) : nativeAttachments(command);
+  }
+
+  /** @internal */
+  isLargeCommand(command: unknown): boolean {
+    return isObject(command) && command.type === 'etcd';
+  }
+
+  /** @internal */
+  memberCommand({ nodeId, members }: { readonly nodeId: string; readonly members: readonly string[] }): unknown {
+    const { level, bytes, memberQuotas, ownQuotaBytes: quotaBytes } = this.#store;
+    const matters = this.#options.quotaBytes !== undefined || bytes >= leastBytesForQuota || memberQuotas.size > 0;
+    if (level < 3 || !matters) return undefined;
+    if (memberQuotas.get(nodeId) === quotaBytes && [...memberQuotas.keys()].every((id) => members.includes(id)))
+      return undefined;
+    return { type: 'memberQuota', member: nodeId, quotaBytes, members } satisfies MapCommand;
+  }
+
+  quotaUsage(): { readonly bytes: number; readonly quotaBytes: number } {
+    return { bytes: this.#store.bytes, quotaBytes: this.#store.limits.quotaBytes };
   }
 
   nextWakeTime(): number | undefined {
@@ -97,14 +163,14 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   }
 
   onWake(entry: EntryContext): void {
-    this.#advance(entry.index);
+    this.#advance(entry);
     expireLeases(this.#store, entry);
   }
 
-  /** In format 1 until the cluster has application version 2, so that older members can read it. */
+  /** In the format of the cluster's application version, so that every member can read it. */
   snapshot(): AsyncIterable<Uint8Array> {
     const store = this.#store;
-    return stream(store.isUpgraded ? encodeVersion2(store) : encodeVersion1(store.tree.view()));
+    return stream(store.isUpgraded ? encodeRecords(store) : encodeVersion1(store.tree.view()));
   }
 
   /**
@@ -114,10 +180,11 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     const store = await decodeSnapshot(snapshot);
     if (context?.restoredIndex !== undefined) store.restoredAt(context.restoredIndex);
     const previousIndex = this.#index ?? 0;
+    store.configure(this.#options);
     this.#store = this.#watched(store);
     this.#index = context?.index;
     if (!store.isUpgraded && this.#index !== undefined) store.history.raiseStart(this.#index, this.#index + 1, 0);
-    this.#watches.restored(previousIndex);
+    this.#watches.restored(store, previousIndex);
   }
 
   /** An incremental hash, updated by every write. Members compare it to detect divergence. */
@@ -143,7 +210,14 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return hash.digest('hex');
   }
 
-  #advance(index: number): void {
+  #answer(given: unknown): Sliced<unknown> {
+    check('query', queryProblem(given));
+    const query = given as MapQuery;
+    return query.type === 'etcd' ? answerEtcd(this.#store, query, this.#watches) : answerNative(this.#store, query);
+  }
+
+  #advance({ index, clusterTime }: Pick<EntryContext, 'index' | 'clusterTime'>): void {
+    this.#store.history.advance(clusterTime);
     // A snapshot of format 1 has no history, and only this entry shows where it ended.
     if (this.#index === undefined && !this.#store.isUpgraded) this.#store.history.raiseStart(index - 1, index, 0);
     this.#index = index;
@@ -154,6 +228,8 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return store;
   }
 }
+
+const ownQuery = KvStateMachine.prototype.query;
 
 function check(what: string, problem: Problem): void {
   if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the ${what} is not valid: ${problem}`);

@@ -1,7 +1,8 @@
 import { CommandRejected } from '@raft/core';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { byteKey, bytesOfText, storedKey, textOfBytes } from '../src/etcd/bytes.ts';
+import { byteKey, storedKey } from '../src/engine/byte-keys.ts';
+import { bytesOfText, textOfBytes } from '../src/etcd/bytes.ts';
 import { KvStateMachine } from '../src/index.ts';
 import { bytesOf, cut } from './helpers.ts';
 

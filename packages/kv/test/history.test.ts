@@ -73,16 +73,23 @@ it('pages backwards through a deep tree', () => {
   }
 });
 
-it('keeps its history within the limit of bytes, but never splits a revision', () => {
-  const machine = upgraded();
-  let index = 1;
-  const apply = (command) => machine.apply({ index: ++index, clusterTime: 0, command });
-  apply({ type: 'limitHistory', maxBytes: 1_000 });
-  for (let i = 0; i < 100; i++) apply({ type: 'set', key: String(i % 20), value: 'x'.repeat(97) });
-  expect(machine.query({ type: 'history' })).toMatchObject({ changes: 9, oldestRevision: index - 8 });
-  apply({ type: 'txn', then: [{ type: 'deleteRange', prefix: '' }] });
-  expect(machine.query({ type: 'history' })).toMatchObject({ changes: 20, oldestRevision: index });
-});
+it.each([
+  [2, 9, 20],
+  [3, 100, 120],
+])(
+  'at version %i keeps its history within the limit of bytes, but never splits a revision',
+  (version, before, after) => {
+    const machine = new KvStateMachine();
+    machine.onVersionChange({ index: 1, version });
+    let index = 1;
+    const apply = (command) => machine.apply({ index: ++index, clusterTime: 0, command });
+    apply({ type: 'limitHistory', maxBytes: 1_000 });
+    for (let i = 0; i < 100; i++) apply({ type: 'set', key: String(i % 20), value: 'x'.repeat(97) });
+    expect(machine.query({ type: 'history' })).toMatchObject({ changes: before, oldestRevision: index - 8 });
+    apply({ type: 'txn', then: [{ type: 'deleteRange', prefix: '' }] });
+    expect(machine.query({ type: 'history' })).toMatchObject({ changes: after, oldestRevision: index });
+  },
+);
 
 it('leaves later writes out of a snapshot of version 2', async () => {
   const machine = upgraded();

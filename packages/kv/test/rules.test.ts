@@ -265,14 +265,14 @@ describe('what is read at once', () => {
   it('is a page or a batch of a few MiB', async () => {
     const map = await withLargeValues(6);
     expect((await map.kv.range()).next).toBe('k2');
-    expect(map.batchesFrom(0).map(({ events }) => events.length)).toEqual([4, 3]);
+    expect(map.batchesFrom(0).map(({ events }) => events.length)).toEqual(Array(7).fill(1));
   });
 
   it('is a batch that splits no transaction, and says where to resume', async () => {
     const map = new LoneMap();
     for (let i = 0; i < 12; i++) await map.kv.txn({ then: times(900, (key) => set(`k${key}`)) });
     const batches = map.batchesFrom(0);
-    expect(batches.map(({ events }) => events.length)).toEqual([5_400, 5_400]);
+    expect(batches.map(({ events }) => events.length)).toEqual(Array(4).fill(2_700));
     expect(batches[0].through).toBe(batches[0].events.at(-1).version);
     expect(map.batchesFrom(0, { key: 'k899' }).flatMap(({ events }) => events)).toHaveLength(12);
   });
@@ -284,12 +284,12 @@ describe('what is read at once', () => {
   });
 });
 
-it('by default the history has 20,000 changes and 4 MiB', async () => {
+it('by default the history has a million changes and 64 MiB', async () => {
   expect(await new LoneMap().kv.history()).toEqual({
     oldestRevision: 0,
     changes: 0,
-    maxChanges: 20_000,
-    maxBytes: 4 * MiB,
+    maxChanges: 1_000_000,
+    maxBytes: 64 * MiB,
   });
 });
 

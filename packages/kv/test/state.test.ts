@@ -151,7 +151,7 @@ describe.each([
     const { kv } = new Member();
     await kv.limitHistory({ maxBytes: 2_500 });
     for (let i = 0; i < 6; i++) await kv.set('k', 'x'.repeat(1_000));
-    expect((await kv.history()).changes).toBe(2);
+    expect((await kv.history()).oldestRevision).toBe((await kv.revision()) - 1);
   });
 
   it('has the keys of application version 1 after the upgrade', async () => {

@@ -73,15 +73,19 @@ describe('a watch', () => {
     const [slow, slower, idle] = [kv.watch({ key: 'k' }), kv.watch({ key: 'k' }), kv.watch({ key: 'other' })];
     const other = valuesOf(idle, 1);
     await Promise.all([take(slow, 1), take(slower, 1), kv.set('k', 'first')]);
-    await kv.setMany(many(21_000));
-    expect(await valuesOf(slow, 21_000)).toEqual([...Array(21_000).keys()]);
+    // Together the two hold more than all watches may.
+    const large = [...Array(40).keys()].map((i) => String(i).padEnd(900_000));
+    for (const value of large) await kv.set('k', value);
+    await kv.setMany(many(1_000));
+    expect((await valuesOf(slower, 40)).every((value, i) => value === large[i])).toBe(true);
+    for (const value of large) await kv.set('k', value);
+    await kv.setMany(many(1_000));
     await kv.limitHistory({ maxChanges: 10 });
-    expect(await valuesOf(slower, 20_000)).toEqual([...Array(20_000).keys()]);
     const { oldestRevision, changes } = await kv.history();
-    await expect(slower.next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { oldestRevision } });
+    await expect(slow.next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { oldestRevision } });
     await kv.set('other', 'seen');
     expect([await other, changes]).toEqual([['seen'], 10]);
-    expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([20_991]);
+    expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([991]);
   });
 
   it.each([

@@ -143,9 +143,15 @@ export class TypeComparison {
     if (was !== undefined && was.generic === is?.generic) {
       return was.args.flatMap((arg, i) => this.compare(arg, is.args[i] ?? arg, direction, path));
     }
-    // A list of names that the library provides may grow at its end.
+    // A list of names that the library provides may grow at its end, and so may the codes in a message.
     const areTuples = this.#checker.isTupleType(old) && this.#checker.isTupleType(now);
-    if (direction === 'out' && areTuples && was !== undefined && is !== undefined && was.args.length < is.args.length) {
+    if (
+      direction === 'out' &&
+      areTuples &&
+      was !== undefined &&
+      is !== undefined &&
+      was.args.length <= is.args.length
+    ) {
       return was.args.flatMap((arg, i) => this.compare(arg, is.args[i] ?? arg, direction, `${path}[${i}]`));
     }
     if (this.#checker.isTypeAssignableTo(source, target)) return [];

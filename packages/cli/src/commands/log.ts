@@ -1,5 +1,5 @@
 import { createStorage, forOperators } from '@raft/config';
-import { EntryType, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
+import { EntryType, jsonCodec, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
@@ -34,6 +34,12 @@ export function problemsOf({ damaged, lostUpTo, lastIndex, nodeId }: StoredNode)
 
 /** Decodes UTF-8, or falls back to hexadecimal. */
 function readable(bytes: Uint8Array): string {
+  try {
+    // The map's large commands are JSON with attachments.
+    if (bytes[0] === 0) return JSON.stringify(jsonCodec().decode(bytes));
+  } catch {
+    // They are the bytes of another codec.
+  }
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {

@@ -1,5 +1,6 @@
 import type { Member, Role } from '../contracts/configuration.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
+import type { Gate } from '../util/byte-budget.js';
 
 /**
  * - `created`: not started yet.
@@ -90,6 +91,8 @@ export interface ReadOptions extends CallOptions {
   readonly maxStalenessMs?: number;
   /** Waits until this index is applied here first: read-your-writes with the index of an `apply`. */
   readonly minIndex?: number;
+  /** @internal */
+  readonly gate?: Gate;
 }
 
 export interface ReadResult<A> {

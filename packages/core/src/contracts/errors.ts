@@ -60,6 +60,8 @@ const traits = {
   RAFT_SESSION_EXPIRED: { httpStatus: 410 },
   RAFT_SESSION_CONFLICT: { httpStatus: 409 },
   RAFT_LEASE_EXPIRED: { httpStatus: 410 },
+  RAFT_LIMIT_EXCEEDED: { httpStatus: 422 },
+  RAFT_QUOTA_EXCEEDED: { httpStatus: 507 },
   RAFT_COMMAND_REJECTED: { httpStatus: 422 },
   RAFT_STATE_MACHINE_FAILED: { fatal: true, httpStatus: 500 },
   RAFT_UNSUPPORTED_VERSION: { httpStatus: 426 },

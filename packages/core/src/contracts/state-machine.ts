@@ -54,6 +54,16 @@ export interface Watcher<E = unknown> {
   close(): void;
 }
 
+/** A large value within a command: see `StateMachine.attachmentsOf`. */
+export interface Attachment {
+  /** The property names and array positions that lead to it. */
+  readonly path: readonly (string | number)[];
+  /** Any JSON value, a string of well-formed Unicode, or a string in canonical base64, whose bytes are stored. */
+  readonly form: 'json' | 'text' | 'base64';
+  /** What the string has before its base64. Default: nothing. */
+  readonly prefix?: string;
+}
+
 /**
  * The replicated state. Core calls one method at a time, with two exceptions: queries may run concurrently with each
  * other and with `snapshot`, and the stream of `snapshot` is read while later entries are applied.
@@ -73,6 +83,12 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * stops waiting for it one election timeout after the deadline of its read.
    */
   query(query: Q): A | Promise<A>;
+  /**
+   * Takes the place of `query`, for reads that can be long; undefined leaves this one to `query`. Core calls `next` once per
+   * event-loop iteration until the answer is returned, and applies entries in between, so the first call must capture an immutable
+   * view of the state. Core may drop the iterator, and ask again.
+   */
+  queryInSlices?(query: Q): Iterator<void, A> | undefined;
   /**
    * Captures the state at the time of the call, before the first await, and streams it. Entries applied while the
    * stream is read must not appear in it. A generator is started at the call, so it can capture the state before its
@@ -141,6 +157,29 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * not call `take`. A throw ends the watch, not the node.
    */
   openWatch?(query: unknown, context: WatchContext): Watcher;
+  /**
+   * With the JSON codec: the values of a command of 1 KiB or more that are stored behind its JSON, where bytes need no base64 and
+   * nothing is parsed until it is read. `apply` gets an equal command. Releases before feature level 4 cannot read such an entry,
+   * so return none until the application version shows that every member is newer.
+   *
+   * @internal For `@raft/kv`.
+   */
+  attachmentsOf?(command: C): readonly Attachment[];
+  /**
+   * Whether a command may have twice the size of others, while `maxCommandBytes` has its default.
+   *
+   * @internal For `@raft/kv`, since etcd's protocol allows larger requests.
+   */
+  isLargeCommand?(command: C): boolean;
+  /**
+   * A small command that this member proposes by itself, to put a fact about itself into the state; undefined while the state is up
+   * to date. It is asked on every tick, and may be applied more than once.
+   *
+   * @internal For `@raft/kv`.
+   */
+  memberCommand?(member: { readonly nodeId: string; readonly members: readonly string[] }): unknown;
+  /** The size of the state, and the size above which it refuses to grow, for status, health and metrics. Must be cheap. */
+  quotaUsage?(): { readonly bytes: number; readonly quotaBytes: number };
 }
 
 /**

@@ -2,7 +2,7 @@ import type { ApplyResult } from '../api/types.js';
 import { RaftError, type RaftErrorCode, type RaftErrorJson } from '../contracts/errors.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { SessionRequest } from '../log/session-entry.js';
-import { resultFromText } from './result-text.js';
+import { applyResultOf } from './result-text.js';
 import type { Outcome } from './session.js';
 import type { DeduplicationResult } from './session-table.js';
 
@@ -54,7 +54,7 @@ function resultOf<R>(outcome: Outcome, attempt: CommandAttempt, codec: Codec<R>)
   const { index, term, kind, data } = outcome;
   switch (kind) {
     case 'value':
-      return { value: resultFromText(data, codec), index, term };
+      return applyResultOf(data, index, term, codec);
     case 'nothing':
       // The state machine returned `undefined`.
       return { value: undefined as R, index, term };

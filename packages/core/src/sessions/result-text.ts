@@ -1,4 +1,6 @@
+import type { ApplyResult } from '../api/types.js';
 import type { Codec } from '../contracts/state-machine.js';
+import { defineJsonText, stringify } from '../util/json-text.js';
 
 /** A codec of results. `isJson` promises that it writes plain `JSON.stringify`, and reads that with `JSON.parse`. */
 export interface ResultCodec<R> extends Codec<R> {
@@ -13,7 +15,7 @@ function isAscii(text: string): boolean {
 /** The bytes of a result, as Latin-1 text. */
 export function resultToText<R>(result: R, codec: ResultCodec<R>): string {
   if (codec.isJson !== true) return Buffer.from(codec.encode(result)).toString('latin1');
-  const json = JSON.stringify(result);
+  const json = stringify(() => result)!;
   return isAscii(json) ? json : Buffer.from(json).toString('latin1');
 }
 
@@ -21,4 +23,17 @@ export function resultFromText<R>(text: string, codec: ResultCodec<R>): R {
   // A first byte of 0 marks the bytes of a command codec.
   const isPlain = codec.isJson === true && text.charCodeAt(0) !== 0 && isAscii(text);
   return isPlain ? (JSON.parse(text) as R) : codec.decode(Buffer.from(text, 'latin1'));
+}
+
+/** A shorter result is parsed at once, which costs less than putting it off. */
+const leastUnparsedLength = 16 * 1024;
+
+/** A large result in JSON is parsed only if it is read, and a server passes it on as text. */
+export function applyResultOf<R>(text: string, index: number, term: number, codec: ResultCodec<R>): ApplyResult<R> {
+  if (text.length < leastUnparsedLength || codec.isJson !== true || text.charCodeAt(0) === 0) {
+    return { value: resultFromText(text, codec), index, term };
+  }
+  const result = { value: undefined as R, index, term };
+  defineJsonText(result, 'value', isAscii(text) ? text : Buffer.from(text, 'latin1').toString());
+  return result;
 }

@@ -17,6 +17,7 @@ const errors = {
   leaseExists: [Status.failedPrecondition, 'lease already exists'],
   leaseTooLong: [Status.outOfRange, 'too large lease TTL'],
   tooManyRequests: [Status.resourceExhausted, 'too many requests'],
+  quotaExceeded: [Status.resourceExhausted, 'mvcc: database space exceeded'],
   permissionDenied: [Status.permissionDenied, 'permission denied'],
   noLeader: [Status.unavailable, 'no leader'],
   stopped: [Status.unavailable, 'server stopped'],
@@ -26,6 +27,10 @@ const errors = {
   resultTooLarge: [
     Status.resourceExhausted,
     'a write may return at most 8 MiB; nothing was changed. Read the keys separately',
+  ],
+  limitExceeded: [
+    Status.resourceExhausted,
+    'the request would visit too many keys or bytes; nothing was changed. Split it up, or see docs/limits.md',
   ],
   notUpgraded: [Status.unavailable, "some members do not support etcd's protocol: upgrade all members"],
 } as const;

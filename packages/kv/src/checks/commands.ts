@@ -1,4 +1,5 @@
 import { etcdWriteProblem } from '../etcd/checks.js';
+import { limitRanges } from '../store/limits.js';
 import {
   type Fields,
   integerProblem,
@@ -6,8 +7,11 @@ import {
   keyProblem,
   keysProblem,
   leaseProblem,
+  maxOperations,
   optionalIntegerProblem,
   type Problem,
+  plainValueProblem,
+  sequenceDigits,
   ttlProblem,
   unknownFieldProblem,
   valueProblem,
@@ -15,10 +19,6 @@ import {
 } from './fields.js';
 import { queryProblem } from './queries.js';
 
-/** The most conditions of a transaction, and the most steps of each branch. */
-export const maxOperations = 1_000;
-/** What `append` adds to its prefix. */
-export const sequenceDigits = 16;
 const comparisons: readonly unknown[] = [undefined, '=', '!=', '<', '<=', '>', '>='];
 
 /** Commands are untrusted, so every field is checked. The result depends only on the command, so all nodes agree. */
@@ -27,9 +27,9 @@ export function commandProblem(command: unknown): Problem {
   switch (command.type) {
     case 'set':
       if (command.expect !== undefined) return 'a set command takes no expect field: use cas';
-      return keyProblem(command.key) ?? valueProblem(command.value);
+      return keyProblem(command.key) ?? plainValueProblem(command);
     case 'cas':
-      return keyProblem(command.key) ?? valueProblem(command.value) ?? expectationProblem(command.expect);
+      return keyProblem(command.key) ?? plainValueProblem(command) ?? expectationProblem(command.expect);
     case 'delete':
       return keyProblem(command.key) ?? (command.expect === undefined ? undefined : expectationProblem(command.expect));
     case 'txn':
@@ -54,9 +54,29 @@ export function commandProblem(command: unknown): Problem {
         optionalIntegerProblem('maxChanges', command.maxChanges, 1, 10_000_000) ??
         optionalIntegerProblem('maxBytes', command.maxBytes, 1)
       );
+    case 'limit':
+      return only(command, ...Object.keys(limitRanges)) ?? limitsProblem(command);
+    case 'memberQuota':
+      return only(command, 'member', 'quotaBytes', 'members') ?? memberQuotaProblem(command);
     default:
       return "a command's type must be set, cas, delete, txn, grant, keepAlive, revoke, compact or limitHistory";
   }
+}
+
+/** Null stands for the default. */
+export function limitsProblem(limits: Fields): Problem {
+  const problems = Object.entries(limitRanges).map(([name, [min, max]]) =>
+    optionalIntegerProblem(name, limits[name] ?? undefined, min, max),
+  );
+  return problems.find((problem) => problem !== undefined);
+}
+
+function memberQuotaProblem({ member, quotaBytes, members }: Fields): Problem {
+  const isId = (id: unknown): boolean => typeof id === 'string' && id.length <= 128;
+  const isList = Array.isArray(members) && members.length <= 1_000 && members.every(isId);
+  return isId(member) && isList
+    ? integerProblem('quotaBytes', quotaBytes, 1)
+    : 'the type memberQuota is reserved for members';
 }
 
 function only(fields: Fields, ...known: readonly string[]): Problem {

@@ -1,3 +1,4 @@
+import { attachmentAt } from '@raft/core';
 import { jsonProblem } from '../json.js';
 
 /** Says why a value is invalid, or returns `undefined`. */
@@ -8,6 +9,10 @@ export type Fields = Readonly<Record<string, unknown>>;
 export const maxKeyBytes = 4_096;
 /** The longest page, in entries. */
 export const maxRangeLimit = 10_000;
+/** The most conditions of a transaction, and the most steps of each branch. */
+export const maxOperations = 1_000;
+/** What `append` adds to its prefix. */
+export const sequenceDigits = 16;
 /** About 300 years, which keeps deadlines among the safe integers. */
 const maxTtlMs = 1e13;
 
@@ -27,8 +32,16 @@ export function valueProblem(value: unknown): Problem {
   return jsonProblem(value);
 }
 
+/** For the commands of application version 1, which have no `encoding`. */
+export function plainValueProblem(command: Fields): Problem {
+  return attachmentAt(command, 'value') === undefined ? valueProblem(command.value) : undefined;
+}
+
 /** Bytes must be in canonical base64, so that equal bytes are equal text. */
-export function wireValueProblem({ value, encoding }: Fields): Problem {
+export function wireValueProblem(holder: Fields): Problem {
+  // It was checked before it was attached, and reading it would parse it.
+  if (attachmentAt(holder, 'value') !== undefined) return undefined;
+  const { value, encoding } = holder;
   if (encoding === undefined) return valueProblem(value);
   return encoding === 'base64' && isBase64(value) ? undefined : 'an encoded value must be a string in base64';
 }
@@ -67,7 +80,7 @@ export function keysProblem({ prefix, start, end }: Fields): Problem {
 
 /** A misspelt field must not silently change what a command does. */
 export function unknownFieldProblem(what: string, fields: Fields, known: readonly string[]): Problem {
-  const name = Object.keys(fields).find((one) => fields[one] !== undefined && !known.includes(one));
+  const name = Object.keys(fields).find((one) => !known.includes(one) && fields[one] !== undefined);
   return name === undefined ? undefined : `${what} has no field '${name}': its fields are ${known.join(', ')}`;
 }
 

@@ -30,6 +30,7 @@ export function queryProblem(query: unknown): Problem {
     case 'etcd':
       return etcdReadProblem(query.request);
     case 'history':
+    case 'usage':
       return undefined;
     default:
       return "a query's type must be get, range or count";

@@ -11,10 +11,11 @@ export function toWire<T>(holder: T): T {
   return { ...holder, value: base64, encoding: 'base64' };
 }
 
-/** The reverse of `toWire`, for an entry or an event. */
+/** The reverse of `toWire`, for an entry or an event. Copying it parses a value that a member has left as text. */
 export function fromWire<T>(holder: T): T {
-  if ((holder as WireValue | null)?.encoding === undefined) return holder;
-  const { encoding, ...rest } = holder as WireValue;
+  if (typeof holder !== 'object' || holder === null) return holder;
+  if (!('encoding' in holder)) return { ...holder };
+  const { encoding, ...rest } = holder as T & WireValue;
   return { ...rest, value: Buffer.from(rest.value as string, encoding) } as T;
 }
 

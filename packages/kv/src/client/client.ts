@@ -9,12 +9,12 @@ import {
   type WatchBatch,
 } from '@raft/core';
 import type { JsonFields, JsonValue } from '../json.js';
-import type { TxnOutcome } from '../protocol.js';
+import type { KvLimitChanges, KvUsage, TxnOutcome } from '../protocol.js';
 import type { KvCondition, KvExpiry, KvLeaseStatus, KvOperation, KvTxn, KvTxnResult } from '../txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvExpectation, KvKeys, KvPage, KvRange, KvResult } from '../types.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
-import { applyOnce, checked, type KvNode, leaseExpired, notProposed, query } from './node.js';
+import { applyOnce, checked, inOrder, type KvNode, leaseExpired, notProposed, query, typedError } from './node.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
 /** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
@@ -41,12 +41,12 @@ export interface KvGrantOptions extends ApplyOptions {
 }
 
 export interface KvHistory {
-  /** The lowest `from` of a watch. */
+  /** The lowest `from` that every watch can have. Keys whose values were not dropped can be watched from earlier. */
   readonly oldestRevision: number;
   readonly changes: number;
-  /** The oldest revisions are compacted when there are more changes than this. Default 20 000. */
+  /** The oldest revisions are compacted when there are more changes than this. Default 1,000,000. */
   readonly maxChanges: number;
-  /** Likewise for the length of their keys and replaced values. Default 4 MiB. */
+  /** Replaced values are dropped when they take more bytes than this. Default 64 MiB. */
   readonly maxBytes: number;
   /** In a cluster that was restored or recovered: its first revision. Keys with a lower version were inherited. */
   readonly restoredRevision?: number;
@@ -92,8 +92,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
       const commands = entries.map(({ key, value }) =>
         checked<KvCommand>({ type: 'set', key, value: value as JsonValue }),
       );
-      return (await this.#node.applyMany(commands, options)).map((outcome) =>
-        outcome.status === 'rejected' ? outcome : { status: 'fulfilled', value: done(written(outcome.value)) },
+      return (await this.#node.applyMany(commands, inOrder(this.#node, options))).map((outcome) =>
+        outcome.status === 'rejected'
+          ? { status: 'rejected', reason: typedError(outcome.reason) }
+          : { status: 'fulfilled', value: done(written(outcome.value)) },
       );
     }
     if (options?.session !== undefined && 'sequence' in options.session) {
@@ -222,7 +224,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return { existed, deleted };
   }
 
-  /** How long a lease has left; null if it has ended. It goes through the log, which has the time. */
+  /** How long a lease has left; null if it has ended. It is a command, because the cluster's time is only known at an entry of the log. */
   async timeToLive(lease: string, options?: ApplyOptions): Promise<KvLeaseStatus | null> {
     return (await this.txn({ then: [{ type: 'timeToLive', lease }] }, options)).results[0];
   }
@@ -254,13 +256,27 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     await applyOnce(this.#node, { ...limits, type: 'limitHistory' }, options);
   }
 
+  /** The size of the map, and its limits. */
+  async usage(options?: ReadOptions): Promise<KvUsage> {
+    return (await query<KvUsage>(this.#node, { type: 'usage' }, options)).value;
+  }
+
+  /** Sets limits for the whole cluster. They take precedence over the members' own settings; null returns one to its default. */
+  async setLimits(limits: KvLimitChanges, options?: ApplyOptions): Promise<void> {
+    await applyOnce(this.#node, { ...limits, type: 'limit' }, options);
+  }
+
   /** Forgets the history before `revision`. The limits do that automatically. */
   async compact(revision: number, options?: ApplyOptions): Promise<void> {
     await applyOnce(this.#node, { type: 'compact', revision }, options);
   }
 
   async #change(command: KvCommand, options: ApplyOptions | undefined): Promise<KvWritten<V>> {
-    return written<V>(await this.#node.apply(checked(command), options));
+    try {
+      return written<V>(await this.#node.apply(checked(command), inOrder(this.#node, options)));
+    } catch (error) {
+      throw typedError(error);
+    }
   }
 
   /** A write that the commands of application version 1 cannot express. */

@@ -1,15 +1,16 @@
 import {
   type ApplyOptions,
   type ApplyResult,
-  type ClientSession,
   RaftError,
   type RaftNode,
   type ReadOptions,
   type ReadResult,
 } from '@raft/core';
 import { commandProblem } from '../checks/commands.js';
-import type { Version2Command, WireQuery } from '../protocol.js';
+import { isObject } from '../checks/fields.js';
+import type { MapQuery, Version2Command, Version3Command } from '../protocol.js';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '../types.js';
+import { SharedSession } from './session.js';
 
 type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
@@ -17,7 +18,7 @@ type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> & Partial<Pick<Member, 'watch' | 'session'>>;
 
 /** One session per node, however many clients use it: each open session costs every member memory. */
-const sessions = new WeakMap<KvNode, ClientSession<KvCommand, KvResult>>();
+const sessions = new WeakMap<KvNode, SharedSession>();
 
 export function checked<C>(command: C): C {
   const problem = commandProblem(command);
@@ -32,7 +33,7 @@ export function notProposed(problem: string): RaftError {
 /** Applies a command once, also across a change of leader. A node without `session` does that by itself. */
 export async function applyOnce<R>(
   node: KvNode,
-  command: Version2Command,
+  command: Version2Command | Version3Command,
   options: ApplyOptions | undefined,
 ): Promise<ApplyResult<R>> {
   // The node's types name only the commands that users send themselves.
@@ -40,36 +41,38 @@ export async function applyOnce<R>(
   try {
     const isOurs = node.session !== undefined && options?.session === undefined;
     const result: ApplyResult<unknown> = await (isOurs
-      ? applyInSession(node, sent, options)
+      ? sessionOf(node).apply(sent, options)
       : node.apply(sent, options));
     return result as ApplyResult<R>;
   } catch (error) {
-    const reason =
-      error instanceof RaftError ? (error.details.reason as Record<string, unknown> | undefined) : undefined;
-    throw reason?.code === 'LEASE_EXPIRED' ? leaseExpired(String(reason.lease), error) : error;
+    throw typedError(error);
   }
 }
 
-async function applyInSession(
-  node: KvNode,
-  command: KvCommand,
-  options: ApplyOptions | undefined,
-  mayRepeat = true,
-): Promise<ApplyResult<KvResult>> {
-  const session = sessions.get(node) ?? node.session!();
+/** Gives the map's own rejections their codes. Any other error is returned as it is. */
+export function typedError(error: unknown): unknown {
+  const given = error instanceof RaftError && error.code === 'RAFT_COMMAND_REJECTED' ? error.details.reason : undefined;
+  if (!isObject(given)) return error;
+  const { code, problem, ...details } = given;
+  if (code === 'LEASE_EXPIRED') return leaseExpired(String(details.lease), error);
+  if (code !== 'LIMIT_EXCEEDED' && code !== 'QUOTA_EXCEEDED') return error;
+  return new RaftError(`RAFT_${code}`, String(problem), { cause: error, details });
+}
+
+function sessionOf(node: KvNode): SharedSession {
+  const session = sessions.get(node) ?? new SharedSession(() => node.session!());
   sessions.set(node, session);
-  try {
-    return await session.apply(command, options);
-  } catch (error) {
-    if (!(error instanceof RaftError) || error.code !== 'RAFT_SESSION_EXPIRED') throw error;
-    if (sessions.get(node) === session) sessions.delete(node);
-    if (error.indeterminate || !mayRepeat) throw error;
-    return applyInSession(node, command, options, false);
-  }
+  return session;
+}
+
+/** The options for commands that need no session. They join it while it has others, so that they do not overtake those. */
+export function inOrder(node: KvNode, options: ApplyOptions | undefined): ApplyOptions | undefined {
+  const session = sessions.get(node);
+  return session?.isBusy === true && options?.session === undefined ? { ...options, session } : options;
 }
 
 /** Reads, and makes sure that the node has reached the query's revision. */
-export async function query<A>(node: KvNode, asked: WireQuery, options?: ReadOptions): Promise<ReadResult<A>> {
+export async function query<A>(node: KvNode, asked: MapQuery, options?: ReadOptions): Promise<ReadResult<A>> {
   const revision = 'revision' in asked ? asked.revision : undefined;
   const mayBeStale = options?.consistency === 'local' || options?.consistency === 'bounded';
   const waits = revision !== undefined && mayBeStale && revision > (options.minIndex ?? 0);

@@ -1,5 +1,6 @@
 import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/core';
 import { applyOnce, type KvNode, query } from '../client/node.js';
+import { inProcess } from '../protocol.js';
 import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from './types.js';
 
 /** Applies a request once, also across a change of leader. */
@@ -16,7 +17,7 @@ export function readEtcd<R extends EtcdRead>(
   request: R,
   options?: ReadOptions,
 ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
-  return query(node, { type: 'etcd', request }, options);
+  return query(node, { type: 'etcd', request, [inProcess]: true }, options);
 }
 
 /** Whether a state machine is the map, or wraps it and passes on its versions and watches. */

@@ -1,5 +1,6 @@
+import { attachmentAt } from '@raft/core';
 import { isBase64, isObject, leaseProblem, type Problem, ttlProblem } from '../checks/fields.js';
-import { bytesMark } from '../store/record.js';
+import { base64Mark } from '../store/value.js';
 import { isJsonText } from './bytes.js';
 import type { EtcdCompare, EtcdOperation, EtcdRead, EtcdWrite } from './types.js';
 
@@ -17,7 +18,7 @@ const bytes: Test = (value) => typeof value === 'string' && !/[\u0100-\uffff]/.t
 const key: Test = (value, depth) => value !== '' && bytes(value, depth);
 const lease: Test = (value) => value === '' || leaseProblem(value) === undefined;
 const text: Test = (value) =>
-  typeof value === 'string' && (value.startsWith(bytesMark) ? isBase64(value.slice(1)) : isJsonText(value));
+  typeof value === 'string' && (value.startsWith(base64Mark) ? isBase64(value.slice(1)) : isJsonText(value));
 
 function oneOf(...values: readonly unknown[]): Test {
   return (value) => values.includes(value);
@@ -34,7 +35,11 @@ function listOf(test: Test, maxLength: number): Test {
 
 function hasShape(value: unknown, shape: Shape, depth: number): boolean {
   if (!isObject(value)) return false;
-  for (const field in shape) if (!shape[field]!(value[field], depth)) return false;
+  for (const field in shape) {
+    // An attachment was checked before it was attached.
+    if (field === 'text' && attachmentAt(value, field) !== undefined) continue;
+    if (!shape[field]!(value[field], depth)) return false;
+  }
   return true;
 }
 
@@ -53,6 +58,7 @@ const comparisonShape: Shape = {
 
 const comparison: Test = (value, depth) => {
   if (!hasShape(value, comparisonShape, depth)) return false;
+  if (attachmentAt(value as EtcdCompare, 'operand') !== undefined) return true;
   const { field, operand } = value as EtcdCompare;
   return field === 'text' ? text(operand, depth) : typeof operand === 'string' && /^-?\d{1,19}$/.test(operand);
 };
@@ -95,6 +101,7 @@ const reads: Shapes<EtcdRead> = {
   range: operations.range,
   txn: operations.txn,
   status: {},
+  watches: {},
   leases: {},
   clientUrls: {},
   leaseKeys: { lease },

@@ -1,41 +1,53 @@
-import { grant, keepAlive, type Moment, statusOf } from '../commands/leases.js';
+import { atOnce, type Outcome, type Write } from '../engine/operations.js';
+import { Refusal } from '../engine/refusal.js';
+import { commandMeter, runCommand } from '../engine/writing.js';
+import type { Moment } from '../store/lease-times.js';
 import type { Store } from '../store/store.js';
-import { byteKey, storedKey } from './bytes.js';
-import { Failure, orFailed } from './failure.js';
-import { applyOperation } from './operations.js';
+import { portableOf } from '../store/value.js';
+import { compile } from './compile.js';
+import { failureOf, render, resultLimit } from './render.js';
 import type { EtcdWrite } from './types.js';
 
 export function applyEtcd(store: Store, request: EtcdWrite, moment: Moment): object {
-  return orFailed(() => ({ ...resultOf(store, request, moment), revision: store.changeNumber }));
+  try {
+    return { ...resultOf(store, request, moment), revision: store.changeNumber };
+  } catch (error) {
+    return failureOf(error);
+  }
 }
 
-export const leaseKeys = ({ leases }: Store, id: string): string[] => leases.keysOf(id).map(byteKey).sort();
-
 function resultOf(store: Store, request: EtcdWrite, moment: Moment): object {
+  const run = (root: Write): Outcome => runCommand(store, { root }, moment);
   switch (request.op) {
     case 'compact':
-      // Not against the history's start: a client that compacts on a schedule must not fail because the limits were faster.
-      if (request.revision <= store.compactedNumber) throw new Failure('compacted');
-      if (request.revision > store.changeNumber) throw new Failure('futureRevision');
-      store.compactedNumber = request.revision;
-      store.history.compactNumber(request.revision);
+      compact(store, request.revision);
       return {};
     case 'grant':
-      if (store.leases.get(request.lease) !== undefined) throw new Failure('leaseExists');
-      return { lease: grant(store, request.ttlMs, moment, request.lease || undefined) };
+      return { lease: run({ op: 'grant', lease: request.lease, ttlMs: request.ttlMs }).name };
     case 'revoke':
-      if (store.leases.get(request.lease) === undefined) throw new Failure('leaseNotFound');
-      store.revoke(request.lease, moment.index, leaseKeys(store, request.lease).map(storedKey));
+      run({ op: 'revoke', lease: request.lease, order: 'bytes', mustExist: true });
       return {};
     case 'keepAlive':
-      return { ttlMs: keepAlive(store, request.lease, moment) ?? 0 };
+      return { ttlMs: run({ op: 'renew', lease: request.lease }).value };
     case 'timeToLive':
-      return { status: statusOf(store, request.lease, moment) };
+      return { status: run({ op: 'timeLeft', of: request.lease }).lease };
     case 'advertise':
       for (const id of store.clientUrls.keys()) if (!request.members.includes(id)) store.clientUrls.delete(id);
       store.clientUrls.set(request.member, request.url);
       return {};
-    default:
-      return applyOperation(store, request, moment);
+    default: {
+      const meter = commandMeter(store);
+      const program = { root: compile(request), checksPutsFirst: true, checkResult: resultLimit(meter) };
+      return atOnce(render(request, runCommand(store, program, moment, meter), portableOf, meter));
+    }
   }
+}
+
+function compact(store: Store, revision: number): void {
+  // Not against the history's start: a client that compacts on a schedule must not fail because the limits were faster.
+  if (revision <= store.compactedNumber)
+    throw new Refusal({ kind: 'compacted', revision, oldest: store.compactedNumber });
+  if (revision > store.changeNumber) throw new Refusal({ kind: 'futureRevision' });
+  store.compactedNumber = revision;
+  store.history.compactNumber(revision);
 }

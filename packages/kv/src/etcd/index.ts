@@ -5,12 +5,13 @@
  */
 
 export { WatchIndex, type WatchScope } from '../watch/watch-index.js';
-export { bytesOfText, textOfBytes } from './bytes.js';
+export { byteLengthOfText, bytesOfText, textOfBytes } from './bytes.js';
 export { isMap, readEtcd, writeEtcd } from './calls.js';
 export { isReadOnly, maxTxnDepth, maxTxnLength } from './checks.js';
 export { scopeOf } from './keys.js';
 export type {
   EtcdCompare,
+  EtcdCursor,
   EtcdDelete,
   EtcdEvent,
   EtcdFailed,
@@ -23,5 +24,6 @@ export type {
   EtcdRead,
   EtcdResult,
   EtcdTxn,
+  EtcdWatchSource,
   EtcdWrite,
 } from './types.js';

@@ -1,74 +1,70 @@
-import { RaftError, type WatchContext, type Watcher } from '@raft/core';
-import type { Change } from '../store/history.js';
-import { contains } from '../store/key-range.js';
-import type { Store } from '../store/store.js';
+import { RaftError } from '@raft/core';
+import { byteKey } from '../engine/byte-keys.js';
+import { Meter } from '../engine/meter.js';
+import type { Sliced } from '../engine/operations.js';
+import { Reading } from '../engine/reading.js';
+import { compareText, sorted } from '../engine/sort.js';
+import { type EtcdQuery, inProcess } from '../protocol.js';
+import type { ReadableStore } from '../store/store.js';
+import { portableOf } from '../store/value.js';
 import type { Watches } from '../watch/watches.js';
-import { byteKey } from './bytes.js';
-import { leaseKeys } from './commands.js';
-import { orFailed } from './failure.js';
-import { byteRange, pairOf } from './keys.js';
-import { readOperation } from './operations.js';
-import type { EtcdEvent, EtcdKeys, EtcdRead, EtcdResults } from './types.js';
+import { compileRead } from './compile.js';
+import { asStored, failureOf, render, resultLimit } from './render.js';
+import { EtcdWatches, eventsFrom } from './watches.js';
 
-/** A page of events ends with the revision at which it has scanned this many changes, or holds this many characters. */
-const maxScanned = 10_000;
-const maxLength = 1024 * 1024;
-
-export function answerEtcd(store: Store, request: EtcdRead): object {
-  if (!store.isUpgraded) {
+export function* answerEtcd(store: ReadableStore, query: EtcdQuery, watches: Watches): Sliced<object> {
+  const revision = store.changeNumber;
+  if (revision === 0) {
     const message = "etcd's protocol needs application version 2 of the map: upgrade all members";
     throw new RaftError('RAFT_UNSUPPORTED_VERSION', message);
   }
-  return orFailed(() => ({ ...resultOf(store, request), revision: store.changeNumber }));
+  try {
+    return { ...(yield* resultOf(store, query, watches)), revision };
+  } catch (error) {
+    return failureOf(error);
+  }
 }
 
-function resultOf(store: Store, request: EtcdRead): object {
+function* resultOf(store: ReadableStore, query: EtcdQuery, watches: Watches): Sliced<object> {
+  const { request } = query;
+  // The server in this process streams its answers. For any other caller they become one JSON text, and must be smaller.
+  const streams = query[inProcess] === true;
+  const meter = new Meter(store.queryLimits(streams));
   switch (request.op) {
     case 'status':
       return {};
-    case 'leases':
-      return { leases: Array.from(store.leases.peek().entries(), ([id]) => id) };
+    case 'watches':
+      return streams ? { watches: new EtcdWatches(watches) } : {};
+    case 'leases': {
+      const leases: string[] = [];
+      for (const [id] of store.leases.view().entries()) {
+        meter.produce(id.length);
+        leases.push(id);
+        if (meter.pauses(0.25)) yield;
+      }
+      return { leases };
+    }
     case 'clientUrls':
       return { urls: [...store.clientUrls] };
-    case 'leaseKeys':
-      return { keys: leaseKeys(store, request.lease) };
+    case 'leaseKeys': {
+      const keys: string[] = [];
+      for (const key of store.leases.keysOf(request.lease)) {
+        meter.touch(key.length);
+        keys.push(byteKey(key));
+        if (meter.pauses(0.25)) yield;
+      }
+      return { keys: yield* sorted(keys, compareText, meter) };
+    }
     case 'events':
-      return eventsFrom(store, request.from, request);
-    default:
-      return readOperation(store, request);
+      return eventsFrom(watches, request.from, request);
+    default: {
+      const program = { root: compileRead(request), ...(!streams && { checkResult: resultLimit(meter) }) };
+      return yield* render(
+        request,
+        yield* new Reading(store, meter).query(program),
+        streams ? asStored : portableOf,
+        meter,
+      );
+    }
   }
-}
-
-function eventsFrom({ history, changeNumber }: Store, from: number, keys: EtcdKeys): EtcdResults['events'] {
-  const oldest = history.start.number;
-  const events: EtcdEvent[] = [];
-  let through = from - 1;
-  if (from < oldest) return { events, through, oldest };
-  const range = byteRange(keys);
-  const first = history.find('number', from);
-  for (let at = first, length = 0; at < history.length; at++) {
-    const change = history.at(at);
-    if (change.number > through && (length >= maxLength || at - first >= maxScanned))
-      return { events, through, oldest };
-    through = change.number;
-    if (!contains(range, byteKey(change.key))) continue;
-    events.push(eventOf(change));
-    length += change.key.length + (change.record?.text.length ?? 0) + (change.previous?.text.length ?? 0);
-  }
-  return { events, through: changeNumber, oldest };
-}
-
-/** The changes of all keys. */
-export function watchEtcd(watches: Watches, context: WatchContext): Watcher<EtcdEvent> {
-  return watches.open({ prefix: '', isOneKey: false, has: () => true }, context, eventOf);
-}
-
-function eventOf({ key: stored, number, record, previous }: Change): EtcdEvent {
-  const key = byteKey(stored);
-  return {
-    key,
-    revision: number,
-    pair: record === undefined ? null : pairOf(key, record),
-    previous: previous === undefined ? null : pairOf(key, previous),
-  };
 }

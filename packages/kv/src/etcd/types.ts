@@ -1,6 +1,6 @@
 /**
  * The requests and results of etcd's protocol, as JSON. A key is a byte string: one character per byte, so that strings compare as
- * bytes do. A value is in its stored form: see `textOfBytes`. A revision is a change number, and a lease id is '' for none.
+ * bytes do. A value is text: see `textOfBytes` and `bytesOfText`. A revision is a change number, and a lease id is '' for none.
  */
 
 /** An `end` of '' means `key` alone, and '\0' every key from `key` on. */
@@ -87,7 +87,7 @@ export type EtcdWrite =
 export type EtcdRead =
   | EtcdRange
   | EtcdTxn
-  | { readonly op: 'status' | 'leases' | 'clientUrls' }
+  | { readonly op: 'status' | 'leases' | 'clientUrls' | 'watches' }
   | { readonly op: 'leaseKeys'; readonly lease: string }
   | ({ readonly op: 'events'; readonly from: number } & EtcdKeys);
 
@@ -97,6 +97,22 @@ export interface EtcdEvent {
   /** Null for a deletion. */
   readonly pair: EtcdPair | null;
   readonly previous: EtcdPair | null;
+}
+
+/** The changes on one member. */
+export interface EtcdWatchSource {
+  readonly revision: number;
+  /** `notify` is called while an entry is applied, so it must put off the `take`. */
+  open(keys: EtcdKeys, from: number, needsPrevious: boolean, notify: () => void): EtcdCursor;
+}
+
+/** A watcher's position in the history. Call `take` until `isCurrent`, and again after each `notify`. */
+export interface EtcdCursor {
+  /** It has given out every event up to the source's revision. */
+  readonly isCurrent: boolean;
+  /** Complete revisions, up to `through` if more may follow; or the `oldest` revision, if the next one was compacted. */
+  take(): { readonly events: readonly EtcdEvent[]; readonly through: number | undefined } | { readonly oldest: number };
+  close(): void;
 }
 
 /** The result of each request, besides the current `revision`. */
@@ -109,6 +125,8 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly timeToLive: { readonly status: { readonly ttlMs: number; readonly remainingMs: number } | null };
   readonly advertise: object;
   readonly status: object;
+  /** Only for a caller in the member's own process. */
+  readonly watches: { readonly watches?: EtcdWatchSource };
   readonly leases: { readonly leases: readonly string[] };
   readonly clientUrls: { readonly urls: readonly (readonly [member: string, url: string])[] };
   readonly leaseKeys: { readonly keys: readonly string[] };
@@ -124,7 +142,9 @@ export type EtcdFailure =
   | 'keyNotFound'
   | 'leaseNotFound'
   | 'leaseExists'
-  | 'resultTooLarge';
+  | 'resultTooLarge'
+  | 'limitExceeded'
+  | 'quotaExceeded';
 
 /** A failure is a result and not a rejection, so that a session repeats it exactly. Nothing was changed. */
 export interface EtcdFailed {

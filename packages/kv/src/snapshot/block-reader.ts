@@ -38,6 +38,13 @@ export class BlockReader {
     return this.block.toString(encoding, this.#skip(length), this.#at);
   }
 
+  /** A stored value: JSON in UTF-8, or bytes behind their mark. */
+  value(): string {
+    const length = this.u32();
+    const start = this.#skip(length);
+    return this.block.toString(this.block[start] === 0 ? 'latin1' : 'utf8', start, this.#at);
+  }
+
   /** Returns the position before the skip. */
   #skip(bytes: number): number {
     this.#at += bytes;

@@ -4,8 +4,8 @@ import type { Store } from '../store/store.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
 import { blockHeaderBytes, checksumOf, corrupt, readU64, signature, trailerBytes } from './format.js';
+import { RecordsDecoder } from './records.js';
 import { Version1Decoder } from './version-1.js';
-import { Version2Decoder } from './version-2.js';
 
 /** Decodes a snapshot from chunks of any size. Rejects unless the bytes are exactly one complete snapshot. */
 export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<Store> {
@@ -55,7 +55,7 @@ class SnapshotDecoder {
     if (magic === undefined) return false;
     if (!signature.equals(magic.subarray(0, -1))) throw corrupt('it is not a snapshot of @raft/kv');
     const format = magic.at(-1);
-    if (format === 2) this.#decoder = new Version2Decoder();
+    if (format === 2 || format === 3) this.#decoder = new RecordsDecoder(format);
     else if (format !== 1) throw newerFormat(format);
     this.#checksum = crc32(magic);
     return true;

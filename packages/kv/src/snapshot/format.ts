@@ -8,7 +8,7 @@ import { RaftError } from '@raft/core';
  *     blocks    …     each: length of the payload (u32), checksum (u32), payload
  *     end      16     length 0 (u32), checksum (u32), number of records (u64)
  *
- * A payload is a run of records, which `version-1.ts` and `version-2.ts` describe. A block ends with the first record that
+ * A payload is a run of records, which `version-1.ts` and `records.ts` describe. A block ends with the first record that
  * makes it `blockBytes` or more, so that the bytes follow from the content alone.
  *
  * A checksum is the CRC-32 of the length and the payload (at the end: of the length and the count) that continues the

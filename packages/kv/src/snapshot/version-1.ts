@@ -6,7 +6,9 @@
  *     key, value      UTF-8; the value is JSON text
  */
 import { type KvRecord, plainRecord } from '../store/record.js';
+import { KeySizes } from '../store/size.js';
 import { Store } from '../store/store.js';
+import { portableOf } from '../store/value.js';
 import { TreeBuilder } from '../tree/builder.js';
 import type { TreeView } from '../tree/view.js';
 import type { BlockReader, RecordDecoder } from './block-reader.js';
@@ -17,12 +19,13 @@ import { SnapshotWriter, section } from './writer.js';
 export function* encodeVersion1(view: TreeView<KvRecord>): Generator<Uint8Array> {
   const writer = new SnapshotWriter();
   yield writer.start(1);
-  yield* section(writer, view, (_, key, { text, version }) => writer.pair(key, text, version));
+  yield* section(writer, view, (_, key, { text, version }) => writer.pair(key, portableOf(text), version));
   yield* writer.finish();
 }
 
 export class Version1Decoder implements RecordDecoder {
   readonly #builder = new TreeBuilder<KvRecord>();
+  readonly #sizes = new KeySizes();
   #fingerprint = 0;
 
   read(reader: BlockReader): void {
@@ -32,11 +35,13 @@ export class Version1Decoder implements RecordDecoder {
     const key = reader.text(keyLength);
     const record = plainRecord(key, reader.text(textLength), version);
     if (!this.#builder.add(key, record)) throw corrupt('its keys are not in order');
+    this.#sizes.replace(key, undefined, record);
     this.#fingerprint = (this.#fingerprint + record.checksum) | 0;
   }
 
   finish(): Store {
     const store = new Store(this.#builder.build());
+    Object.assign(store.sizes, this.#sizes);
     store.fingerprint = this.#fingerprint;
     return store;
   }

@@ -37,8 +37,8 @@ export class SnapshotWriter {
   }
 
   /** The length in bytes (u32), and the text. */
-  text(text: string, encoding: 'utf8' | 'utf16le' = 'utf8'): void {
-    this.#reserve(4 + 3 * text.length);
+  text(text: string, encoding: 'utf8' | 'utf16le' | 'latin1' = 'utf8'): void {
+    this.#reserve(4 + (encoding === 'latin1' ? 1 : 3) * text.length);
     const length = this.#buffer.write(text, this.#end + 4, encoding);
     this.#end = this.#buffer.writeUInt32LE(length, this.#end) + length;
   }

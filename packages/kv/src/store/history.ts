@@ -1,153 +1,246 @@
-import { RaftError } from '@raft/core';
-import type { KvRecord } from './record.js';
-
-/** What one entry did to one key. */
-export interface Change {
-  readonly key: string;
-  /** The log index of the entry. */
-  readonly version: number;
-  /** See `Store.changeNumber`; 0 for a change under application version 1. */
-  readonly number: number;
-  /** Undefined for a deletion. */
-  readonly record: KvRecord | undefined;
-  readonly previous: KvRecord | undefined;
-}
+import type { Change, Scale } from './change.js';
+import { OldValues } from './old-values.js';
+import { PagedReads } from './paged-reads.js';
+import { droppedRecord } from './record.js';
+import { portableLength } from './value.js';
 
 export interface HistoryLimits {
   readonly maxChanges: number;
   readonly maxBytes: number;
 }
 
-/** How far back the history is complete. */
-export interface HistoryStart {
-  /** The lowest revision whose state can be read. */
-  readonly read: number;
-  /** The lowest revision from which a watch can start. */
-  readonly watch: number;
-  /** The lowest change number that can be read or watched. */
-  readonly number: number;
+/** What a member keeps of the changes before the shared ones. The limits count the shared ones too. */
+export interface OlderLimits extends HistoryLimits {
+  readonly maxAgeMs: number;
+  /** For changes and values together. */
+  readonly maxHeapBytes: number;
 }
 
+/** How far back a part of the history goes. */
+export interface HistoryStart {
+  /** The lowest revision whose state can be read. */
+  read: number;
+  /** The lowest revision from which a watch can start. */
+  watch: number;
+  /** The lowest change number that can be read or watched. */
+  number: number;
+}
+
+export type ReadableHistory = Pick<
+  History,
+  'first' | 'end' | 'length' | 'at' | 'find' | 'reach' | 'complete' | 'pagedReads'
+>;
+
 /** The bytes are in every snapshot, and take about four times as much disk with the log, however small the map is. */
-const defaultLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
+export const defaultSharedLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
+
+/** What the heap needs for a change, besides its key and values. */
+const changeOverheadBytes = 110;
+const timeStepMs = 1_000;
 
 /** What the history alone keeps alive: the new value is in the tree, or is counted by the next change of the key. */
-function sizeOf({ key, previous }: Change): number {
-  return key.length + (previous?.text.length ?? 0);
+function sharedSizeOf({ key, previous }: Change): number {
+  return key.length + (previous === undefined ? 0 : portableLength(previous.text));
+}
+
+export function raise(start: HistoryStart, read: number, watch: number, number: number): void {
+  start.read = Math.max(start.read, read);
+  start.watch = Math.max(start.watch, watch);
+  start.number = Math.max(start.number, number);
+}
+
+/** Moves a start behind the entry of a change. */
+export function raisePast(start: HistoryStart, { version, number }: Change): void {
+  raise(start, version, version + 1, number > 0 ? number + 1 : 0);
 }
 
 /**
- * The latest changes, in log order: the longest run of complete entries that fits the limits, and at least one entry.
+ * The latest changes, in log order. A change keeps its position for as long as it is there. The history has two parts:
  *
- * Snapshots of version 1 have no history, so members can differ in the changes before application version 2. Only `start.number`
- * is equal on all of them, and a command's result must not depend on anything else here.
+ * - The *shared* changes are the longest run of complete entries that fits `limits`, and at least one entry. They are in snapshots,
+ *   with their values. Snapshots of version 1 have no history, so only `shared.number` is equal on all members, and a command's result
+ *   must not depend on anything else here.
+ * - The *older* changes are as many as this member has room for. That a key has changed is small, and its replaced value is large, so
+ *   values are dropped first. That ends only the reads and watches that need them.
  */
 export class History {
-  #changes: Change[];
-  /** The changes before this position were dropped. */
-  #head = 0;
-  #bytes = 0;
-  readonly #start: { -readonly [Name in keyof HistoryStart]: number };
+  readonly pagedReads = new PagedReads();
+  /** The start of the shared changes. */
+  readonly shared: HistoryStart = { read: 0, watch: 0, number: 0 };
+  /** From here on no value was dropped. */
+  readonly complete: HistoryStart = { ...this.shared };
+  /** The start of all changes. */
+  readonly reach: HistoryStart = { ...this.shared };
+  limits = defaultSharedLimits;
+  /** Null keeps no older changes, as application versions 1 and 2 have it. */
+  olderLimits: OlderLimits | null = null;
+  #changes: Change[] = [];
+  /** The position of `#changes[0]`, of the oldest change, and of the oldest shared change. */
+  #offset = 0;
+  #first = 0;
+  #firstShared = 0;
+  #sharedBytes = 0;
+  #changeBytes = 0;
+  readonly #values = new OldValues((position) => this.at(position), this.pagedReads);
+  /** The changes before each position were made by that cluster time. */
+  readonly #times: { readonly time: number; readonly position: number }[] = [];
+  /** The changes before this position are older than `maxAgeMs`. */
+  #firstRecent = 0;
 
-  constructor(
-    changes: Change[] = [],
-    start: HistoryStart = { read: 0, watch: 0, number: 0 },
-    public limits = defaultLimits,
-  ) {
-    this.#changes = changes;
-    this.#start = { ...start };
-    for (const change of changes) this.#bytes += sizeOf(change);
+  /** Takes the changes of a snapshot, of which the first `olderCount` have no replaced values. */
+  load(changes: readonly Change[], olderCount: number): void {
+    for (const change of changes) this.#push(change);
+    this.#firstShared = olderCount;
+    for (const change of changes.slice(olderCount)) this.#sharedBytes += sharedSizeOf(change);
   }
 
-  get start(): HistoryStart {
-    return this.#start;
+  get first(): number {
+    return this.#first;
+  }
+
+  /** The position of the next change. */
+  get end(): number {
+    return this.#offset + this.#changes.length;
   }
 
   get length(): number {
-    return this.#changes.length - this.#head;
+    return this.end - this.#first;
   }
 
-  /** Positions count from the oldest change, and are valid until the history next changes. */
+  /** Of the replaced values. */
+  get bytes(): number {
+    return this.#sharedBytes + this.#values.bytes;
+  }
+
   at(position: number): Change {
-    return this.#changes[this.#head + position]!;
+    return this.#changes[position - this.#offset]!;
   }
 
-  /** The position of the first change whose `field` is at least `value`. */
-  find(field: 'version' | 'number', value: number): number {
-    let low = 0;
-    let high = this.length;
+  /** The position of the first change at or above a revision. */
+  find(scale: Scale, revision: number): number {
+    let low = this.#first;
+    let high = this.end;
     while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.at(middle)[field] < value) low = middle + 1;
+      const middle = Math.floor((low + high) / 2);
+      if (this.at(middle)[scale] < revision) low = middle + 1;
       else high = middle;
     }
     return low;
   }
 
-  all(): readonly Change[] {
-    return this.#changes.slice(this.#head);
+  sharedChanges(): readonly Change[] {
+    return this.#changes.slice(this.#firstShared - this.#offset);
+  }
+
+  /** The newest `count` of the older changes. */
+  olderChanges(count: number): readonly Change[] {
+    const from = Math.max(this.#first, this.#firstShared - count);
+    return this.#changes.slice(from - this.#offset, this.#firstShared - this.#offset);
   }
 
   add(change: Change): void {
-    this.#changes.push(change);
-    this.#bytes += sizeOf(change);
+    this.#push(change);
+    this.#sharedBytes += sharedSizeOf(change);
+    this.trim();
+  }
+
+  /** Call before each entry. */
+  advance(time: number): void {
+    const times = this.#times;
+    if (this.olderLimits === null || time < (times.at(-1)?.time ?? Number.NEGATIVE_INFINITY) + timeStepMs) return;
+    times.push({ time, position: this.end });
+    while (times[0]!.time < time - this.olderLimits.maxAgeMs) this.#firstRecent = times.shift()!.position;
     this.trim();
   }
 
   trim(): void {
     const { maxChanges, maxBytes } = this.limits;
-    while (this.length > maxChanges || this.#bytes > maxBytes) {
-      const { version } = this.at(0);
-      if (version === this.at(this.length - 1).version) return;
-      this.dropBefore(version + 1);
-      this.raiseStart(version, version + 1, 0);
+    while (this.end - this.#firstShared > maxChanges || this.#sharedBytes > maxBytes) {
+      const oldest = this.at(this.#firstShared);
+      if (oldest.version === this.at(this.end - 1).version) break;
+      while (this.at(this.#firstShared).version === oldest.version) this.#unshare();
+      raise(this.shared, oldest.version, oldest.version + 1, 0);
     }
+    if (this.#first < this.#firstShared) this.#trimOlder();
   }
 
   /** Forgets the states before `revision`. */
   compact(revision: number): void {
-    this.dropBefore(revision);
+    this.#dropBefore(this.find('version', revision));
     this.raiseStart(revision, revision, 0);
   }
 
   /** Forgets the changes below a change number. That can split an entry, whose revision can then be read but not watched. */
   compactNumber(number: number): void {
-    const count = this.find('number', number);
-    const last = count === 0 ? undefined : this.at(count - 1);
-    this.dropFirst(count);
+    const position = this.find('number', number);
+    const last = position === this.#first ? undefined : this.at(position - 1);
+    this.#dropBefore(position);
     this.raiseStart(last?.version ?? 0, last === undefined ? 0 : last.version + 1, number);
   }
 
   raiseStart(read: number, watch: number, number: number): void {
-    const start = this.#start;
-    start.read = Math.max(start.read, read);
-    start.watch = Math.max(start.watch, watch);
-    start.number = Math.max(start.number, number);
+    for (const start of [this.shared, this.complete, this.reach]) raise(start, read, watch, number);
   }
 
-  private dropBefore(revision: number): void {
-    let count = 0;
-    while (count < this.length && this.at(count).version < revision) count++;
-    this.dropFirst(count);
+  #push(change: Change): void {
+    if (change.record !== undefined && change.record !== droppedRecord) change.record.position = this.end;
+    this.#changes.push(change);
+    this.#changeBytes += changeOverheadBytes + change.key.length;
   }
 
-  private dropFirst(count: number): void {
-    for (let left = count; left > 0; left--) {
-      const change = this.at(0);
-      this.#bytes -= sizeOf(change);
-      if (change.number > 0) this.raiseStart(0, 0, change.number + 1);
-      this.#changes[this.#head++] = dropped;
+  #unshare(): void {
+    const change = this.at(this.#firstShared);
+    this.#sharedBytes -= sharedSizeOf(change);
+    if (change.number > 0) raise(this.shared, 0, 0, change.number + 1);
+    if (change.previous !== undefined) this.#values.add(this.#firstShared);
+    this.#firstShared++;
+  }
+
+  #trimOlder(): void {
+    const { maxChanges = 0, maxBytes = 0, maxHeapBytes = 0 } = this.olderLimits ?? {};
+    while (
+      this.#first < this.#firstShared &&
+      (this.length > maxChanges || this.#first < this.#firstRecent || this.#changeBytes > maxHeapBytes)
+    ) {
+      const { version } = this.at(this.#first);
+      while (this.#first < this.#firstShared && this.at(this.#first).version === version) this.#dropFirst();
     }
-    if (this.#head <= this.length) return;
-    this.#changes = this.#changes.slice(this.#head);
-    this.#head = 0;
+    const maxValueBytes = Math.min(maxBytes, maxHeapBytes - this.#changeBytes);
+    while (this.#values.bytes > 0 && this.bytes > maxValueBytes) this.#dropValue(this.#values.take());
+  }
+
+  /** Changes are replaced and not modified, because watches and snapshots may hold them. */
+  #dropValue(position: number): void {
+    const change = this.at(position);
+    const written = change.previous!.position;
+    this.#changes[position - this.#offset] = withRecords(change, change.record, droppedRecord);
+    raisePast(this.complete, change);
+    if (written < this.#first) return;
+    const writer = this.at(written);
+    this.#changes[written - this.#offset] = withRecords(writer, droppedRecord, writer.previous);
+  }
+
+  #dropBefore(position: number): void {
+    while (this.#firstShared < position) this.#unshare();
+    while (this.#first < position) this.#dropFirst();
+  }
+
+  #dropFirst(): void {
+    const change = this.at(this.#first);
+    if (change.previous !== undefined && change.previous !== droppedRecord) this.#values.removeOldest(this.#first);
+    this.#changeBytes -= changeOverheadBytes + change.key.length;
+    raisePast(this.reach, change);
+    raisePast(this.complete, change);
+    this.#changes[this.#first++ - this.#offset] = removed;
+    if (this.#first - this.#offset <= this.length) return;
+    this.#changes = this.#changes.slice(this.#first - this.#offset);
+    this.#offset = this.#first;
   }
 }
 
-/** Takes the place of a dropped change, which releases its values at once. */
-const dropped: Change = { key: '', version: 0, number: 0, record: undefined, previous: undefined };
-
-export function compacted(revision: number, oldestRevision: number): RaftError {
-  const message = `revision ${revision} was compacted: the map's history starts at ${oldestRevision}. Read the current state, and continue from its revision`;
-  return new RaftError('RAFT_COMPACTED', message, { details: { revision, oldestRevision } });
+function withRecords({ key, version, number }: Change, record: Change['record'], previous: Change['record']): Change {
+  return { key, version, number, record, previous };
 }
+
+/** Takes the place of a change that has left the history, which releases its values at once. */
+const removed: Change = { key: '', version: 0, number: 0, record: undefined, previous: undefined };

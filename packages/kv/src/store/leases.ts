@@ -28,6 +28,8 @@ export class Leases {
   readonly #keys = new Map<string, string | Set<string>>();
   /** Caches `earliest`; null while unknown. */
   #earliest: Lease | undefined | null = null;
+  /** The number of leases that are not implicit. */
+  granted = 0;
 
   get size(): number {
     return this.#byId.size;
@@ -60,6 +62,7 @@ export class Leases {
   set(lease: Lease): void {
     const previous = this.#byId.set(lease.id, lease);
     if (previous !== undefined) this.#byDeadline.delete(deadlineKey(previous));
+    else if (!lease.isImplicit) this.granted++;
     this.#byDeadline.set(deadlineKey(lease), lease);
     this.#earliest = null;
   }
@@ -67,14 +70,15 @@ export class Leases {
   delete(id: string): void {
     const lease = this.#byId.delete(id);
     if (lease === undefined) return;
+    if (!lease.isImplicit) this.granted--;
     this.#byDeadline.delete(deadlineKey(lease));
     this.#earliest = null;
   }
 
-  /** Sorted, because the order of attachment is not in snapshots. */
+  /** In the order of their attachment, which differs between members. */
   keysOf(id: string): string[] {
     const keys = this.#keys.get(id) ?? [];
-    return typeof keys === 'string' ? [keys] : [...keys].sort();
+    return typeof keys === 'string' ? [keys] : [...keys];
   }
 
   countKeys(id: string): number {

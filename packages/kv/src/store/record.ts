@@ -1,8 +1,9 @@
 import { crc32 } from 'node:zlib';
+import { portableOf, sizeOfText, sizeOfValue } from './value.js';
 
-/** A stored value. Immutable, so the tree, its views and the history share it. */
+/** A stored value. The tree, its views, the history and answers share it. */
 export interface KvRecord {
-  /** JSON text, or `#` and the base64 of bytes. */
+  /** See `value.ts`. */
   readonly text: string;
   /** The log index of the entry that wrote it. */
   readonly version: number;
@@ -13,11 +14,18 @@ export interface KvRecord {
   readonly created: number;
   /** Writes since the key's creation, this one included. */
   readonly writes: number;
-  /** Of the key, the text, the version and the lease. */
+  /** Of the key, the value, the version and the lease. */
   readonly checksum: number;
+  /** The size of the key and the value. */
+  readonly bytes: number;
+  /** Where this member's history has the change that wrote it. It is the only field that differs between members. */
+  position: number;
 }
 
-export const bytesMark = '#';
+export type Pair = readonly [key: string, record: KvRecord];
+
+/** What the heap needs for a key, besides its bytes. */
+export const recordOverheadBytes = 170;
 
 /** A record as application version 1 knows it. The other fields follow from the version, so every member has the same. */
 export function plainRecord(key: string, text: string, version: number): KvRecord {
@@ -33,7 +41,12 @@ export function recordOf(
   created: number,
   writes: number,
 ): KvRecord {
-  // The version comes first and ends with a non-digit, so the field boundaries are unambiguous.
-  const checksum = crc32(text, crc32(`${version}:${key.length}:${key}${lease}`)) | 0;
-  return { text, version, lease, modified, created, writes, checksum };
+  // The version comes first and ends with a non-digit, so the field boundaries are unambiguous. Members of older releases compare
+  // their checksums with this one, and have the portable form.
+  const checksum = crc32(portableOf(text), crc32(`${version}:${key.length}:${key}${lease}`)) | 0;
+  const bytes = sizeOfText(key) + sizeOfValue(text);
+  return { text, version, lease, modified, created, writes, checksum, bytes, position: -1 };
 }
+
+/** In the history, it stands for a value that existed and is no longer kept. */
+export const droppedRecord: KvRecord = recordOf('', 'null', 0, '', 0, 0, 0);

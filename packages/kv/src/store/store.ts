@@ -1,13 +1,39 @@
 import { Tree } from '../tree/tree.js';
-import { type Change, History } from './history.js';
+import type { Change } from './change.js';
+import { defaultSharedLimits, History, type ReadableHistory } from './history.js';
 import { type Lease, Leases } from './leases.js';
+import { defaultHistory, defaultWork, heapShares, type KvLimits, type KvStateMachineOptions } from './limits.js';
 import { type KvRecord, plainRecord, recordOf } from './record.js';
+import { KeySizes, leaseOverheadBytes } from './size.js';
+
+type WorkLimits = Pick<KvLimits, keyof typeof defaultWork>;
+
+/** What a query gets: nothing in it changes the replicated state. */
+export interface ReadableStore
+  extends Readonly<Pick<Store, 'changeNumber' | 'restoredRevision' | 'bytes' | 'limits' | 'queryLimits'>> {
+  readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
+  readonly leases: Pick<Leases, 'size' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
+  readonly history: ReadableHistory;
+  readonly clientUrls: ReadonlyMap<string, string>;
+}
 
 /**
  * The replicated state: keys, leases and recent changes. A command writes with `put` and `delete`, which later reads see, and ends
  * with `commit` or `rollBack`.
  */
 export class Store {
+  /** The application version that the state has reached. */
+  level = 1;
+  readonly sizes = new KeySizes();
+  /** The limits that were set for the cluster, from application version 3. */
+  clusterLimits: Partial<KvLimits> = {};
+  /** The size that each member can hold, of those that have said it. */
+  readonly memberQuotas = new Map<string, number>();
+  /** The quota that commands are held to. It follows from the two above. */
+  quotaBytes = Number.POSITIVE_INFINITY;
+  workLimits: WorkLimits = defaultWork;
+  /** This member's own settings. */
+  #options: KvStateMachineOptions = {};
   /**
    * Counts the commits that changed a key, without the gaps of log indexes; etcd's protocol calls it the revision. 0 until the
    * cluster has application version 2, under which alone leases and byte values exist.
@@ -34,14 +60,108 @@ export class Store {
   ) {}
 
   get isUpgraded(): boolean {
-    return this.changeNumber > 0;
+    return this.level >= 2;
   }
 
-  /** The records of version 1 have their log index as their change number, so counting continues above it. */
-  upgrade(index: number): void {
-    if (this.isUpgraded) return;
-    this.changeNumber = this.tree.size === 0 ? 1 : index;
-    if (this.tree.size > 0) this.history.raiseStart(0, 0, index);
+  /** The size that the quota limits. */
+  get bytes(): number {
+    return this.sizes.data + this.sizes.recipes + this.leases.granted * leaseOverheadBytes;
+  }
+
+  get ownQuotaBytes(): number {
+    return this.#options.quotaBytes ?? heapShares.quotaBytes;
+  }
+
+  /** The limits that hold on this member. */
+  get limits(): KvLimits {
+    const { maxChanges, maxBytes, maxAgeMs } = this.history.olderLimits ?? {
+      ...defaultHistory,
+      ...this.history.limits,
+    };
+    return {
+      quotaBytes: this.clusterLimits.quotaBytes ?? Math.min(this.quotaBytes, this.ownQuotaBytes),
+      ...this.workLimits,
+      historyMaxChanges: maxChanges,
+      historyMaxBytes: maxBytes,
+      historyMaxAgeMs: maxAgeMs,
+    };
+  }
+
+  /** A query runs in slices, so it may go through the whole map a few times. It may return all of it only if its caller `streams` that. */
+  queryLimits(streams: boolean): WorkLimits {
+    const { maxKeysVisited, maxBytesTouched } = this.workLimits;
+    return {
+      maxKeysVisited: maxKeysVisited + 2 * (this.tree.size + this.history.length),
+      maxBytesTouched: maxBytesTouched + (streams ? 2 * this.bytes + this.history.bytes : 0),
+    };
+  }
+
+  configure(options: KvStateMachineOptions): void {
+    this.#options = options;
+    this.#applyLimits();
+  }
+
+  /** Null returns a limit to its default. */
+  setLimits(changes: { readonly [Name in keyof KvLimits]?: number | null | undefined }): void {
+    const given = Object.entries(changes).filter(([, value]) => value !== undefined);
+    const all = Object.entries({ ...this.clusterLimits, ...Object.fromEntries(given) });
+    this.clusterLimits = Object.fromEntries(all.filter(([, value]) => value !== null));
+    this.#applyLimits();
+  }
+
+  limitHistory(maxChanges: number | undefined, maxBytes: number | undefined): void {
+    const { history } = this;
+    if (this.level < 3)
+      history.limits = {
+        maxChanges: maxChanges ?? history.limits.maxChanges,
+        maxBytes: maxBytes ?? history.limits.maxBytes,
+      };
+    else this.setLimits({ historyMaxChanges: maxChanges, historyMaxBytes: maxBytes });
+    history.trim();
+  }
+
+  /** Also forgets the quotas of all but `members`. */
+  setMemberQuota(member: string, quotaBytes: number, members: readonly string[]): void {
+    this.memberQuotas.set(member, quotaBytes);
+    for (const id of this.memberQuotas.keys()) if (!members.includes(id)) this.memberQuotas.delete(id);
+    this.#applyLimits();
+  }
+
+  #applyLimits(): void {
+    if (this.level < 3) return;
+    const { history, clusterLimits: set } = this;
+    const own = this.#options.history;
+    const { maxKeysVisited = defaultWork.maxKeysVisited, maxBytesTouched = defaultWork.maxBytesTouched } = set;
+    this.workLimits = { maxKeysVisited, maxBytesTouched };
+    this.quotaBytes = set.quotaBytes ?? Math.min(...this.memberQuotas.values());
+    history.limits = {
+      maxChanges: Math.min(set.historyMaxChanges ?? Infinity, defaultSharedLimits.maxChanges),
+      maxBytes: Math.min(set.historyMaxBytes ?? Infinity, defaultSharedLimits.maxBytes),
+    };
+    history.olderLimits = {
+      maxChanges: set.historyMaxChanges ?? own?.maxChanges ?? defaultHistory.maxChanges,
+      maxBytes: set.historyMaxBytes ?? own?.maxBytes ?? defaultHistory.maxBytes,
+      maxAgeMs: set.historyMaxAgeMs ?? own?.maxAgeMs ?? defaultHistory.maxAgeMs,
+      maxHeapBytes: heapShares.historyBytes,
+    };
+    history.trim();
+  }
+
+  upgrade(level: number, index: number): void {
+    if (this.level < 2 && level >= 2) {
+      // The records of version 1 have their log index as their change number, so counting continues above it.
+      this.changeNumber = this.tree.size === 0 ? 1 : index;
+      if (this.tree.size > 0) this.history.raiseStart(0, 0, index);
+      this.level = 2;
+    }
+    if (this.level >= 3 || level < 3) return;
+    this.level = 3;
+    // Limits that somebody has chosen stay, and the others become the new defaults.
+    const { maxChanges, maxBytes } = this.history.limits;
+    this.setLimits({
+      historyMaxChanges: maxChanges === defaultSharedLimits.maxChanges ? null : maxChanges,
+      historyMaxBytes: maxBytes === defaultSharedLimits.maxBytes ? null : maxBytes,
+    });
   }
 
   /**
@@ -50,8 +170,9 @@ export class Store {
    */
   restoredAt(index: number): void {
     this.restoredRevision = index;
-    if (this.history.start.read >= index) return;
+    if (this.history.shared.read >= index) return;
     this.changeNumber = Math.max(this.changeNumber + 1, index);
+    this.level = Math.max(this.level, 2);
     this.sequence = Math.max(this.sequence, index);
     this.history.compact(index);
     this.history.raiseStart(index, index + 1, this.changeNumber);
@@ -65,6 +186,7 @@ export class Store {
         ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
         : plainRecord(key, text, version);
       this.#pending.push({ key, version, number, record, previous });
+      this.sizes.replace(key, previous, record);
       return record;
     });
     return this.#pending.at(-1)!.previous;
@@ -73,8 +195,9 @@ export class Store {
   /** Returns the previous record. */
   delete(key: string, version: number): KvRecord | undefined {
     const previous = this.tree.delete(key);
-    if (previous !== undefined)
-      this.#pending.push({ key, version, number: this.#nextNumber, record: undefined, previous });
+    if (previous === undefined) return undefined;
+    this.#pending.push({ key, version, number: this.#nextNumber, record: undefined, previous });
+    this.sizes.replace(key, previous, undefined);
     return previous;
   }
 
@@ -84,12 +207,11 @@ export class Store {
     this.#pendingLeases.push(lease);
   }
 
-  /** Removes a lease and its keys, in the given order, and commits. Returns the number of keys. */
-  revoke(id: string, version: number, keys = this.leases.keysOf(id)): number {
+  /** Removes a lease and its keys, in the given order, and commits. */
+  revoke(id: string, version: number, keys: readonly string[]): void {
     for (const key of keys) this.delete(key, version);
     this.leases.delete(id);
     this.commit();
-    return keys.length;
   }
 
   get hasPendingChanges(): boolean {
@@ -114,7 +236,8 @@ export class Store {
   }
 
   rollBack(): void {
-    for (const { key, previous } of this.#pending.splice(0).reverse()) {
+    for (const { key, record, previous } of this.#pending.splice(0).reverse()) {
+      this.sizes.replace(key, record, previous);
       if (previous === undefined) this.tree.delete(key);
       else this.tree.set(key, previous);
     }
@@ -127,7 +250,9 @@ export class Store {
 }
 
 /** One change per key, so that a version never stands for two values. */
-function merged(changes: readonly Change[]): Change[] {
+function merged(changes: Change[]): Change[] {
+  // As after deleting a range, which can have very many keys.
+  if (changes.every(({ key }, i) => i === 0 || changes[i - 1]!.key < key)) return changes;
   const byKey = new Map<string, Change>();
   for (const change of changes) {
     const first = byKey.get(change.key);

@@ -29,14 +29,18 @@ export class WatchIndex<W extends { readonly scope: WatchScope }> {
     if (!isOneKey && table?.size === 0) this.#byPrefix.delete(prefix.length);
   }
 
-  /** `visit` may delete the watch that it is given. */
-  forEachOf(key: string, visit: (watch: W) => void): void {
-    if (this.#byKey.size > 0) this.#byKey.get(key)?.forEach(visit);
-    if (this.#byPrefix.size === 0) return;
+  /** `visit` may delete the watch that it is given. Returns the number of look-ups and watches that it took. */
+  forEachOf(key: string, visit: (watch: W) => void): number {
+    const ofKey = this.#byKey.size > 0 ? this.#byKey.get(key) : undefined;
+    let steps = ofKey?.size ?? 0;
+    ofKey?.forEach(visit);
+    if (this.#byPrefix.size === 0) return steps;
     this.#byPrefix.forEach((table, length) => {
       const watches = length <= key.length ? table.get(key.slice(0, length)) : undefined;
+      steps += 1 + (length >> 4) + (watches?.size ?? 0);
       if (watches !== undefined) for (const watch of watches) if (watch.scope.has(key)) visit(watch);
     });
+    return steps;
   }
 
   all(): W[] {

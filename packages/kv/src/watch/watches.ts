@@ -1,131 +1,67 @@
-import type { WatchContext, Watcher } from '@raft/core';
-import { type Change, compacted, type History } from '../store/history.js';
-import { WatchIndex, type WatchScope } from './watch-index.js';
+import type { Change } from '../store/change.js';
+import type { ReadableHistory } from '../store/history.js';
+import { heapShares } from '../store/limits.js';
+import type { ReadableStore } from '../store/store.js';
+import { Cursor, type CursorHost, type CursorOptions } from './cursor.js';
+import { WatchIndex } from './watch-index.js';
 
-interface Amount {
-  readonly changes: number;
-  /** Of keys and values. */
-  readonly length: number;
-}
+/** Showing one entry's changes to the live cursors may take this many steps. Beyond, they all read it from the history, in slices. */
+const maxStepsPerEntry = 2_000_000;
 
-/** The most that a watch holds for its reader, and that it hands out at once; each apart from the rest of one entry. */
-const maxHeld: Amount = { changes: 20_000, length: 32 * 1024 * 1024 };
-const maxTaken: Amount = { changes: 5_000, length: 4 * 1024 * 1024 };
-/** The most changes that a watch reads from the history at once, whether or not they concern it. */
-const maxScanned = 10_000;
+/** The watches on this member. They are not replicated state. */
+export class Watches implements CursorHost {
+  readonly #live = new WatchIndex<Cursor>();
+  readonly #holding = new Set<Cursor>();
+  /** A change counts once for each cursor that holds it. That is too much, and only makes them fall behind earlier. */
+  #heldBytes = 0;
+  #entry = { version: 0, steps: 0 };
 
-/** The previous value is usually the new one of an earlier change, so only the larger counts. */
-function lengthOf({ key, record, previous }: Change): number {
-  return key.length + Math.max(record?.text.length ?? 0, previous?.text.length ?? 0);
-}
+  constructor(public store: ReadableStore) {}
 
-/** The watches on this node. They are not replicated state. */
-export class Watches {
-  readonly #live = new WatchIndex<Watch>();
+  get history(): ReadableHistory {
+    return this.store.history;
+  }
 
-  constructor(private readonly history: () => History) {}
-
-  open<E>(scope: WatchScope, context: WatchContext, eventOf: (change: Change) => E): Watcher<E> {
-    const watch = new Watch(scope, context, this.#live, this.history);
-    return {
-      take() {
-        const { events: changes, through } = watch.take();
-        const events = changes.map(eventOf);
-        return through === undefined ? { events } : { events, through };
-      },
-      close: () => watch.close(),
-    };
+  open(options: CursorOptions): Cursor {
+    return new Cursor(this, options);
   }
 
   changed(change: Change): void {
-    this.#live.forEachOf(change.key, (watch) => watch.offer(change));
-  }
-
-  /** A snapshot has replaced the state after `index`: the watches continue from its history. */
-  restored(index: number): void {
-    for (const watch of this.#live.all()) watch.fallBehind(index + 1);
-  }
-}
-
-/**
- * A live watch is given its changes as they happen, so compaction cannot overtake it. One whose reader is too slow leaves the
- * index, costs writes nothing, and catches up from the history.
- */
-class Watch implements Watcher<Change> {
-  readonly #queue: Change[] = [];
-  #length = 0;
-  #isLive = false;
-  /** No change below this version is wanted. While the watch is not live, it has got every one below. */
-  #next: number;
-
-  constructor(
-    readonly scope: WatchScope,
-    private readonly context: WatchContext,
-    private readonly live: WatchIndex<Watch>,
-    private readonly history: () => History,
-  ) {
-    this.#next = context.from;
-  }
-
-  offer(change: Change): void {
-    if (change.version < this.#next) return;
-    if (this.#isFull && change.version !== this.#queue.at(-1)!.version) this.fallBehind(change.version);
-    else if (this.#enqueue(change) === 1) this.context.notify();
-  }
-
-  fallBehind(next: number): void {
-    this.close();
-    this.#next = Math.max(this.#next, next);
-    this.context.notify();
-  }
-
-  take(): ReturnType<Watcher<Change>['take']> {
-    if (!this.#isLive && this.#queue.length === 0) this.#catchUp();
-    const events = this.#dequeue();
-    const [rest] = this.#queue;
-    if (rest !== undefined) return { events, through: rest.version - 1 };
-    return this.#isLive ? { events } : { events, through: this.#next - 1 };
-  }
-
-  close(): void {
-    if (this.#isLive) this.live.delete(this);
-    this.#isLive = false;
-  }
-
-  #catchUp(): void {
-    const history = this.history();
-    if (this.#next < history.start.watch) throw compacted(this.#next, history.start.watch);
-    const first = history.find('version', this.#next);
-    for (let at = first; at < history.length; at++) {
-      const change = history.at(at);
-      if (change.version >= this.#next && (this.#isFull || at - first >= maxScanned)) return;
-      this.#next = change.version + 1;
-      if (this.scope.has(change.key)) this.#enqueue(change);
+    const steps = this.#live.forEachOf(change.key, (cursor) => cursor.offer(change));
+    if (steps === 0) return;
+    if (this.#entry.version !== change.version) this.#entry = { version: change.version, steps: 0 };
+    this.#entry.steps += steps;
+    if (this.#heldBytes > heapShares.watchBytes) this.#makeRoom();
+    if (this.#entry.steps <= maxStepsPerEntry) return;
+    for (const cursor of this.#live.all()) {
+      cursor.fallBehind(change);
+      cursor.release();
     }
-    this.#isLive = true;
-    this.live.add(this);
   }
 
-  get #isFull(): boolean {
-    return this.#queue.length >= maxHeld.changes || this.#length >= maxHeld.length;
+  /** A snapshot has replaced the state after the log index `index`: the watches continue from its history. */
+  restored(store: ReadableStore, index: number): void {
+    const next = { version: index + 1, number: this.store.changeNumber + 1 };
+    this.store = store;
+    for (const cursor of this.#live.all()) cursor.fallBehind(next);
   }
 
-  #enqueue(change: Change): number {
-    this.#length += lengthOf(change);
-    return this.#queue.push(change);
+  setLive(cursor: Cursor, isLive: boolean): void {
+    if (isLive) this.#live.add(cursor);
+    else this.#live.delete(cursor);
   }
 
-  #dequeue(): Change[] {
-    const queue = this.#queue;
-    let count = 0;
-    let length = 0;
-    for (const change of queue) {
-      const isEnough = count >= maxTaken.changes || length >= maxTaken.length;
-      if (isEnough && change.version !== queue[count - 1]!.version) break;
-      count++;
-      length += lengthOf(change);
+  held(cursor: Cursor, bytes: number): void {
+    this.#heldBytes += bytes;
+    if (cursor.heldBytes > 0) this.#holding.add(cursor);
+    else this.#holding.delete(cursor);
+  }
+
+  /** Those that hold the most let go first, so that a stalled reader of large values costs the others nothing. */
+  #makeRoom(): void {
+    for (const cursor of [...this.#holding].sort((a, b) => b.heldBytes - a.heldBytes)) {
+      if (this.#heldBytes <= heapShares.watchBytes / 2) return;
+      cursor.release();
     }
-    this.#length -= length;
-    return queue.splice(0, count);
   }
 }

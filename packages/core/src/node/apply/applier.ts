@@ -19,6 +19,8 @@ import type { StateHashes } from './state-hashes.js';
 
 /** How long applying may block the event loop before it yields to timers and sockets. */
 const sliceMs = 10;
+/** The same within one block, where a pause costs more. */
+const blockSliceMs = 20;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
 
@@ -75,6 +77,7 @@ export class Applier<C, R, Q, A> {
   private busy = false;
   private stopped = false;
   private yieldsAt = 0;
+  private pausesAt = 0;
   /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
   private exclusiveUntil = 0;
   private clusterTime = 0;
@@ -254,13 +257,19 @@ export class Applier<C, R, Q, A> {
     stateHashes.applying(block, first, last);
     const results: (R | Rejection)[] = [];
     this.parts.instrumentation.applying(block);
+    this.pausesAt = this.parts.clock.now() + blockSliceMs;
     for (const entry of entries) {
       const result = this.applyEntry(entry);
-      if (isPromiseLike(result)) return this.applyRest(block, entries, results, result);
+      if (isPromiseLike(result) || this.isOverdue) return this.applyRest(block, entries, results, result);
       results.push(result);
     }
     this.done(block, entries, results);
     return undefined;
+  }
+
+  /** The entries of one block can be costly enough together to hold up heartbeats, or to fill the heap with their results. */
+  private get isOverdue(): boolean {
+    return this.parts.clock.now() >= this.pausesAt;
   }
 
   /**
@@ -281,26 +290,31 @@ export class Applier<C, R, Q, A> {
     block: EntryBlock,
     entries: readonly LogEntry[],
     results: (R | Rejection)[],
-    pending: Promise<R | Rejection>,
+    pending: R | Rejection | Promise<R | Rejection>,
   ): Promise<void> {
-    let next: R | Rejection | Promise<R | Rejection> = pending;
+    const { applied, clock } = this.parts;
     let from = 0;
     const notify = (): void => {
-      this.done(block, entries.slice(from, results.length), results.slice(from));
-      from = results.length;
+      const to = from + results.length;
+      if (to > from) this.done(block, entries.slice(from, to), results.splice(0));
+      from = to;
     };
-    for (;;) {
+    for (let next = pending; ; next = this.applyEntry(entries[from + results.length]!)) {
       if (isPromiseLike(next)) {
-        this.parts.applied.hold();
+        applied.hold();
         results.push(await next);
         notify();
       } else results.push(next);
-      if (results.length === entries.length) break;
-      if (this.parts.applied.hasQueries && !this.stopped) await this.waitForQueries();
+      if (from + results.length === entries.length) break;
+      if (this.isOverdue) {
+        notify();
+        await new Promise<void>((resolve) => clock.defer(resolve));
+        this.pausesAt = clock.now() + blockSliceMs;
+      }
+      if (applied.hasQueries && !this.stopped) await this.waitForQueries();
       if (this.stopped) break;
-      next = this.applyEntry(entries[results.length]!);
     }
-    if (from < results.length) notify();
+    notify();
   }
 
   /** Delivers the results to callers, and wakes those that wait for the index. */

@@ -23,12 +23,17 @@ export interface ControlProposerParts {
   versionOf(id: string): number | null;
 }
 
+/** The bounds of the idle time after which the leader records the cluster time: see `isTimeUnrecorded`. */
+const unrecordedMs = { usual: 1_000, most: 60_000 };
+
 /** On the leader: appends the entries that raise the application version and wake the state machine, one at a time. */
 export class ControlProposer {
   /** The last entry that was appended, and when. */
   private last = { term: 0, index: 0, at: Number.NEGATIVE_INFINITY, wakeTime: Number.NaN };
   private timer: { readonly timer: Timer; readonly at: number } | null = null;
   private hasWarned = false;
+  /** When this node was first ready as the leader of `term`. */
+  private leading = { term: 0, since: 0 };
 
   constructor(private readonly parts: ControlProposerParts) {}
 
@@ -79,12 +84,27 @@ export class ControlProposer {
       const version = Math.min(options.applicationVersion, ...replica.others().map((id) => versionOf(id) ?? 1));
       if (version > runner.version) return { kind: 'version', version };
     }
-    return this.untilWake() === 0 ? { kind: 'wake' } : null;
+    const untilWakeMs = this.untilWake();
+    return untilWakeMs === 0 || this.isTimeUnrecorded(untilWakeMs) ? { kind: 'wake' } : null;
+  }
+
+  /**
+   * A restart of all members loses the time since the last entry, so deadlines would never come on an idle cluster that is restarted
+   * often. A wake-up that is not due records the time, and does nothing else. They become rarer the longer this leader lasts.
+   */
+  private isTimeUnrecorded(untilWakeMs: number): boolean {
+    const { replica, clock, options } = this.parts;
+    if (untilWakeMs === Number.POSITIVE_INFINITY) return false;
+    const now = clock.now();
+    if (this.leading.term !== replica.term) this.leading = { term: replica.term, since: now };
+    const leastMs = Math.max(options.heartbeatIntervalMs, Math.min(unrecordedMs.usual, untilWakeMs / 10));
+    const allowedMs = Math.max(leastMs, Math.min(unrecordedMs.most, (now - this.leading.since) / 2));
+    return replica.leadership!.clusterTime(now) - replica.log.clusterTime > allowedMs;
   }
 
   private append(control: Control): void {
     const { replica, driver, runner, clock, capabilities, options } = this.parts;
-    const wakeTime = control.kind === 'wake' ? runner.wakeTime! : Number.NaN;
+    const wakeTime = control.kind === 'wake' && this.untilWake() === 0 ? runner.wakeTime! : Number.NaN;
     this.last = { ...this.last, at: clock.now(), wakeTime };
     if (!capabilities.use(FeatureLevel.controlEntries)) {
       if (!this.hasWarned)

@@ -1,3 +1,5 @@
+import { withoutParsing } from '../../util/json-text.js';
+
 /** How many entries back outcomes are known. A power of two. */
 const capacity = 65_536;
 /** A large result is hashed only in part, so that the cost of a command stays bounded. */
@@ -22,7 +24,7 @@ class ResultHasher {
   hash(result: unknown): number {
     this.valuesLeft = maxValues;
     try {
-      return this.mixValue(0x81_1c_9d_c5, result);
+      return withoutParsing(() => this.mixValue(0x81_1c_9d_c5, result));
     } catch {
       // A getter has thrown.
       return 0;

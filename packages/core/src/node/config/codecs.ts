@@ -2,19 +2,30 @@ import { isUint8Array } from 'node:util/types';
 import { RaftError } from '../../contracts/errors.js';
 import type { Codec } from '../../contracts/state-machine.js';
 import type { ResultCodec } from '../../sessions/result-text.js';
+import { stringify, withoutParsing } from '../../util/json-text.js';
+import { decodeWithAttachments, hasAttachments } from './attachments.js';
 import { findJsonLoss, type JsonLoss } from './json-loss.js';
 
 function encodeJson(value: unknown): Uint8Array {
+  return Buffer.from(jsonTextOf(() => value));
+}
+
+/**
+ * What the JSON codec makes of the value that `read` returns, as text. Properties of `defineJsonText` are not parsed for it.
+ *
+ * @internal For the servers of other `@raft` packages.
+ */
+export function jsonTextOf(read: () => unknown): string {
   let text: string | undefined;
   try {
-    text = JSON.stringify(value);
+    text = stringify(read);
   } catch (cause) {
-    throw unserializable(value, cause);
+    throw unserializable(read(), cause);
   }
-  const loss = findJsonLoss(value);
+  const loss = withoutParsing(() => findJsonLoss(read()));
   if (loss !== null) throw lossy(loss);
   if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
-  return Buffer.from(text);
+  return text;
 }
 
 function unserializable(value: unknown, cause: unknown): RaftError {
@@ -35,7 +46,7 @@ function lossy(loss: JsonLoss, options?: ErrorOptions): RaftError {
 
 function decodeJson<T>(bytes: Uint8Array): T {
   const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  return JSON.parse(buffer.toString()) as T;
+  return (hasAttachments(buffer) ? decodeWithAttachments(buffer) : JSON.parse(buffer.toString())) as T;
 }
 
 /**

@@ -94,6 +94,8 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly skipEntries?: readonly string[];
   /** Of the state machine, when the node was made. */
   readonly applicationVersion: number;
+  /** The largest command of any kind: see `StateMachine.isLargeCommand`. */
+  readonly maxLargeCommandBytes: number;
   readonly codec: Codec<C>;
   readonly resultCodec: Codec<R>;
   /** Adds the ids of node and cluster to every line. */
@@ -194,6 +196,7 @@ export function resolveOptions<C, R, Q, A>(
     random: systemRandom,
     ...given,
     applicationVersion: applicationVersionOf(given.stateMachine ?? {}),
+    maxLargeCommandBytes: largeCommandBytesOf(given),
     codec,
     resultCodec: resultCodecOf(codec, given.resultCodec),
     logger,
@@ -202,6 +205,14 @@ export function resolveOptions<C, R, Q, A>(
   const problems = findProblems(resolved);
   if (problems.length > 0) throw invalidOptions(problems, fatal);
   return resolved;
+}
+
+/** A limit that was chosen holds for every command. */
+function largeCommandBytesOf<C, R, Q, A>(options: RaftNodeOptions<C, R, Q, A>): number {
+  const { maxCommandBytes = defaultTuning.maxCommandBytes, stateMachine, transport } = options;
+  if (maxCommandBytes !== defaultTuning.maxCommandBytes || stateMachine?.isLargeCommand === undefined)
+    return maxCommandBytes;
+  return Math.min(2 * maxCommandBytes, (transport?.maxMessageBytes ?? Infinity) - messageOverheadBytes);
 }
 
 /** `fatal` is false for a rejected update: the node keeps running with the options that it has. */

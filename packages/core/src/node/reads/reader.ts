@@ -8,6 +8,7 @@ import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { invalidCall } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
+import { LongQueries } from './long-queries.js';
 import type { ReadIndexes } from './read-index.js';
 
 const defaultStalenessMs = 5_000;
@@ -15,6 +16,7 @@ const defaultStalenessMs = 5_000;
 /** The target of a read: the state machine, or a stub for callers that read the state directly. */
 export interface Queryable<Q, A> {
   query(query: Q): A | Promise<A>;
+  queryInSlices?(query: Q): Iterator<void, A> | undefined;
 }
 
 /** What a read needs of its node. */
@@ -39,7 +41,7 @@ type Rules = Pick<
  */
 export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
   /** What it is currently waiting for. */
-  stage: 'index' | 'applied' | 'answer' = 'applied';
+  stage: 'index' | 'applied' | 'turn' | 'answer' = 'applied';
   /** The result is valid only if the lease still holds when it is ready. */
   isLeased = false;
   /** Set while an asynchronous query runs: called when the read ends before it. */
@@ -80,12 +82,16 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
 
 /** Implements the consistency levels: how fresh the state must be before it is queried. */
 export class Consistencies {
+  private readonly longQueries: LongQueries;
+
   constructor(
     private readonly source: ReadSource,
     private readonly rules: Rules,
     /** Used instead of a read index: an applied barrier reflects all earlier writes. */
     private readonly barrier: (options: CallOptions) => Promise<number>,
-  ) {}
+  ) {
+    this.longQueries = new LongQueries(source.clock);
+  }
 
   /** Resolves the call with the query's result once the state is fresh enough. */
   read<Q, A>(call: ReadCall<Q, A>, timeoutMs: number): void {
@@ -136,14 +142,45 @@ export class Consistencies {
   ask<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, applied } = this.source;
     const index = applied.current;
+    const { gate } = call.options;
+    if (gate?.admits() === false) {
+      call.stage = 'turn';
+      gate.wait(() => this.askAgain(call));
+      return;
+    }
     call.stage = 'answer';
     try {
+      const slices = call.machine.queryInSlices?.(call.query);
+      if (slices !== undefined) return this.slice(call, slices, index);
       const value = call.machine.query(call.query);
       if (!isPromiseLike(value)) this.answered(call, value, index);
       else this.awaitQuery(call, value, index);
     } catch (error) {
       calls.reject(call, error);
     }
+  }
+
+  /** A later state is as good for a read as the one that it has waited for. */
+  private askAgain<Q, A>(call: ReadCall<Q, A>): void {
+    if (!call.settled) this.source.applied.add(0, call);
+  }
+
+  private slice<Q, A>(call: ReadCall<Q, A>, slices: Iterator<void, A>, index: number): void {
+    const first = slices.next();
+    if (first.done === true) return this.answered(call, first.value, index);
+    call.stage = 'turn';
+    const restart = (): void => this.askAgain(call);
+    this.longQueries.add(call, restart, () => {
+      call.stage = 'answer';
+      try {
+        const next = slices.next();
+        if (next.done === true) this.answered(call, next.value, index);
+        return next.done === true;
+      } catch (error) {
+        this.source.calls.reject(call, error);
+        return true;
+      }
+    });
   }
 
   /**
@@ -221,7 +258,7 @@ export class Consistencies {
     const { leader } = this.source.replica;
     const cause = lateBecause(stage, leader);
     const { consistency, maxStalenessMs = defaultStalenessMs } = options;
-    if (consistency !== 'bounded' || stage === 'answer') return cause;
+    if (consistency !== 'bounded' || stage === 'answer' || stage === 'turn') return cause;
     const message = `this node could not confirm in time that its state is at most ${maxStalenessMs} ms old`;
     return new RaftError('RAFT_STALE_READ', `${message}; try another node, or allow more staleness`, { cause });
   }
@@ -234,6 +271,14 @@ function lateBecause(stage: ReadCall<never, never>['stage'], leader: string | nu
     case 'applied':
       return lateRead(
         'the entries that the read depends on were not applied here before its deadline; this node is behind',
+      );
+    case 'turn':
+      return new RaftError(
+        'RAFT_OVERLOADED',
+        'the read waited behind large answers until its deadline; try again later',
+        {
+          details: { retryAfterMs: 1_000 },
+        },
       );
     case 'answer':
       return lateRead('the state machine did not respond before the deadline of the read');

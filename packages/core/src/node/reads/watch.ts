@@ -3,6 +3,7 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { restoredIndexAt } from '../../log/origin.js';
+import type { Gate } from '../../util/byte-budget.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { invalidCall } from '../loop/error-factories.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
@@ -14,6 +15,8 @@ export interface WatchOptions {
   readonly signal?: AbortSignal;
   /** After this many milliseconds without events, yields a batch with none, to report the index. Default: never. */
   readonly progressIntervalMs?: number;
+  /** @internal */
+  readonly gate?: Gate;
 }
 
 export interface WatchBatch<E> {
@@ -30,7 +33,11 @@ interface WatchParts {
   readonly options: { readonly stateMachine: Pick<StateMachine, 'openWatch'> };
 }
 
-type Taken = ReturnType<Watcher['take']> & { readonly index: number };
+interface Taken {
+  events: readonly unknown[];
+  readonly through?: number;
+  readonly index: number;
+}
 
 /** Every pending call has a deadline; without progress reports it is renewed this often. */
 const renewAfterMs = 3_600_000;
@@ -44,6 +51,8 @@ class TakeCall extends Call<Taken | null> implements IndexWaiter {
     private readonly take: () => ReturnType<Watcher['take']>,
     private readonly acceptsNone: boolean,
     private readonly idle: () => RaftError,
+    private readonly gate: Gate | undefined,
+    private readonly resume: () => void,
     resolve: (taken: Taken | null) => void,
     reject: (error: unknown) => void,
   ) {
@@ -59,6 +68,10 @@ class TakeCall extends Call<Taken | null> implements IndexWaiter {
 
   reached(index: number): void {
     this.isQueued = false;
+    if (this.gate?.admits() === false) {
+      this.gate.wait(this.resume);
+      return;
+    }
     try {
       const { events, through } = this.take();
       if (through !== undefined) this.parts.calls.resolve(this, { events, through, index: through });
@@ -78,7 +91,7 @@ class TakeCall extends Call<Taken | null> implements IndexWaiter {
 export function watchState<E>(
   running: () => WatchParts,
   query: unknown,
-  { from: given, signal, progressIntervalMs }: WatchOptions,
+  { from: given, signal, progressIntervalMs, gate }: WatchOptions,
 ): AsyncGenerator<WatchBatch<E>> {
   const parts = running();
   const { replica, applied, calls, clock } = parts;
@@ -110,12 +123,22 @@ export function watchState<E>(
     return taken;
   };
 
+  /** One function for all calls of the watch, so that it waits at the gate once, however many of them time out there. */
+  const resume = (): void => call?.takeAt(0);
+
   const next = (acceptsNone: boolean): Promise<Taken | null> =>
     new Promise((resolve, reject) => {
       running();
-      call = new TakeCall(parts, take, acceptsNone, idle, resolve, reject);
+      call = new TakeCall(parts, take, acceptsNone, idle, gate, resume, resolve, reject);
       if (calls.open(call, progressIntervalMs ?? renewAfterMs, signal)) call.takeAt(0);
     });
+
+  /** Moves the events, which the suspended generator would otherwise keep in memory. The caller asserts their type. */
+  const batchOf = (taken: Taken): WatchBatch<E> => {
+    const events = taken.events as readonly E[];
+    taken.events = [];
+    return { events, index: Math.max(from - 1, taken.index) };
+  };
 
   async function* follow(): AsyncGenerator<WatchBatch<E>> {
     checkWatch(stateMachine, from, progressIntervalMs);
@@ -123,8 +146,7 @@ export function watchState<E>(
       for (let reportsProgress = false; !isClosed; ) {
         const taken: Taken | null = await next(reportsProgress);
         if (taken !== null && (taken.events.length > 0 || reportsProgress)) {
-          // The caller asserts the type of the events.
-          yield { events: taken.events as readonly E[], index: Math.max(from - 1, taken.index) };
+          yield batchOf(taken);
         }
         reportsProgress = taken === null && progressIntervalMs !== undefined;
         // A reader that catches up must not starve the event loop.

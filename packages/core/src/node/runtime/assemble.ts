@@ -35,6 +35,7 @@ import { Snapshots } from '../snapshots/manager.js';
 import { Instrumentation } from '../telemetry/instrumentation.js';
 import { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import { ForwardedProposals } from '../writes/forward-handler.js';
+import { MemberCommands } from '../writes/member-commands.js';
 import { ApplyCall } from '../writes/proposal.js';
 import { Proposals } from '../writes/proposer.js';
 import { VersionGate } from '../writes/version-gate.js';
@@ -216,7 +217,14 @@ function createState<C, R, Q, A>(
     },
   });
   const indexJump = new IndexJump({ ...below, applier, snapshotter: snapshots.snapshotter });
-  const applyTasks = [consistencyCheck, outcomeCheck, controls, below.versionGate, indexJump];
+  const applyTasks = [
+    consistencyCheck,
+    outcomeCheck,
+    controls,
+    below.versionGate,
+    indexJump,
+    new MemberCommands(below),
+  ];
   return { sessions, repairManager, applier, applyTasks, stickiness, peerGate, snapshots, indexJump };
 }
 

@@ -58,7 +58,7 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
         random,
         logger,
         maxReconnectDelayMs: electionTimeoutMinMs / 4,
-        maxCommandBytes: parts.options.maxCommandBytes,
+        maxCommandBytes: parts.options.maxLargeCommandBytes,
         ...routes(parts),
       });
       await listening.catch((error: unknown) => {

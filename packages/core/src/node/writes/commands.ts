@@ -3,21 +3,36 @@ import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { isPromiseLike } from '../../util/promise-like.js';
+import { encodeWithAttachments } from '../config/attachments.js';
 import { isBytes, sharesMemory } from '../config/codecs.js';
 import { tooLarge } from '../loop/error-factories.js';
 
 export interface CommandOptions<C> {
   readonly codec: Codec<C>;
+  readonly stateMachine: Pick<StateMachine<C>, 'attachmentsOf' | 'isLargeCommand'>;
   readonly maxCommandBytes: number;
+  readonly maxLargeCommandBytes: number;
 }
 
+/** Attachments save a smaller command less than they cost. */
+const leastBytesToAttach = 1_024;
+
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
-export function encodeCommand<C>(command: C, { codec, maxCommandBytes }: CommandOptions<C>): Uint8Array {
-  const data = codec.encode(command);
+export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
+  const { codec, stateMachine, maxCommandBytes, maxLargeCommandBytes } = options;
+  let data = codec.encode(command);
   if (!isBytes(data)) {
     throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
   }
-  if (data.length > maxCommandBytes) throw tooLarge(data.length, maxCommandBytes);
+  if (data.length >= leastBytesToAttach && !sharesMemory(codec) && isPlain(command)) {
+    const attachments = stateMachine.attachmentsOf?.(command) ?? [];
+    const attached = attachments.length === 0 ? data : encodeWithAttachments(command, attachments);
+    // The list of attachments takes a few bytes, which must not push a command over the limit.
+    if (attached.length <= Math.max(data.length, maxCommandBytes)) data = attached;
+  }
+  if (data.length <= maxCommandBytes) return data;
+  const limit = stateMachine.isLargeCommand?.(command) === true ? maxLargeCommandBytes : maxCommandBytes;
+  if (data.length > limit) throw tooLarge(data.length, limit);
   return data;
 }
 

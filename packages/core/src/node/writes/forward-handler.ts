@@ -14,7 +14,7 @@ export interface ForwardedProposalsParts {
   readonly replica: Replica;
   readonly driver: Driver;
   readonly transport: Transport;
-  readonly options: { readonly heartbeatIntervalMs: number; readonly maxCommandBytes: number };
+  readonly options: { readonly heartbeatIntervalMs: number; readonly maxLargeCommandBytes: number };
   readonly memory: Pick<Memory, 'admits'>;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly disk: Pick<DiskReserve, 'admit'>;
@@ -53,7 +53,7 @@ export class ForwardedProposals {
       return { type: session ? EntryType.session : EntryType.normal, data, trace };
     });
     const largest = proposals.reduce((most, proposal) => Math.max(most, commandBytes(proposal)), 0);
-    if (largest > options.maxCommandBytes) return tooLarge(largest, options.maxCommandBytes);
+    if (largest > options.maxLargeCommandBytes) return tooLarge(largest, options.maxLargeCommandBytes);
     if (largest > capabilities.limit.payloadBytes) return unreceivable(largest, capabilities.limit);
     const noRoom = this.parts.disk.admit(bytes);
     if (noRoom !== null) return noRoom;

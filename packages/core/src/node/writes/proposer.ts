@@ -29,7 +29,7 @@ export interface ProposalsParts {
   readonly calls: Calls;
   readonly clock: Clock;
   readonly transport: Transport;
-  readonly options: RaftTuning;
+  readonly options: RaftTuning & { readonly maxLargeCommandBytes: number };
   readonly ids: RequestIds;
   readonly proposalMetrics: ProposalMetrics;
   readonly memory: Pick<Memory, 'admits'>;
@@ -239,7 +239,7 @@ export class Proposals<R> {
   /** A command that a member cannot receive would block all later entries to it. */
   private receivable(calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
     const { limit } = this.parts.capabilities;
-    if (limit.payloadBytes >= this.parts.options.maxCommandBytes) return calls;
+    if (limit.payloadBytes >= this.parts.options.maxLargeCommandBytes) return calls;
     return this.fitting(calls, limit.payloadBytes, (bytes) => unreceivable(bytes, limit));
   }
 

@@ -55,6 +55,7 @@ type Options<C, R> = Pick<
   | 'stateMachine'
   | 'resultCodec'
   | 'maxCommandBytes'
+  | 'maxLargeCommandBytes'
   | 'maxPendingProposals'
   | 'heartbeatIntervalMs'
   | 'applyTimeoutMs'

@@ -1,7 +1,6 @@
-import { maxOperations } from '../checks/commands.js';
-import { leaseOf } from '../store/leases.js';
-import type { Store } from '../store/store.js';
+import { maxOperations } from '../checks/fields.js';
 import type { KvLeaseStatus } from '../txn-types.js';
+import type { Store } from './store.js';
 
 /** The entry that is being applied. */
 export interface Moment {
@@ -9,8 +8,9 @@ export interface Moment {
   readonly clusterTime: number;
 }
 
-/** A wake-up ends about this many leases, and leaves the rest to the next, so that it does not block the node. */
+/** A wake-up ends about this many leases or keys, and leaves the rest to the next, so that it does not block the node. */
 const leasesPerWake = 1_000;
+const keysPerWake = 50_000;
 
 /** Made from the log index, so it is never given out twice. */
 export function newLeaseId({ leases }: Store, { index }: Moment, step = 0): string {
@@ -18,19 +18,6 @@ export function newLeaseId({ leases }: Store, { index }: Moment, step = 0): stri
   // A client of etcd's protocol may have chosen it.
   while (leases.get(String(id)) !== undefined) id += 1n << 53n;
   return String(id);
-}
-
-export function grant(store: Store, ttlMs: number, moment: Moment, id = newLeaseId(store, moment)): string {
-  store.leases.set(leaseOf(id, ttlMs, moment.clusterTime, false));
-  return id;
-}
-
-/** Restarts the lease's time. Returns its `ttlMs`, or null if it has ended. */
-export function keepAlive({ leases }: Store, id: string, { clusterTime }: Moment): number | null {
-  const lease = leases.live(id, clusterTime);
-  if (lease === undefined) return null;
-  leases.set(leaseOf(id, lease.ttlMs, clusterTime, lease.isImplicit));
-  return lease.ttlMs;
 }
 
 export function statusOf({ leases }: Store, id: string, { clusterTime }: Moment): KvLeaseStatus | null {
@@ -41,12 +28,16 @@ export function statusOf({ leases }: Store, id: string, { clusterTime }: Moment)
 }
 
 export function expireLeases(store: Store, { index, clusterTime }: Moment): void {
-  for (let ended = 0, last = 0; ; ended++) {
+  for (let ended = 0, deleted = 0, last = 0; ; ended++) {
     const lease = store.leases.earliest;
     if (lease === undefined || lease.deadline > clusterTime) return;
-    // Core delays a wake-up for an unchanged time, so leases with one deadline end together.
+    // Core delays a wake-up for an unchanged time, so leases with one deadline end together unless they have very many keys.
     if (ended >= leasesPerWake && lease.deadline !== last) return;
+    if (deleted >= keysPerWake && store.level >= 3) return;
     last = lease.deadline;
-    store.revoke(lease.id, index);
+    // Sorted, because the order of attachment is not in snapshots.
+    const keys = store.leases.keysOf(lease.id).sort();
+    store.revoke(lease.id, index, keys);
+    deleted += keys.length;
   }
 }

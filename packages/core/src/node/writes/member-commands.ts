@@ -1,0 +1,40 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { StateMachine } from '../../contracts/state-machine.js';
+import { type CommandOptions, checkCommand, encodeCommand } from './commands.js';
+import { ApplyCall } from './proposal.js';
+import type { Proposals } from './proposer.js';
+
+export interface MemberCommandsParts<C, R> {
+  readonly replica: Pick<Replica, 'id' | 'others' | 'leader' | 'admitted'>;
+  readonly proposals: Pick<Proposals<R>, 'add'>;
+  readonly options: CommandOptions<C> & {
+    readonly stateMachine: Pick<StateMachine<C>, 'memberCommand' | 'validate' | 'versionOf'>;
+    readonly electionTimeoutMaxMs: number;
+  };
+}
+
+/** Proposes what `StateMachine.memberCommand` asks for, one command at a time. */
+export class MemberCommands<C, R> {
+  private nextAt = 0;
+
+  constructor(private readonly parts: MemberCommandsParts<C, R>) {}
+
+  /** Call on every tick. */
+  poll(now: number): void {
+    const { replica, proposals, options } = this.parts;
+    const { stateMachine, electionTimeoutMaxMs: timeoutMs } = options;
+    if (stateMachine.memberCommand === undefined || now < this.nextAt) return;
+    if (replica.leader === null || !replica.admitted) return;
+    const command = stateMachine.memberCommand({ nodeId: replica.id, members: [replica.id, ...replica.others()] }) as
+      | C
+      | undefined;
+    if (command === undefined) return;
+    // Whatever the outcome, the state shows by then whether it is still needed.
+    this.nextAt = now + timeoutMs;
+    const ignore = (): void => {};
+    const data = Buffer.from(encodeCommand(command, options));
+    const call = new ApplyCall<R>(data, '', undefined, true, () => true, ignore, ignore);
+    call.version = checkCommand(command, data, options);
+    proposals.add(call, { urgent: true }, timeoutMs);
+  }
+}

@@ -1,0 +1,218 @@
+import { getHeapStatistics } from 'node:v8';
+import { RaftError } from '../contracts/errors.js';
+
+/**
+ * Lets a server put off a query, or the next batch of a watch, until it has room for the answer. What waits holds no answer.
+ *
+ * @internal For the servers of other `@raft` packages.
+ */
+export interface Gate {
+  admits(): boolean;
+  /** Calls `retry` when `admits` may be true: once, even if it is passed again meanwhile. */
+  wait(retry: () => void): void;
+}
+
+/** @internal */
+export interface ByteLimits {
+  /** For all connections together. Default: a quarter of the heap, from 32 to 512 MiB. */
+  readonly maxBufferedBytes?: number | undefined;
+  /** Default: half of `maxBufferedBytes`. */
+  readonly maxConnectionBufferedBytes?: number | undefined;
+}
+
+/**
+ * One connection's part of a `ByteBudget`.
+ *
+ * @internal
+ */
+export interface ByteAccount extends Gate {
+  /** Its requests have reached their share: a connection that can stop reading should. */
+  readonly isFull: boolean;
+  /** Counts a request until `answered`. Returns false, and counts nothing, if there is no room for it. */
+  receive(bytes: number): boolean;
+  answered(bytes: number): void;
+  /** Counts an answer until `sent`. It is never refused: ask `admits` before making it. */
+  hold(bytes: number): void;
+  sent(bytes: number): void;
+  /** Like `wait`, ahead of the others. For work that lets go of memory. */
+  waitFirst(retry: () => void): void;
+  /** Releases all that it counts, and drops what waits. */
+  close(): void;
+}
+
+const MiB = 1024 * 1024;
+/** How long answers may be made in one event-loop iteration. */
+const sliceMs = 5;
+/** Requests leave the rest to answers, without which they would never end. Small ones, such as renewals, get a reserve. */
+const requestShare = { large: 0.5, small: 0.7, smallBytes: 8 * 1024 };
+/** Connections with unsent answers leave the rest to those that have none. */
+const backloggedShare = 0.85;
+/** If nobody could be served for this long, the connection with the most unsent bytes is not reading them. */
+const starvedMs = 2_000;
+
+/**
+ * The size of the heap for long-lived objects. V8's limit also counts 48 MiB for young ones.
+ *
+ * @internal
+ */
+export function heapBytes(): number {
+  return Math.max(16 * MiB, getHeapStatistics().heap_size_limit - 48 * MiB);
+}
+
+/**
+ * Bounds the bytes that a server holds for its clients: requests until they are answered, and answers until they have left the socket.
+ * It also spreads the making of answers over event-loop iterations, and serves the connections in turn.
+ *
+ * @internal For the servers of other `@raft` packages.
+ */
+export class ByteBudget {
+  readonly maxBytes: number;
+  readonly maxConnectionBytes: number;
+  readonly #total = { received: 0, unsent: 0 };
+  readonly #accounts = new Set<Account>();
+  /** The accounts with something that waits, in the order of their turns. */
+  readonly #waiting = new Set<Account>();
+  /** Null if nothing was admitted in this event-loop iteration. */
+  #sliceEndsAt: number | null = null;
+  #isScheduled = false;
+  #starvation: NodeJS.Timeout | undefined;
+
+  /** @throws {RaftError} `RAFT_INVALID_CONFIG` */
+  constructor(limits: ByteLimits = {}) {
+    const { maxBufferedBytes = Math.floor(Math.min(512 * MiB, Math.max(32 * MiB, heapBytes() / 4))) } = limits;
+    const { maxConnectionBufferedBytes = Math.max(MiB, Math.floor(maxBufferedBytes / 2)) } = limits;
+    for (const [name, value] of Object.entries({ maxBufferedBytes, maxConnectionBufferedBytes })) {
+      if (Number.isSafeInteger(value) && value >= MiB) continue;
+      throw new RaftError('RAFT_INVALID_CONFIG', `${name} must be an integer from ${MiB}, not ${value}`);
+    }
+    this.maxBytes = maxBufferedBytes;
+    this.maxConnectionBytes = maxConnectionBufferedBytes;
+  }
+
+  get heldBytes(): number {
+    return this.#total.received + this.#total.unsent;
+  }
+
+  /** `disconnect` must end the connection at once. `maxUnsentBytes` is for one that gains nothing from buffering more. */
+  open(disconnect: () => void, maxUnsentBytes = Number.POSITIVE_INFINITY): ByteAccount {
+    const total = this.#total;
+    const account: Account = { received: 0, unsent: 0, maxUnsentBytes, first: [], others: new Set(), disconnect };
+    const count = (kind: keyof typeof total, bytes: number): void => {
+      if (!this.#accounts.has(account)) return;
+      account[kind] += bytes;
+      total[kind] += bytes;
+      if (bytes < 0 && this.#waiting.size > 0) this.#schedule();
+    };
+    const maxReceived = this.maxConnectionBytes * requestShare.large;
+    this.#accounts.add(account);
+    return {
+      get isFull() {
+        return account.received >= maxReceived;
+      },
+      receive: (bytes) => {
+        if (!this.#hasRoomForRequest(account, bytes)) return false;
+        count('received', bytes);
+        return true;
+      },
+      answered: (bytes) => count('received', -bytes),
+      hold: (bytes) => count('unsent', bytes),
+      sent: (bytes) => count('unsent', -bytes),
+      admits: () => this.#hasRoom(account) && this.#hasTime(),
+      wait: (retry) => this.#wait(account, () => account.others.add(retry)),
+      waitFirst: (retry) => this.#wait(account, () => account.first.push(retry)),
+      close: () => this.#close(account),
+    };
+  }
+
+  /** The error for a request that `receive` has no room for. */
+  refusal(): RaftError {
+    const what = `the server holds as many bytes of requests as maxBufferedBytes (${this.maxBytes}) allows`;
+    const details = { limit: this.maxBytes, retryAfterMs: 200 };
+    return new RaftError('RAFT_OVERLOADED', `${what}; nothing happened, try again later`, { details });
+  }
+
+  /** The request that crosses a limit is still taken, so that a limit below its size does not shut it out for good. */
+  #hasRoomForRequest({ received }: Account, bytes: number): boolean {
+    const share = bytes <= requestShare.smallBytes ? requestShare.small : requestShare.large;
+    return this.#total.received < this.maxBytes * share && received < this.maxConnectionBytes * share;
+  }
+
+  #hasRoom({ received, unsent, maxUnsentBytes }: Account): boolean {
+    if (unsent === 0) return this.heldBytes < this.maxBytes || this.#total.unsent === 0;
+    if (unsent >= maxUnsentBytes || received + unsent >= this.maxConnectionBytes) return false;
+    return this.heldBytes < this.maxBytes * backloggedShare;
+  }
+
+  #hasTime(): boolean {
+    const now = performance.now();
+    this.#sliceEndsAt ??= now + sliceMs;
+    this.#schedule();
+    return now < this.#sliceEndsAt;
+  }
+
+  #wait(account: Account, add: () => void): void {
+    if (!this.#accounts.has(account)) return;
+    add();
+    this.#waiting.add(account);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    setImmediate(() => {
+      this.#isScheduled = false;
+      this.#sliceEndsAt = null;
+      this.#serve();
+    });
+  }
+
+  #serve(): void {
+    let isStarved = false;
+    // An account that is added again is visited again, after the others.
+    for (const account of this.#waiting) {
+      if (!this.#hasRoom(account)) {
+        isStarved ||= account.unsent === 0;
+        continue;
+      }
+      if (!this.#hasTime()) return;
+      const retry: () => void = account.first.shift() ?? account.others.values().next().value!;
+      account.others.delete(retry);
+      this.#waiting.delete(account);
+      if (account.first.length + account.others.size > 0) this.#waiting.add(account);
+      clearTimeout(this.#starvation);
+      this.#starvation = undefined;
+      retry();
+    }
+    if (isStarved) this.#starvation ??= setTimeout(() => this.#evict(), starvedMs).unref();
+  }
+
+  #evict(): void {
+    this.#starvation = undefined;
+    if (this.#waiting.size === 0 || this.heldBytes < this.maxBytes) return;
+    for (const account of [...this.#accounts].sort((a, b) => b.unsent - a.unsent)) {
+      if (account.unsent === 0 || this.heldBytes < this.maxBytes * backloggedShare) return;
+      this.#close(account);
+      account.disconnect();
+    }
+  }
+
+  #close(account: Account): void {
+    if (!this.#accounts.delete(account)) return;
+    this.#total.received -= account.received;
+    this.#total.unsent -= account.unsent;
+    this.#waiting.delete(account);
+    account.first.length = 0;
+    account.others.clear();
+    if (this.#waiting.size > 0) this.#schedule();
+  }
+}
+
+interface Account {
+  received: number;
+  unsent: number;
+  readonly maxUnsentBytes: number;
+  readonly first: (() => void)[];
+  readonly others: Set<() => void>;
+  readonly disconnect: () => void;
+}

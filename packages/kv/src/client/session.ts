@@ -1,0 +1,61 @@
+import { type ApplyOptions, type ApplyResult, type ClientSession, RaftError } from '@raft/core';
+import type { KvCommand, KvResult } from '../types.js';
+
+type Session = ClientSession<KvCommand, KvResult>;
+type Result = ApplyResult<KvResult>;
+
+/** The session in which a member's clients apply their commands. It replaces one that has expired, and keeps their order meanwhile. */
+export class SharedSession {
+  #session: Session | undefined;
+  #calls = 0;
+  /** The calls that a session has and has not answered. */
+  #inFlight = 0;
+  /** The calls that wait until the expired session has answered all of its, by the order in which they were made. */
+  #waiting: Map<number, () => void> | null = null;
+
+  constructor(private readonly open: () => Session) {}
+
+  /** A command that went around the session could overtake others. */
+  get isBusy(): boolean {
+    return this.#inFlight > 0 || this.#waiting !== null;
+  }
+
+  apply(command: KvCommand, options: ApplyOptions | undefined): Promise<Result> {
+    const place = this.#calls++;
+    return new Promise((resolve, reject) => {
+      const start = (mayRepeat: boolean): void => {
+        if (this.#waiting !== null && options?.urgent !== true) {
+          this.#waiting.set(place, () => start(mayRepeat));
+          return;
+        }
+        this.#session ??= this.open();
+        const session = this.#session;
+        const onError = (error: unknown): void => {
+          const hasExpired = error instanceof RaftError && error.code === 'RAFT_SESSION_EXPIRED';
+          if (hasExpired && session === this.#session) this.#replace();
+          if (hasExpired && mayRepeat && !error.indeterminate) start(false);
+          else reject(error);
+          this.#ended();
+        };
+        this.#inFlight++;
+        session.apply(command, options).then((result) => {
+          resolve(result);
+          this.#ended();
+        }, onError);
+      };
+      start(true);
+    });
+  }
+
+  #replace(): void {
+    this.#session = undefined;
+    this.#waiting ??= new Map();
+  }
+
+  #ended(): void {
+    const waiting = this.#waiting;
+    if (--this.#inFlight > 0 || waiting === null) return;
+    this.#waiting = null;
+    for (const [, start] of [...waiting].sort(([a], [b]) => a - b)) start();
+  }
+}

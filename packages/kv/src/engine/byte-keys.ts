@@ -1,0 +1,43 @@
+/** etcd's keys are bytes. A *byte string* has one character per byte, so that such strings compare as the bytes do. */
+import { isUtf8 } from 'node:buffer';
+import { type KeyRange, prefixEnd } from '../store/key-range.js';
+
+const nonAscii = /[\u0080-\uffff]/;
+/** A byte that is not part of valid UTF-8 is stored as this lone surrogate plus the byte. */
+const escapeBase = 0xdc00;
+
+/** The position of the first character that is not ASCII, or -1. */
+export const asciiLength = (key: string): number => key.search(nonAscii);
+
+/** The map's key for a byte string. */
+export function storedKey(byteString: string): string {
+  if (!nonAscii.test(byteString)) return byteString;
+  const bytes = Buffer.from(byteString, 'latin1');
+  if (isUtf8(bytes)) return bytes.toString();
+  let key = '';
+  for (let at = 0; at < bytes.length; ) {
+    const first = bytes[at]!;
+    const sequence = bytes.subarray(at, at + (first < 0xc0 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4));
+    const isValid = isUtf8(sequence);
+    key += isValid ? sequence.toString() : String.fromCharCode(escapeBase + first);
+    at += isValid ? sequence.length : 1;
+  }
+  return key;
+}
+
+/** The reverse of `storedKey`. */
+export function byteKey(key: string): string {
+  if (!nonAscii.test(key)) return key;
+  return key.replace(/(\p{Surrogate})|\P{Surrogate}+/gu, (text, lone: string | undefined) =>
+    lone === undefined ? Buffer.from(text).toString('latin1') : String.fromCharCode(lone.charCodeAt(0) - escapeBase),
+  );
+}
+
+/** The tree's order and byte order agree wherever one side is ASCII, so other bounds are widened to their ASCII prefix. */
+export function storedRange({ start, end }: KeyRange): KeyRange {
+  const [first, last] = [asciiLength(start), asciiLength(end ?? '')];
+  return {
+    start: first < 0 ? start : `${start.slice(0, first)}\x80`,
+    end: end === null || last < 0 ? end : prefixEnd(end.slice(0, last)),
+  };
+}

@@ -1,0 +1,119 @@
+/** What both protocols compile to. Nothing here knows a protocol's syntax, results or error texts. */
+import type { JsonValue } from '../json.js';
+import type { Scale } from '../store/change.js';
+import type { KeyRange } from '../store/key-range.js';
+import type { Pair } from '../store/record.js';
+import type { KvComparison, KvLeaseStatus } from '../txn-types.js';
+
+export type Keys =
+  | { readonly kind: 'one'; readonly key: string }
+  /** In the order of the tree. */
+  | { readonly kind: 'range'; readonly range: KeyRange }
+  /** In the order of the keys' bytes. The bounds are byte strings: see `byte-keys.ts`. */
+  | { readonly kind: 'byteRange'; readonly range: KeyRange };
+
+export type NumberField = 'version' | 'created' | 'modified' | 'writes';
+
+export type Condition = { readonly is: KvComparison } & (
+  | { readonly on: 'count'; readonly keys: Keys; readonly operand: number }
+  /** Holds if it does for every key. Without keys, the number is 0. */
+  | { readonly on: NumberField | 'lease'; readonly keys: Keys; readonly operand: number | bigint }
+  /** Compares the bytes of every value with those of a stored one. It does not hold without keys. */
+  | { readonly on: 'bytes'; readonly keys: Keys; readonly operand: string }
+  /** JSON equals only JSON, and bytes (a stored value) only bytes. Only `!=` holds for an absent key. */
+  | { readonly on: 'value'; readonly key: string; readonly operand: { readonly json: JsonValue } | string }
+);
+
+export interface Read {
+  readonly op: 'read';
+  readonly keys: Keys;
+  /** Default: the current state. */
+  readonly at?: { readonly scale: Scale; readonly revision: number } | undefined;
+  /** The most pairs in the outcome. */
+  readonly limit: number;
+  /** Ends the page after the pair with which its values, or its keys, exceed this length. */
+  readonly maxLength?: number;
+  /** Only for the kind `range`. */
+  readonly reverse?: boolean;
+  /** Whether the outcome's `count` is wanted. */
+  readonly counts?: boolean;
+  readonly omitsValues?: boolean;
+  /** Leaves out the pairs whose number lies outside these bounds. */
+  readonly within?: readonly (readonly [field: NumberField, min: number, max: number])[];
+  /** Equal pairs stay in the order of their keys. `among` is how many of the first keys take part. */
+  readonly sort?:
+    | { readonly by: NumberField | 'key' | 'bytes'; readonly descending: boolean; readonly among: number }
+    | undefined;
+}
+
+/** The id of a lease, '' for none, or the time to live of a new lease for this key alone. */
+export type Expiry = string | { readonly ttlMs: number };
+
+export type Write =
+  /** Null keeps the key's value or lease. */
+  | {
+      readonly op: 'put';
+      readonly key: string;
+      readonly value: string | null;
+      readonly expiry: Expiry | null;
+      readonly returnsPrevious?: boolean;
+    }
+  | { readonly op: 'append'; readonly prefix: string; readonly value: string; readonly expiry: Expiry }
+  | { readonly op: 'increment'; readonly key: string; readonly by: number; readonly expiry: Expiry }
+  | { readonly op: 'delete'; readonly keys: Keys; readonly returnsPrevious?: boolean }
+  /** With the id '', the engine chooses one. */
+  | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
+  | { readonly op: 'renew'; readonly lease: string }
+  /** `order` is that of the deletions. */
+  | { readonly op: 'revoke'; readonly lease: string; readonly order: 'keys' | 'bytes'; readonly mustExist: boolean }
+  /** Of a lease, or of that of the first key. It changes nothing, but the time that it needs is only known at a log entry. */
+  | { readonly op: 'timeLeft'; readonly of: string | Keys };
+
+/** All conditions, also those of inner branches, see the state before the first write. */
+export interface Branch<Leaf> {
+  readonly op: 'branch';
+  readonly conditions: readonly Condition[];
+  readonly ifHeld: readonly Step<Leaf>[];
+  readonly otherwise: readonly Step<Leaf>[];
+}
+
+export type Step<Leaf = Read | Write> = Leaf | Branch<Leaf>;
+
+export interface Program<Leaf = Read | Write> {
+  readonly root: Step<Leaf>;
+  /** Checks the keys and leases of all puts before any step runs, which decides which of several errors is reported. */
+  readonly checksPutsFirst?: boolean;
+  /** Is given the pairs of each outcome as it is made. It throws if the protocol cannot return so much. */
+  readonly checkResult?: (pairs: readonly Pair[], step: Read | Write) => void;
+}
+
+/** What a step has found or done. Fields that do not apply to it are empty. */
+export interface Outcome {
+  /** The pairs that were read, or the previous ones of a write if they were asked for. */
+  readonly pairs: readonly Pair[];
+  /** The number of keys in the range, or that existed and were replaced or deleted. */
+  readonly count: number;
+  /** There are pairs after the page. */
+  readonly more: boolean;
+  /** The change number after the step. */
+  readonly number: number;
+  /** The conditions of a branch held, or the lease was alive. */
+  readonly held: boolean;
+  /** Of the steps of a branch. */
+  readonly outcomes: readonly Outcome[];
+  /** The key of an `append`, or the id of a `grant`. */
+  readonly name: string;
+  /** The sequence number of an `append`, the value after an `increment`, or the time to live after a `renew`. */
+  readonly value: number;
+  readonly lease: KvLeaseStatus | null;
+}
+
+/** Work that pauses at each `yield`. A query lets the event loop run there; a command goes straight on. */
+export type Sliced<T> = Generator<void, T, void>;
+
+export function atOnce<T>(work: Sliced<T>): T {
+  for (;;) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+  }
+}

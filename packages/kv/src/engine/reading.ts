@@ -1,0 +1,180 @@
+import { contains, type KeyRange } from '../store/key-range.js';
+import { droppedRecord, type KvRecord, type Pair } from '../store/record.js';
+import type { ReadableStore } from '../store/store.js';
+import { byteStringOf } from '../store/value.js';
+import { Tree } from '../tree/tree.js';
+import type { TreeView } from '../tree/view.js';
+import { holds } from './conditions.js';
+import type { Meter } from './meter.js';
+import type { Branch, Outcome, Program, Read, Sliced, Step, Write } from './operations.js';
+import { Refusal } from './refusal.js';
+import { count, type State, scan, treeRangeOf } from './scan.js';
+import { compareText, sorted } from './sort.js';
+
+/** A step, with the side of each branch that its conditions have chosen. */
+export type Chosen<Leaf> = Leaf | { readonly op: 'branch'; readonly held: boolean; readonly steps: Chosen<Leaf>[] };
+
+const none: readonly never[] = Object.freeze([]);
+/** Looking at a change of the history costs this share of the visit of a key. */
+const visitsPerChange = 1 / 16;
+
+/** The half of the engine that changes nothing. A query is one run of it, on the state at the time of its making. */
+export class Reading {
+  readonly #view: TreeView<KvRecord>;
+  readonly #historyEnd: number;
+  readonly #number: number;
+
+  /** If the run pauses, `store.tree.view()` must be called first, which makes its view immutable. */
+  constructor(
+    protected readonly store: ReadableStore,
+    readonly meter: Meter,
+  ) {
+    this.#view = store.tree.peek();
+    this.#historyEnd = store.history.end;
+    this.#number = store.changeNumber;
+  }
+
+  *query(program: Program<Read>): Sliced<Outcome> {
+    const chosen = yield* this.choose(program.root);
+    return yield* this.perform(chosen, (step) => this.read(step, program));
+  }
+
+  protected get view(): TreeView<KvRecord> {
+    return this.#view;
+  }
+
+  protected get number(): number {
+    return this.#number;
+  }
+
+  /** The lowest revision that may be read. */
+  protected oldest({ scale }: NonNullable<Read['at']>): number {
+    return this.store.history.reach[scale === 'version' ? 'read' : 'number'];
+  }
+
+  protected outcome(fields: Partial<Outcome>): Outcome {
+    const {
+      pairs = none,
+      count = 0,
+      more = false,
+      held = false,
+      outcomes = none,
+      name = '',
+      value = 0,
+      lease = null,
+    } = fields;
+    return { pairs, count, more, number: this.number, held, outcomes, name, value, lease };
+  }
+
+  protected *choose<Leaf extends Read | Write>(step: Step<Leaf>): Sliced<Chosen<Leaf>> {
+    if (!isBranch(step)) return step;
+    let held = true;
+    for (const condition of step.conditions) {
+      held = yield* holds({ view: this.view }, condition, this.meter);
+      if (!held) break;
+      if (this.meter.pauses()) yield;
+    }
+    const steps: Chosen<Leaf>[] = [];
+    for (const inner of held ? step.ifHeld : step.otherwise)
+      steps.push(isBranch(inner) ? yield* this.choose(inner) : inner);
+    return { op: 'branch', held, steps };
+  }
+
+  protected *perform<Leaf extends Read | Write>(
+    chosen: Chosen<Leaf>,
+    run: (leaf: Leaf) => Sliced<Outcome>,
+  ): Sliced<Outcome> {
+    if (!('steps' in chosen)) return yield* run(chosen);
+    const outcomes: Outcome[] = [];
+    for (const step of chosen.steps) {
+      outcomes.push(yield* this.perform(step, run));
+      if (this.meter.pauses()) yield;
+    }
+    return this.outcome({ held: chosen.held, outcomes });
+  }
+
+  protected *read(step: Read, { checkResult }: Pick<Program, 'checkResult'>): Sliced<Outcome> {
+    const { keys, at, limit, omitsValues = false } = step;
+    const { history } = this.store;
+    const position = at === undefined ? this.#historyEnd : this.#positionOf(at);
+    const earlier = position < this.#historyEnd ? yield* this.#earlier(treeRangeOf(keys), position, at!) : undefined;
+    const state = { view: this.view, earlier };
+    const { pairs, more } = limit === 0 ? { pairs: none, more: false } : yield* this.#page(state, step);
+    for (const [key, record] of pairs) {
+      this.meter.produce(omitsValues ? key.length : record.bytes);
+      if (this.meter.pauses(0.05)) yield;
+    }
+    checkResult?.(pairs, step);
+    if (keys.kind !== 'one' && (more || at !== undefined)) history.pagedReads.note(treeRangeOf(keys), position, more);
+    return this.outcome({ pairs, more, count: step.counts === true ? yield* count(state, keys, this.meter) : 0 });
+  }
+
+  #positionOf(at: NonNullable<Read['at']>): number {
+    if (at.scale === 'number' && at.revision > this.#number) throw new Refusal({ kind: 'futureRevision' });
+    if (at.revision < this.oldest(at)) throw this.#compacted(at);
+    return Math.min(this.#historyEnd, this.store.history.find(at.scale, at.revision + 1));
+  }
+
+  #compacted({ scale, revision }: NonNullable<Read['at']>): Refusal {
+    const oldest = this.store.history.complete[scale === 'version' ? 'read' : 'number'];
+    return new Refusal({ kind: 'compacted', revision, oldest });
+  }
+
+  /** The first change of each key from `position` on has the record that the key had before. */
+  *#earlier(range: KeyRange, position: number, at: NonNullable<Read['at']>): Sliced<State['earlier']> {
+    const { history } = this.store;
+    const earlier = new Tree<KvRecord | null>();
+    for (let next = position; next < this.#historyEnd; next++) {
+      const { key, previous } = history.at(next);
+      const isInRange = contains(range, key);
+      if (isInRange && earlier.get(key) === undefined) earlier.set(key, previous ?? null);
+      this.meter.visit(isInRange ? 1 : visitsPerChange);
+      if (!this.meter.pauses()) continue;
+      yield;
+      if (next + 1 < history.first) throw this.#compacted(at);
+    }
+    return earlier.peek();
+  }
+
+  *#page(state: State, step: Read): Sliced<{ readonly pairs: readonly Pair[]; readonly more: boolean }> {
+    const { meter } = this;
+    const { limit, maxLength = Number.POSITIVE_INFINITY, within = none, sort } = step;
+    const among = sort?.among ?? limit;
+    let pairs: Pair[] = [];
+    let [valueLength, keyLength, more] = [0, 0, false];
+    const collect = (pair: Pair): boolean => {
+      const [key, record] = pair;
+      const isFull = pairs.length === among || valueLength > maxLength || keyLength > maxLength;
+      if (record === droppedRecord && (!isFull || within.length > 0)) throw this.#compacted(step.at!);
+      if (!within.every(([field, min, max]) => record[field] >= min && record[field] <= max)) return true;
+      more = isFull;
+      if (isFull) return false;
+      pairs.push(pair);
+      valueLength += meter.lengthOf(record);
+      if (meter.limits !== null) keyLength += key.length;
+      return true;
+    };
+    yield* scan(state, step.keys, meter, collect, step.reverse);
+    if (sort === undefined) return { pairs, more };
+    pairs = yield* sortedPairs(pairs, sort, meter);
+    return pairs.length > limit ? { pairs: pairs.slice(0, limit), more: true } : { pairs, more };
+  }
+}
+
+function isBranch<Leaf extends Read | Write>(step: Step<Leaf>): step is Branch<Leaf> {
+  return step.op === 'branch';
+}
+
+function* sortedPairs(pairs: Pair[], { by, descending }: NonNullable<Read['sort']>, meter: Meter): Sliced<Pair[]> {
+  const sign = descending ? -1 : 1;
+  if (by === 'key') return descending ? pairs.reverse() : pairs;
+  if (by !== 'bytes') return yield* sorted(pairs, (a, b) => sign * (a[1][by] - b[1][by]), meter);
+  const values: (readonly [bytes: string, pair: Pair])[] = [];
+  for (const pair of pairs) {
+    meter.touch(pair[1].bytes);
+    values.push([byteStringOf(pair[1].text), pair]);
+    if (meter.pauses(0.1)) yield;
+  }
+  const compare = (a: (typeof values)[number], b: typeof a): number => sign * compareText(a[0], b[0]);
+  return (yield* sorted(values, compare, meter, ([bytes]) => bytes.length)).map(([, pair]) => pair);
+}

@@ -1,0 +1,133 @@
+import type { Attachment } from '@raft/core';
+import { type Fields, maxOperations } from '../checks/fields.js';
+import type { Meter } from '../engine/meter.js';
+import { atOnce, type Outcome, type Program } from '../engine/operations.js';
+import { Refusal } from '../engine/refusal.js';
+import { commandMeter, runCommand } from '../engine/writing.js';
+import type { MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
+import type { Moment } from '../store/lease-times.js';
+import type { Store } from '../store/store.js';
+import type { KvCommand, KvResult } from '../types.js';
+import { compileSingleKey, compileTxn } from './compile.js';
+import { invalid, maxReadEntries, rejectionOf } from './errors.js';
+import { answerOf } from './queries.js';
+import { attachmentOf, entryOf } from './values.js';
+
+export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' }>;
+
+/** The effects and results of these commands must never change, since old logs replay through them. Throws `CommandRejected`. */
+export function applyNative(store: Store, command: NativeCommand, moment: Moment): object {
+  try {
+    return resultOf(store, command, moment);
+  } catch (error) {
+    throw rejectionOf(error);
+  }
+}
+
+function resultOf(store: Store, command: NativeCommand, moment: Moment): object {
+  switch (command.type) {
+    case 'set':
+    case 'cas':
+    case 'delete':
+      return applySingleKey(store, command, moment);
+    case 'txn':
+      return applyTxn(store, command, moment);
+    case 'grant':
+      return {
+        ok: true,
+        id: runCommand(store, { root: { op: 'grant', lease: '', ttlMs: command.ttlMs } }, moment).name,
+      };
+    case 'keepAlive':
+      return { ok: runCommand(store, { root: { op: 'renew', lease: command.lease } }, moment).held };
+    case 'revoke': {
+      const root = { op: 'revoke', lease: command.lease, order: 'keys', mustExist: false } as const;
+      const { held, count } = runCommand(store, { root }, moment);
+      return { ok: true, existed: held, deleted: count };
+    }
+    case 'compact':
+      if (command.revision > moment.index) throw invalid(`revision ${command.revision} is in the future`);
+      store.history.compact(command.revision);
+      return { ok: true };
+    case 'limitHistory':
+      store.limitHistory(command.maxChanges, command.maxBytes);
+      return { ok: true };
+    case 'limit': {
+      const { type: _, ...changes } = command;
+      store.setLimits(changes);
+      return { ok: true };
+    }
+    case 'memberQuota':
+      store.setMemberQuota(command.member, command.quotaBytes, command.members);
+      return { ok: true };
+  }
+}
+
+function applySingleKey(store: Store, command: KvCommand, moment: Moment): KvResult {
+  const root = compileSingleKey(command);
+  const outcome = runCommand(store, { root }, moment);
+  const { pairs, count } = outcome.outcomes[0] ?? outcome;
+  if (root.op !== 'branch' || outcome.held) {
+    return { ok: true, version: command.type === 'delete' ? 0 : moment.index, existed: count > 0 };
+  }
+  return { ok: false, current: pairs[0] === undefined ? null : entryOf(...pairs[0], store.level < 3) };
+}
+
+function applyTxn(store: Store, txn: TxnCommand, moment: Moment): TxnOutcome {
+  const meter = commandMeter(store);
+  const { held, outcomes } = runCommand(
+    store,
+    { root: compileTxn(txn), checkResult: resultLimit(meter) },
+    moment,
+    meter,
+  );
+  const results = ((held ? txn.then : txn.else) ?? []).map((step, i) =>
+    stepResultOf(step, outcomes[i]!, moment.index, meter),
+  );
+  return { ok: held, results };
+}
+
+const maxReadLength = 8 * 1024 * 1024;
+
+/** Every member computes a transaction's results, and keeps them for a retry. */
+function resultLimit(meter: Meter): NonNullable<Program['checkResult']> {
+  let [length, entries] = [0, 0];
+  return (pairs, step) => {
+    for (const [, record] of pairs) length += meter.lengthOf(record);
+    if (step.op === 'read' && step.keys.kind !== 'one') entries += pairs.length;
+    if (length > maxReadLength || entries > maxReadEntries) throw new Refusal({ kind: 'resultTooLarge' });
+  };
+}
+
+function stepResultOf(operation: WireOperation, outcome: Outcome, version: number, meter: Meter): unknown {
+  switch (operation.type) {
+    case 'set':
+      return { version, existed: outcome.count > 0 };
+    case 'append':
+      return { key: outcome.name, version, sequence: outcome.value };
+    case 'increment':
+      return { value: outcome.value, version };
+    case 'delete':
+      return { existed: outcome.count > 0 };
+    case 'deleteRange':
+      return { deleted: outcome.count };
+    case 'timeToLive':
+      return outcome.lease;
+    default:
+      return atOnce(answerOf(operation.type, outcome, meter));
+  }
+}
+
+/** The command has not been checked. */
+export function nativeAttachments(command: Fields): Attachment[] {
+  if (command.type === 'set' || command.type === 'cas') return attachmentOf(command, [], undefined);
+  if (command.type !== 'txn') return [];
+  return ['if', 'then', 'else'].flatMap((name) => {
+    const list: unknown = command[name];
+    if (!Array.isArray(list) || list.length > maxOperations) return [];
+    // A condition needs its JSON parsed.
+    const isAttached = (item: Fields | null): boolean => name !== 'if' || item?.encoding !== undefined;
+    return list.flatMap((item: Fields | null, i) =>
+      isAttached(item) ? attachmentOf(item, [name, i], item?.encoding) : [],
+    );
+  });
+}

@@ -1,0 +1,105 @@
+/** Compiles the commands and queries of `KvClient`, which have been checked, to the engine's operations. */
+import type { Condition, Expiry, Keys, Read, Step, Write } from '../engine/operations.js';
+import type { TxnCommand, WireCondition, WireOperation } from '../protocol.js';
+import { endingAt, keyAfter, rangeOf } from '../store/key-range.js';
+import type { KvExpiry } from '../txn-types.js';
+import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';
+import { storedValue } from './values.js';
+
+const defaultLimit = 100;
+/** UTF-16 units of values after which a page ends: at most two bytes each. */
+const maxPageLength = 2 * 1024 * 1024;
+
+const one = (key: string): Keys => ({ kind: 'one', key });
+const all = ({ prefix, start, end }: KvKeys): Keys => ({ kind: 'range', range: rangeOf({ prefix, start, end }) });
+
+/** The commands of application version 1, which ignore the fields that they do not know. */
+export function compileSingleKey(command: KvCommand): Step {
+  const { key } = command;
+  const write: Write =
+    command.type === 'delete'
+      ? { op: 'delete', keys: one(key) }
+      : { op: 'put', key, value: storedValue(command, null), expiry: '' };
+  if (command.type === 'set' || command.expect === undefined) return write;
+  const { expect } = command;
+  const condition: Condition =
+    'version' in expect
+      ? { on: 'version', keys: one(key), is: '=', operand: expect.version }
+      : { on: 'value', key, is: '=', operand: { json: expect.value } };
+  return {
+    op: 'branch',
+    conditions: [condition],
+    ifHeld: [write],
+    otherwise: [{ op: 'read', keys: one(key), limit: 1 }],
+  };
+}
+
+export function compileTxn(txn: TxnCommand): Step {
+  return {
+    op: 'branch',
+    conditions: (txn.if ?? []).map(conditionOf),
+    ifHeld: (txn.then ?? []).map(stepOf),
+    otherwise: (txn.else ?? []).map(stepOf),
+  };
+}
+
+export function compileQuery(query: KvQuery): Read {
+  const at = query.revision === undefined ? undefined : ({ scale: 'version', revision: query.revision } as const);
+  switch (query.type) {
+    case 'get':
+      return { op: 'read', keys: one(query.key), at, limit: 1 };
+    case 'count':
+      return { op: 'read', keys: all(query), at, limit: 0, counts: true };
+    case 'range': {
+      const { limit = defaultLimit, reverse = false } = query;
+      return { op: 'read', keys: pageKeys(query), at, limit, reverse, maxLength: maxPageLength };
+    }
+  }
+}
+
+function pageKeys({ prefix, start, end, after, reverse }: KvRange): Keys {
+  const range = rangeOf({ prefix, start, end });
+  if (reverse === true) return { kind: 'range', range: endingAt(range, after) };
+  return {
+    kind: 'range',
+    range: after === undefined || after < range.start ? range : { ...range, start: keyAfter(after) },
+  };
+}
+
+function conditionOf(condition: WireCondition): Condition {
+  if ('exists' in condition)
+    return { on: 'count', keys: one(condition.key), is: '=', operand: Number(condition.exists) };
+  const { op: is = '=' } = condition;
+  if ('count' in condition) return { on: 'count', keys: all(condition), is, operand: condition.count };
+  const { key } = condition;
+  if ('version' in condition) return { on: 'version', keys: one(key), is, operand: condition.version };
+  return {
+    on: 'value',
+    key,
+    is,
+    operand: condition.encoding === undefined ? { json: condition.value } : storedValue(condition),
+  };
+}
+
+function stepOf(operation: WireOperation): Step {
+  switch (operation.type) {
+    case 'set':
+      return { op: 'put', key: operation.key, value: storedValue(operation), expiry: expiryOf(operation) };
+    case 'append':
+      return { op: 'append', prefix: operation.prefix, value: storedValue(operation), expiry: expiryOf(operation) };
+    case 'increment':
+      return { op: 'increment', key: operation.key, by: operation.by ?? 1, expiry: expiryOf(operation) };
+    case 'delete':
+      return { op: 'delete', keys: one(operation.key) };
+    case 'deleteRange':
+      return { op: 'delete', keys: all(operation) };
+    case 'timeToLive':
+      return { op: 'timeLeft', of: 'lease' in operation ? operation.lease : all(operation) };
+    default:
+      return compileQuery(operation);
+  }
+}
+
+function expiryOf({ lease = '', ttlMs }: KvExpiry): Expiry {
+  return ttlMs === undefined ? lease : { ttlMs };
+}

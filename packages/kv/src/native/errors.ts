@@ -1,0 +1,63 @@
+import { CommandRejected, RaftError } from '@raft/core';
+import { type Reason, Refusal } from '../engine/refusal.js';
+
+export const maxReadEntries = 20_000;
+
+export function invalid(problem: string): CommandRejected {
+  return new CommandRejected(problem, { code: 'INVALID_COMMAND', problem });
+}
+
+export function compacted(revision: number, oldestRevision: number): RaftError {
+  const message = `revision ${revision} was compacted: the map's history starts at ${oldestRevision}. Read the current state, and continue from its revision`;
+  return new RaftError('RAFT_COMPACTED', message, { details: { revision, oldestRevision } });
+}
+
+/** What `apply` throws for an error of the engine. `KvClient` turns the reason's code into that of a `RaftError`. */
+export function rejectionOf(error: unknown): unknown {
+  if (!(error instanceof Refusal)) return error;
+  const { reason } = error;
+  switch (reason.kind) {
+    case 'leaseNotFound':
+      return new CommandRejected(`lease ${reason.lease} has expired or was revoked`, {
+        code: 'LEASE_EXPIRED',
+        lease: reason.lease,
+      });
+    case 'notAnInteger':
+      return invalid(`the value of '${reason.key}' is not an integer, and cannot be incremented`);
+    case 'overflow':
+      return invalid(`adding ${reason.by} to '${reason.key}' would leave the safe integers`);
+    case 'resultTooLarge':
+      return invalid(
+        `a transaction may read at most 8 MiB and ${maxReadEntries} entries: read the rest at its revision`,
+      );
+    case 'limitExceeded': {
+      const problem = limitProblem(reason);
+      return new CommandRejected(problem, { code: 'LIMIT_EXCEEDED', problem, limit: reason.limit, max: reason.max });
+    }
+    case 'quotaExceeded': {
+      const { bytes, quotaBytes } = reason;
+      const problem = `the map has ${bytes} bytes, and the write would take it beyond its quota of ${quotaBytes}; nothing was changed. Delete keys, or see docs/limits.md#the-quota`;
+      return new CommandRejected(problem, { code: 'QUOTA_EXCEEDED', problem, bytes, quotaBytes });
+    }
+    default:
+      return invalid(reason.kind);
+  }
+}
+
+/** What a query or a watch throws for an error of the engine. */
+export function readErrorOf(error: unknown): unknown {
+  const reason = error instanceof Refusal ? error.reason : undefined;
+  if (reason?.kind === 'compacted') return compacted(reason.revision, reason.oldest);
+  if (reason?.kind !== 'limitExceeded') return error;
+  return new RaftError('RAFT_LIMIT_EXCEEDED', limitProblem(reason), {
+    details: { limit: reason.limit, max: reason.max },
+  });
+}
+
+function limitProblem({ limit, max }: Extract<Reason, { kind: 'limitExceeded' }>): string {
+  const what =
+    limit === 'maxKeysVisited'
+      ? `visit more than ${max} keys, or give a lease more than that`
+      : `compare, parse or return more than ${max} bytes`;
+  return `the request would ${what}; nothing was changed. Split it up, or raise ${limit}: see docs/limits.md`;
+}

@@ -1,0 +1,68 @@
+import { type Attachment, attachmentAt, defineJsonText } from '@raft/core';
+import { isBase64, isObject } from '../checks/fields.js';
+import { type JsonValue, jsonProblem } from '../json.js';
+import type { WireEntry, WireEvent, WireValue } from '../protocol.js';
+import type { Change } from '../store/change.js';
+import type { KvRecord } from '../store/record.js';
+import { base64Of, isBytes, rawMark, storedBytes } from '../store/value.js';
+
+/** A shorter value is parsed at once, which costs less than putting it off. */
+export const leastUnparsedLength = 512;
+/** A shorter value costs more as an attachment than within the JSON of its command. */
+export const leastAttachedLength = 128;
+
+/** The stored form of a command's value. */
+export function storedValue(holder: WireValue, encoding: 'base64' | null = holder.encoding ?? null): string {
+  const attached = attachmentAt(holder, 'value');
+  if (attached !== undefined) return attached.form === 'json' ? attached.data : rawMark + attached.data;
+  return encoding === 'base64'
+    ? storedBytes(Buffer.from(holder.value as string, encoding))
+    : JSON.stringify(holder.value);
+}
+
+/** The value of a step, if it is valid and worth attaching. `apply` trusts an attachment. */
+export function attachmentOf(holder: unknown, path: Attachment['path'], encoding: unknown): Attachment[] {
+  if (!isObject(holder)) return [];
+  const { value } = holder;
+  const isLong = roughLength(value) >= leastAttachedLength;
+  const isValid =
+    isLong && (encoding === undefined ? jsonProblem(value) === undefined : encoding === 'base64' && isBase64(value));
+  return isValid ? [{ path: [...path, 'value'], form: encoding === undefined ? 'json' : 'base64' }] : [];
+}
+
+/** About the length of a value's JSON, counted only until it is worth attaching. */
+function roughLength(value: unknown, counted = 0): number {
+  if (typeof value === 'string') return counted + value.length;
+  let length = counted + 4;
+  if (typeof value !== 'object' || value === null) return length;
+  for (const inner of Array.isArray(value) ? value : Object.entries(value)) {
+    if (length >= leastAttachedLength) break;
+    length = roughLength(inner, length);
+  }
+  return length;
+}
+
+/**
+ * A large JSON value is parsed only if `value` is read, so a server passes it on as the text that the map has. The results of
+ * application version 2 are compared with those of older releases, which needs `parsesAll`.
+ */
+export function entryOf(key: string, record: KvRecord, parsesAll = false): WireEntry {
+  const { text, version, lease } = record;
+  const leased = lease === '' ? undefined : { lease };
+  if (isBytes(text)) return { key, value: base64Of(text), version, encoding: 'base64', ...leased };
+  const isShort = parsesAll || text.length < leastUnparsedLength;
+  const value = isShort ? (JSON.parse(text) as JsonValue) : null;
+  const entry = leased === undefined ? { key, value, version } : { key, value, version, lease };
+  if (!isShort) defineJsonText(entry, 'value', text);
+  return entry;
+}
+
+export function eventOf({ key, record, version }: Change): WireEvent {
+  if (record === undefined) return { type: 'delete', key, version };
+  const { text } = record;
+  if (isBytes(text)) return { type: 'put', key, value: base64Of(text), encoding: 'base64', version };
+  if (text.length < leastUnparsedLength) return { type: 'put', key, value: JSON.parse(text) as JsonValue, version };
+  const event = { type: 'put', key, value: null, version } as const;
+  defineJsonText(event, 'value', text);
+  return event;
+}

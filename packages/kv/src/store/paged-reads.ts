@@ -1,0 +1,32 @@
+import type { Change } from './change.js';
+import { contains, type KeyRange } from './key-range.js';
+
+interface PagedRead {
+  readonly range: KeyRange;
+  /** The position in the history of the first change that it does not see. */
+  readonly position: number;
+}
+
+const maxReads = 128;
+
+/** The latest reads on this member that have more pages to come. The history drops the values of those pages last. */
+export class PagedReads {
+  readonly #reads: PagedRead[] = [];
+
+  /** A page of the read has been made. */
+  note(range: KeyRange, position: number, hasMore: boolean): void {
+    const at = this.#reads.findIndex((read) => read.position === position && read.range.end === range.end);
+    // Several readers can be at different pages of one range, so the first page's range stays.
+    const known = at >= 0 && this.#reads[at]!.range.start <= range.start ? this.#reads.splice(at, 1)[0] : undefined;
+    if (hasMore || known !== undefined) this.#reads.push(known ?? { range, position });
+    if (this.#reads.length > maxReads) this.#reads.shift();
+  }
+
+  /** Whether the value that the change at `position` has replaced is on a page. */
+  need({ key, previous }: Change, position: number): boolean {
+    const written = previous!.position;
+    return this.#reads.some(
+      (read) => written < read.position && read.position <= position && contains(read.range, key),
+    );
+  }
+}

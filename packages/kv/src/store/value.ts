@@ -1,0 +1,46 @@
+/*
+ * A value is stored as one string, which is immutable, and so can be shared by the tree, the history, answers and events. It is JSON
+ * text, or `rawMark` and one character per byte. JSON cannot carry the second form, so commands, results and older snapshots have the
+ * *portable* form instead: `base64Mark` and base64.
+ */
+
+export const rawMark = '\0';
+export const base64Mark = '#';
+
+export const isBytes = (stored: string): boolean => stored.charCodeAt(0) === 0;
+
+export const storedBytes = (bytes: Buffer): string => rawMark + bytes.toString('latin1');
+
+export function storedOf(portable: string): string {
+  return portable.startsWith(base64Mark) ? storedBytes(Buffer.from(portable.slice(1), 'base64')) : portable;
+}
+
+/** The readers of one value come one after another, so they share its base64. */
+let last = { stored: rawMark, base64: '' };
+
+export function base64Of(stored: string): string {
+  if (stored !== last.stored) last = { stored, base64: Buffer.from(stored.slice(1), 'latin1').toString('base64') };
+  return last.base64;
+}
+
+export function portableOf(stored: string): string {
+  return isBytes(stored) ? base64Mark + base64Of(stored) : stored;
+}
+
+export function portableLength(stored: string): number {
+  return isBytes(stored) ? 1 + 4 * Math.ceil((stored.length - 1) / 3) : stored.length;
+}
+
+/** One character per byte of the value, so that such strings compare as the bytes do. */
+export function byteStringOf(stored: string): string {
+  if (isBytes(stored)) return stored.slice(1);
+  return Buffer.byteLength(stored) === stored.length ? stored : Buffer.from(stored).toString('latin1');
+}
+
+/** The bytes of a text in memory or in a snapshot, whichever is more: V8 may need two for each character unless all are ASCII. */
+export function sizeOfText(text: string): number {
+  const bytes = Buffer.byteLength(text);
+  return bytes === text.length ? bytes : Math.max(bytes, 2 * text.length);
+}
+
+export const sizeOfValue = (stored: string): number => (isBytes(stored) ? stored.length - 1 : sizeOfText(stored));

@@ -1,0 +1,135 @@
+import { jsonCodec, jsonTextOf } from '@raft/core';
+import { describe, expect, it, vi } from 'vitest';
+import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { bytesOfText, readEtcd, textOfBytes, writeEtcd } from '../src/etcd/index.ts';
+import { KvStateMachine } from '../src/index.ts';
+import { bytesOf } from './helpers.ts';
+import { LoneMap, set, times } from './lone-map.ts';
+
+const MiB = 1024 * 1024;
+const document = { marker: 'größe "✓"\n', list: times(1_000, (i) => i) };
+const bounds = { minModified: 0, maxModified: 0, minCreated: 0, maxCreated: 0 };
+const range = {
+  op: 'range',
+  key: 'k',
+  end: 'l',
+  limit: 0,
+  revision: 0,
+  order: 'none',
+  sortBy: 'key',
+  keysOnly: false,
+  countOnly: false,
+  ...bounds,
+};
+
+/** How often `work` parses the document. */
+async function parses(work) {
+  const parse = vi.spyOn(JSON, 'parse');
+  try {
+    await work();
+    return parse.mock.calls.filter(([text]) => String(text).includes('"marker"')).length;
+  } finally {
+    parse.mockRestore();
+  }
+}
+
+describe('a large value', () => {
+  it('is parsed by no member to write it, and by its reader alone', async () => {
+    await using cluster = await KvCluster.start();
+    const [id] = cluster.followers;
+    const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
+    const written = await parses(async () => {
+      await kv.set('k', document);
+      await kv.txn({ then: [set('l', document, { ttlMs: 60_000 })] });
+      await after(200);
+    });
+    const { value: page } = await node.read({ type: 'range' });
+    const { events } = (await node.watch({ prefix: '' }, { from: 1 }).next()).value;
+    let texts = [];
+    const served = await parses(() => {
+      texts = [page, events].map((answer) => jsonTextOf(() => answer));
+    });
+    expect([written, served, await parses(() => kv.get('k'))]).toEqual([0, 0, 1]);
+    expect(texts.map((text) => JSON.parse(text))).toEqual([page, events]);
+    expect(page.entries.map(({ value }) => value)).toEqual([document, document]);
+  });
+
+  it("is each reader's own", async () => {
+    const { kv, machine } = new LoneMap();
+    await kv.set('k', document);
+    const entry = machine.query({ type: 'get', key: 'k' });
+    entry.value.list.length = 0;
+    expect(JSON.parse(jsonTextOf(() => entry)).value.list).toEqual([]);
+    expect(await kv.get('k')).toStrictEqual({ key: 'k', value: document, version: entry.version });
+  });
+
+  it('reaches `changes`, and any node with the JSON codec, as it was sent', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const node = cluster.nodes.get('a');
+    const changes = node.changes();
+    const command = { type: 'set', key: 'k', value: document };
+    const { index } = await node.apply(command);
+    expect((await take(changes, 1))[0]).toMatchObject({ command });
+    const { data } = (await node.readLog({ from: index }))[0];
+    expect([data[0], jsonCodec().decode(data)]).toEqual([0, command]);
+    await changes.return();
+  });
+
+  it('stays plain JSON in the log while a member may be of an older release', async () => {
+    const machine = new KvStateMachine();
+    const command = { type: 'set', key: 'k', value: document };
+    machine.onVersionChange({ index: 1, version: 2 });
+    expect(machine.attachmentsOf(command)).toEqual([]);
+    machine.onVersionChange({ index: 2, version: 3 });
+    expect(machine.attachmentsOf(command)).toHaveLength(1);
+  });
+
+  it.each([
+    { type: 'set', key: 'k', value: JSON.parse(`${'['.repeat(600)}${']'.repeat(600)}`) },
+    { type: 'txn', then: [set('k', '!'.repeat(2_000), { encoding: 'base64' })] },
+    { type: 'etcd', request: { op: 'put', key: 'k', text: '{'.repeat(2_000), lease: '', previous: false } },
+  ])('is still checked in a command of the type $type', async (command) => {
+    await using cluster = await KvCluster.start(['a']);
+    await expect(cluster.nodes.get('a').apply(command)).rejects.toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
+  });
+});
+
+it("bytes cost their length in a command and in a snapshot, and etcd's 1.5 MiB fit", async () => {
+  await using cluster = await KvCluster.start();
+  const [id] = cluster.followers;
+  const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
+  const [native, etcd] = [Buffer.alloc(MiB - 1_000, 0xfe), Buffer.alloc(1.5 * MiB, 0xfd)];
+  await kv.set('native', native);
+  await writeEtcd(node, { op: 'put', key: 'k', text: textOfBytes(etcd), lease: '', previous: false });
+  await expect(kv.set('native', Buffer.alloc(MiB))).rejects.toMatchObject({ code: 'RAFT_COMMAND_TOO_LARGE' });
+  expect((await kv.txn({ if: [{ key: 'native', value: native }] })).ok).toBe(true);
+  expect((await cluster.kv(cluster.leader).get('k')).value.equals(etcd)).toBe(true);
+  expect(bytesOfText((await readEtcd(node, range)).value.pairs[0].text).equals(etcd)).toBe(true);
+  expect((await bytesOf(cluster.machines.get(id).snapshot())).length).toBeLessThan(2.5 * MiB);
+});
+
+it('a long read runs in slices, on the state at its start', async () => {
+  const { kv, machine } = new LoneMap();
+  for (let i = 0; i < 12; i++) await kv.txn({ then: times(1_000, (j) => set(`k${i}/${j}`, j)) });
+  const request = { ...range, order: 'descending', sortBy: 'text' };
+  const expected = machine.query({ type: 'etcd', request });
+  const slices = machine.queryInSlices({ type: 'etcd', request });
+  let [next, pauses] = [slices.next(), 0];
+  for (; !next.done; next = slices.next())
+    await kv.txn({ then: [{ type: 'deleteRange', prefix: `k${pauses++}/` }, set('kk')] });
+  expect(JSON.stringify(next.value)).toBe(JSON.stringify(expected));
+  expect(pauses).toBeGreaterThan(5);
+});
+
+it("a subclass's own query is not bypassed", async () => {
+  class Subclass extends KvStateMachine {
+    query(query) {
+      return query === 'size' ? this.size : super.query(query);
+    }
+  }
+  await using cluster = new KvCluster(['a']);
+  await cluster.start('a', new Subclass());
+  await cluster.kv().set('k', 1);
+  expect((await cluster.nodes.get('a').read('size')).value).toBe(1);
+});
