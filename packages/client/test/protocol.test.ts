@@ -1,8 +1,9 @@
 /** What the client sends, to which node, and what it makes of each response. */
-import { getEventListeners } from 'node:events';
+import { getEventListeners, once } from 'node:events';
+import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { settingsOf } from '../src/options.js';
 import { range, until } from './support/cluster.js';
 import { connectTo, ScriptedNode } from './support/scripted-node.js';
@@ -376,6 +377,59 @@ describe('the choice of a node', () => {
     stop.abort('enough');
     await expect(connecting).rejects.toBe('enough');
     await expect(connectTo([node], { signal: stop.signal })).rejects.toBe('enough');
+  });
+});
+
+describe('a connection', () => {
+  it('is pinged every second, and closed only after pingTimeoutMs without a response', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { node, remote } = await start({}, { pingTimeoutMs: 2_000 });
+    const [ws] = node.server.clients;
+    // The response to a read shows that the response to an earlier ping has arrived.
+    ws.on(
+      'message',
+      (data) => node.answersPings && String(data).includes('read') && node.send(resultFor(node.got('read').at(-1))),
+    );
+    for (const _ of range(4)) {
+      vi.advanceTimersByTime(1_000);
+      await remote.read(0);
+    }
+    expect([node.pings, node.server.clients.size]).toEqual([4, 1]);
+    node.answersPings = false;
+    // No other connection answers either.
+    node.server.removeAllListeners('connection');
+    vi.advanceTimersByTime(2_750);
+    void outcomeOf(remote.read(0));
+    while (node.got('read').length < 5) await sleep(5);
+    vi.advanceTimersByTime(250);
+    await once(ws, 'close');
+  });
+
+  it.each([
+    [502, 'RAFT_CONNECTION_FAILED'],
+    [404, 'RAFT_INVALID_CONFIG'],
+  ])('that a proxy answers with %i fails with %s', async (status, code) => {
+    const proxy = createServer((_, response) => response.writeHead(status).end());
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void proxy.close());
+    const url = `http://127.0.0.1:${proxy.address().port}`;
+    const connectTimeoutMs = status === 502 ? 200 : 50_000;
+    await expect(connectTo([{ url }], { connectTimeoutMs })).rejects.toMatchObject({ code, fatal: false });
+  });
+
+  it.each([
+    [{ clusterId: 'other' }, false],
+    [{ clusterUuid: 'v@15', restoredIndex: 9 }, false],
+    [{ clusterUuid: 'v@5', restoredIndex: 3 }, false],
+    [{ clusterUuid: 'v@5', restoredIndex: 4 }, true],
+  ])('with followRestores goes on to %j: %s', async (status, goesOn) => {
+    const { node, remote } = await start({ clusterUuid: 'u@5', restoredIndex: 3 }, { followRestores: true });
+    Object.assign(node.status, status);
+    node.cut();
+    const read = outcomeOf(remote.read(0));
+    if (goesOn) await until(() => expect(node.got('read')).toHaveLength(1));
+    else expect(await read).toMatchObject({ code: 'RAFT_CLUSTER_MISMATCH', fatal: false });
   });
 });
 

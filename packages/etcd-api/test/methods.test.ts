@@ -73,7 +73,7 @@ it('each method needs its role, and a call that is denied writes nothing', async
     ['read', ['read']],
     ['write', ['read', 'write']],
   ]) {
-    const call = await serve(node, { tls, defaultRole }, tls);
+    const call = await serve(node, { tls: { current: tls, onChange: () => () => {} }, defaultRole }, tls);
     const digest = machine.digest();
     for (const [role, calls] of Object.entries(methods)) {
       const expected = allowed.includes(role) ? 'ok' : '7 etcdserver: permission denied';
@@ -82,6 +82,7 @@ it('each method needs its role, and a call that is denied writes nothing', async
     }
     expect(machine.digest() === digest).toBe(defaultRole !== 'write');
   }
+  expect(() => etcdServer(node, { tls, defaultRole: 'owner' })).toThrow('defaultRole must be one of');
 });
 
 it('a member that is cut off answers only the reads that may be stale, and the others once it is current', async () => {
@@ -131,10 +132,12 @@ it('each member lists all with their URLs, and reports the leader, the term and 
     clientURLs: [url],
     isLearner: false,
   }));
-  for (const { node, client } of cluster.members) {
+  for (const { node, client, machine } of cluster.members) {
     await eventually(async () => expect((await client.cluster.memberList({})).members).toMatchObject(expected));
     const index = String(await node.barrier());
     const { bytes: size } = await node.snapshot();
+    await machine.restore(machine.snapshot(), { index: Number(index) });
+    expect((await client.cluster.memberList({})).members).toMatchObject(expected);
     const ids = Object.fromEntries((await client.cluster.memberList({})).members.map(({ name, ID }) => [name, ID]));
     expect(ids.n0).not.toBe(ids.n1);
     expect(await client.maintenance.status()).toMatchObject({
@@ -301,6 +304,49 @@ describe('on one member', async () => {
     await client.get('after the server has read its URL');
     vi.spyOn(node, 'read').mockRejectedValueOnce(new RaftError(code, 'no'));
     expect(await call('KV/Range', key)).toBe(expected);
+  });
+
+  it('a read gives up after five seconds', async () => {
+    const call = await serve(node, { advertiseUrl: cluster.members[0].url });
+    await client.get('after the server has read its URL');
+    const read = vi.spyOn(node, 'read').mockRejectedValue(new RaftError('RAFT_NOT_STARTED', 'no'));
+    const now = performance.now();
+    vi.spyOn(performance, 'now').mockImplementation(() => now + 2_000 * read.mock.calls.length);
+    expect([await call('KV/Range', key), read.mock.calls.length]).toEqual(['14 etcdserver: no leader', 3]);
+  });
+
+  it('only a call that requires a leader fails for the lack of one, after three seconds', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval'] });
+    const call = await serve(node, { advertiseUrl: cluster.members[0].url });
+    onTestFinished(() => void vi.useRealTimers());
+    const leader = vi.spyOn(node, 'leader', 'get');
+    const [outcomes, status] = [[], (hasleader) => call('Maintenance/Status', [], { hasleader })];
+    for (const [id, seconds] of [
+      [null, 2],
+      ['n0', 1],
+      [null, 2],
+      [null, 1],
+      ['n0', 0],
+    ]) {
+      leader.mockReturnValue(id);
+      vi.advanceTimersByTime(seconds * 1_000);
+      outcomes.push(await status('true'));
+      expect(await status('false')).toBe('ok');
+    }
+    expect(outcomes).toEqual(['ok', 'ok', 'ok', '14 etcdserver: no leader', 'ok']);
+  });
+
+  it('a learner is shown as one', async () => {
+    const info = node.clusterInfo();
+    for (const suffrages of [
+      ['learner', 'voter'],
+      ['voter', 'learner'],
+    ]) {
+      const nodes = suffrages.map((suffrage, i) => ({ ...info.nodes[0], id: `n${i}`, suffrage }));
+      vi.spyOn(node, 'clusterInfo').mockReturnValue({ ...info, nodes });
+      const shown = [...(await client.cluster.memberList({})).members, await client.maintenance.status()];
+      expect(shown.map(({ isLearner }) => (isLearner ? 'learner' : 'voter'))).toEqual([...suffrages, suffrages[0]]);
+    }
   });
 
   it('a request is limited by its bytes if it writes, and by its longest lists on each level', async () => {

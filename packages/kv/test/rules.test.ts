@@ -17,7 +17,9 @@ describe('a condition', () => {
     ['>=', [false, true, true]],
   ])('compares numbers, strings, versions and counts with %s', async (op, expected) => {
     const { kv } = new LoneMap();
-    const { index } = await kv.txn({ then: [set('n', 9), set('s/1', 'b'), set('s/2'), set('b', Buffer.of(1))] });
+    const { index } = await kv.txn({
+      then: [set('n', 9), set('s/1', 'b'), set('s/2'), set('b', Buffer.of(1)), set('t', '9')],
+    });
     const holds = async (condition) => (await kv.txn({ if: [{ ...condition, op }] })).ok;
     for (const conditions of [
       [10, 9, 8].map((value) => ({ key: 'n', value })),
@@ -30,6 +32,7 @@ describe('a condition', () => {
     // Values of different types are unequal, and have no order.
     const mixed = [
       ['n', '9'],
+      ['t', 9],
       ['s/1', 0],
       ['s/2', '1'],
       ['b', 'AQ=='],
@@ -173,7 +176,7 @@ describe('invalid input changes nothing', () => {
     [],
     { type: 'cas', key: 'k' },
     set(''),
-    set('k', [undefined]),
+    set('k', [0, undefined]),
     set('k', 1n),
     set('k', 'AQ', { encoding: 'base64' }),
     set('k', 1, { encoding: 'base64' }),
@@ -211,6 +214,7 @@ describe('invalid input changes nothing', () => {
     const digest = map.machine.digest();
     await expect(map.apply(command)).rejects.toMatchObject({ details: { reason: { code: 'INVALID_COMMAND' } } });
     expect(map.machine.digest()).toBe(digest);
+    if (command.type === 'txn') await expect(map.kv.txn(command)).rejects.toThrow('was not proposed');
   });
 
   it.each([null, { key: '' }, { prefix: 1 }, { key: 'k', end: 'l' }, { key: 'k', start: 'a' }])(
@@ -313,4 +317,47 @@ it('watches that share a key or a prefix are notified, and closed, each by itsel
     expect([...notified].sort()).toEqual([...selectors.keys()].filter((i) => i !== closed));
     for (const watcher of watchers) watcher.close();
   }
+});
+
+it('the steps of a transaction take every field of their methods, and ignore one that is undefined', async () => {
+  const { kv } = new LoneMap();
+  const plain = Object.assign(Object.create(null), { a: 1 });
+  await kv.txn({ then: ['a', 'b', 'c', 'd', 'e', 'f'].map((key) => set(key, plain, { unknown: undefined })) });
+  const keys = { prefix: '', start: 'b', end: 'f' };
+  const ranges = [{ after: 'b' }, { after: 'a' }, { after: 'e', reverse: true }].map((one) => ({
+    type: 'range',
+    ...keys,
+    limit: 2,
+    ...one,
+  }));
+  const { results } = await kv.txn({
+    if: [{ key: 'a', op: '=', value: plain }],
+    then: [
+      ...ranges,
+      { type: 'count', ...keys },
+      { type: 'deleteRange', start: 'f' },
+      { type: 'deleteRange', end: 'b' },
+    ],
+  });
+  const pages = results.splice(0, 3).map(({ entries }) => entries.map(({ key }) => key).join(''));
+  expect([pages, results, await kv.count({ start: 'c' })]).toEqual([
+    ['cd', 'bc', 'dc'],
+    [4, { deleted: 1 }, { deleted: 1 }],
+    3,
+  ]);
+});
+
+it('a past revision has the keys that were deleted since, in their places, and not those that were added', async () => {
+  const map = new LoneMap();
+  const { index: revision } = await map.kv.txn({ then: [...'hbgaecf'].map((key) => set(key, key)) });
+  await map.kv.txn({ then: [...[...'gahbe'].map((key) => ({ type: 'delete', key })), set('d'), set('f')] });
+  const past = async (range) => (await map.keys(range, { revision })).join('');
+  expect([await past({}), await past({ reverse: true }), await past({ start: 'b', end: 'f' })]).toEqual([
+    'abcefgh',
+    'hgfecba',
+    'bce',
+  ]);
+  const counts = [{}, { start: 'b', end: 'f' }, { end: 'c' }].map((keys) => map.kv.count(keys, { revision }));
+  const entries = ['e', 'f', 'd'].map((key) => map.kv.get(key, { revision }));
+  expect(await Promise.all([...counts, ...entries])).toMatchObject([7, 3, 2, { value: 'e' }, { value: 'f' }, null]);
 });

@@ -94,6 +94,7 @@ describe.each([
     expect(leases).toEqual({ a: one.id, b: two.id, c: one.id, new: two.id, permanent: undefined });
     const { results } = await kv.txn({ then: ['b', '', 'p', 'z'].map((prefix) => ({ type: 'timeToLive', prefix })) });
     expect(results).toMatchObject([{ id: two.id, keys: 2 }, { id: one.id, keys: 2 }, null, null]);
+    expect([await kv.timeToLive(two.id), await kv.timeToLive('9')]).toMatchObject([{ ttlMs: 200 }, null]);
     expect([await kv.revoke(one.id), await kv.count()]).toEqual([{ existed: true, deleted: 2 }, 3]);
   });
 
@@ -154,9 +155,48 @@ describe.each([
     expect((await kv.history()).oldestRevision).toBe((await kv.revision()) - 1);
   });
 
+  it('records nothing for a write that changes nothing', async () => {
+    const map = new Member();
+    const digest = map.machine.digest();
+    await map.kv.delete('absent');
+    await map.kv.txn({ then: [set('brief'), { type: 'delete', key: 'brief' }] });
+    expect([map.machine.digest(), (await map.kv.history()).changes]).toEqual([digest, 0]);
+  });
+
+  it.each([true, false])(
+    'keeps large versions and long values of any characters (upgraded: %s)',
+    async (isUpgraded) => {
+      const map = new Member({ isUpgraded });
+      const versions = [127, 128, 16_384, 2 ** 32, 2 ** 52 + 1];
+      const entries = versions.map((version, i) => ({
+        key: `€${i}`,
+        value: '€'.repeat(i % 3 === 0 ? 1 : 50_000),
+        version,
+      }));
+      for (const { key, value, version } of entries)
+        await Object.assign(map, { index: version - 1 }).kv.set(key, value);
+      expect((await map.kv.range()).entries).toEqual(entries);
+    },
+  );
+
+  it("continues etcd's revisions above the versions from before the upgrade, and remembers their compaction", async () => {
+    const map = Object.assign(new Member({ isUpgraded: false }), { index: 40 });
+    await map.kv.set('old', 1);
+    map.upgrade();
+    const etcd = async (request) => (await map.apply({ type: 'etcd', request })).value;
+    const put = { op: 'put', key: 'old', text: '2', lease: '', previous: true };
+    expect(await etcd(put)).toMatchObject({ revision: 43, pairs: [{ created: 41, modified: 41, writes: 1 }] });
+    map.upgrade();
+    expect(await etcd(put)).toMatchObject({ revision: 44, pairs: [{ created: 41, modified: 43, writes: 2 }] });
+    const compaction = { op: 'compact', revision: 43 };
+    expect([await etcd(compaction), await etcd(compaction)]).toEqual([{ revision: 44 }, { failure: 'compacted' }]);
+  });
+
   it('has the keys of application version 1 after the upgrade', async () => {
     const map = new Member({ isUpgraded: false });
-    const { version } = await map.kv.set('old', 1);
+    await map.kv.setMany([{ key: 'gone', value: 1 }]);
+    await map.kv.delete('gone', { expect: { value: 1 } });
+    const { version } = await map.kv.cas('old', { version: 0 }, 1);
     map.upgrade();
     const { ok, index } = await map.kv.txn({ if: [{ key: 'old', version }], then: [set('old', 2)] });
     expect([ok, await map.kv.get('old', { revision: index - 1 })]).toEqual([true, { key: 'old', value: 1, version }]);
@@ -205,4 +245,31 @@ it('a wake-up ends about a thousand leases, but all of one deadline', async () =
   await map.kv.txn({ then: [1_000, 1_000, 1_001].map((ttlMs, i) => set(`b${i}`, 1, { ttlMs })) });
   map.wakeAt(5_000);
   expect([await map.keys(), map.machine.nextWakeTime()]).toEqual([['b2'], 1_001]);
+});
+
+it.each([
+  ['at once, if it is told its index', {}],
+  ['with the next entry, if it is not', { index: undefined }],
+])('a snapshot of application version 1 has no history, which a member knows %s', async (_, context) => {
+  const map = new LoneMap({ isUpgraded: false });
+  await map.kv.set('k', 1);
+  await map.kv.set('k', 2);
+  await map.restart(context);
+  if ('index' in context) await map.kv.set('k', 3);
+  await expect(map.kv.get('k', { revision: 1 })).rejects.toMatchObject(compacted(2));
+  expect([(await map.kv.get('k', { revision: 2 })).value, (await map.kv.history()).oldestRevision]).toEqual([2, 3]);
+});
+
+it('live watches continue after a snapshot from the leader, without a gap or a repeat', async () => {
+  const [behind, leader] = [new LoneMap(), new LoneMap()];
+  const watchers = [{ key: 'k' }, { prefix: '' }].map((keys) =>
+    behind.machine.openWatch(keys, { from: 0, notify() {} }),
+  );
+  const values = () => watchers.map((watcher) => watcher.take().events.map(({ value }) => value));
+  values();
+  for (const { kv } of [behind, leader]) await kv.set('k', 1);
+  expect(values()).toEqual([[1], [1]]);
+  await leader.kv.set('k', 2);
+  await behind.machine.restore(leader.machine.snapshot(), { index: leader.index });
+  expect(values()).toEqual([[2], [2]]);
 });

@@ -9,6 +9,8 @@ export class ScriptedNode {
   readonly frames: unknown[][][] = [];
   url = '';
   status = {};
+  pings = 0;
+  answersPings = true;
 
   static async start(status = {}): Promise<ScriptedNode> {
     const node = new ScriptedNode();
@@ -20,8 +22,8 @@ export class ScriptedNode {
       ws.send(JSON.stringify([['status', node.status]]));
       ws.on('message', (data) => {
         const frame = JSON.parse(String(data));
-        if (frame[0][0] === 'ping') ws.send(JSON.stringify([['status', node.status]]));
-        else node.frames.push(frame);
+        if (frame[0][0] !== 'ping') node.frames.push(frame);
+        else if (++node.pings && node.answersPings) ws.send(JSON.stringify([['status', node.status]]));
       });
     });
     onTestFinished(() => {
