@@ -1,6 +1,7 @@
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';
 import { Client, type RemoteNode } from './remote-node.js';
+import { rules } from './rules.js';
 
 /** Once a node has responded, the others get this long to turn out to be the leader, or of another cluster. */
 const graceMs = 250;
@@ -14,6 +15,8 @@ const graceMs = 250;
 export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown>(
   options: ConnectOptions<C>,
 ): Promise<RemoteNode<C, R, Q, A>> {
+  // biome-ignore lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signature.
+  rules.connect.check(options, arguments[1]);
   const settings = settingsOf(options);
   options.signal?.throwIfAborted();
   const dispatcher = new Dispatcher(settings);

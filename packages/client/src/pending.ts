@@ -38,7 +38,7 @@ export abstract class Call<T = never> {
 const leastCheckMs = 10;
 /** Urgent calls may exceed `maxPendingCalls` by this many. They are too small to count towards `maxPendingBytes`. */
 const urgentReserve = 10_000;
-const longestTimerMs = 2 ** 31 - 1;
+export const longestTimerMs = 2 ** 31 - 1;
 
 /** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
 export class PendingCalls {
@@ -64,7 +64,7 @@ export class PendingCalls {
   /** Throws if the call cannot start. */
   open(call: Call, options: CallOptions | undefined, defaultTimeoutMs: number): void {
     const timeoutMs = options?.timeoutMs ?? defaultTimeoutMs;
-    const signal = options?.signal;
+    const signal = options?.signal ?? undefined;
     checkTimeout(timeoutMs);
     signal?.throwIfAborted();
     this.checkRoom(call);

@@ -11,7 +11,9 @@ import {
 import { encodeBytes, encodeValue } from '@raft/wire/client';
 import type { Dispatcher } from './dispatcher.js';
 import { checkIndex, closedError, invalid } from './errors.js';
+import { longestTimerMs } from './pending.js';
 import { ReadCall } from './reads.js';
+import { rules } from './rules.js';
 import { Watch } from './watch.js';
 import { numberingOf, WriteCall } from './write-call.js';
 
@@ -80,19 +82,30 @@ export class Client implements RemoteNode {
     this.#dispatcher = dispatcher;
   }
 
-  apply<T>(command: unknown, options?: ApplyOptions): Promise<ApplyResult<T>> {
-    return this.#apply(command, options, 0) as Promise<ApplyResult<T>>;
+  apply<T>(command: unknown, options?: ApplyOptions, surplus?: unknown): Promise<ApplyResult<T>> {
+    try {
+      return this.#apply(command, rules.apply.check(options, surplus), 0) as Promise<ApplyResult<T>>;
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
-  applyMany<T>(commands: readonly unknown[], options?: ApplyOptions): Promise<PromiseSettledResult<ApplyResult<T>>[]> {
+  async applyMany<T>(
+    commands: readonly unknown[],
+    given?: ApplyOptions,
+    surplus?: unknown,
+  ): Promise<PromiseSettledResult<ApplyResult<T>>[]> {
+    const options = rules.applyMany.check(given, surplus);
+    if (!Array.isArray(commands)) throw rules.applyMany.error('takes an array of commands');
     return Promise.allSettled(
       commands.map((command, i) => this.#apply(command, options, i) as Promise<ApplyResult<T>>),
     );
   }
 
-  read<T>(query: unknown, options: ReadOptions = {}): Promise<ReadResult<T>> {
+  read<T>(query: unknown, given?: ReadOptions, surplus?: unknown): Promise<ReadResult<T>> {
     return new Promise<ReadResult<unknown>>((resolve, reject) => {
       const dispatcher = this.#open();
+      const options = rules.read.check(given, surplus) ?? {};
       const { consistency, maxStalenessMs: staleness, minIndex } = options;
       checkIndex('minIndex', minIndex);
       // JSON has no Infinity.
@@ -110,11 +123,12 @@ export class Client implements RemoteNode {
     }) as Promise<ReadResult<T>>;
   }
 
-  watch<E>(query: unknown, options: WatchOptions = {}): AsyncGenerator<WatchBatch<E>> {
+  watch<E>(query: unknown, given?: WatchOptions, surplus?: unknown): AsyncGenerator<WatchBatch<E>> {
     const { watches, settings } = this.#dispatcher;
     let watch: Watch;
     try {
       this.#open();
+      const options = rules.watch.check(given, surplus) ?? {};
       const { from, progressIntervalMs = 1 } = options;
       checkIndex('from', from);
       if (!(progressIntervalMs > 0)) {
@@ -128,7 +142,8 @@ export class Client implements RemoteNode {
     return watch as AsyncGenerator<WatchBatch<E>>;
   }
 
-  close({ timeoutMs = 5_000 } = {}): Promise<void> {
+  async close(options?: { readonly timeoutMs?: number }, surplus?: unknown): Promise<void> {
+    const timeoutMs = Math.min(rules.close.check(options, surplus)?.timeoutMs ?? 5_000, longestTimerMs);
     const dispatcher = this.#dispatcher;
     this.#closing ??= new Promise<void>((resolve) => {
       dispatcher.watches.close();

@@ -113,7 +113,7 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
   }
 
   get signal(): AbortSignal | undefined {
-    return this.options.signal;
+    return this.options.signal ?? undefined;
   }
 
   abort(): void {

@@ -1,5 +1,8 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import type { ApplyOptions, ReadOptions } from '@raft/core';
 import { type Kv, prefixOf } from './keys.js';
+import { checkKv } from './options.js';
+import { rules } from './rules.js';
 
 /** An integer that starts at 0. */
 export interface Counter {
@@ -11,11 +14,17 @@ export interface Counter {
 }
 
 export function counter(kv: Kv, name: string): Counter {
+  checkKv(kv);
+  rules.counter.check(undefined, arguments[2]);
   const key = `${prefixOf('counter', name)}value`;
   return {
-    add: async (by = 1, options = {}) =>
-      (await kv.txn({ then: [{ type: 'increment', key, by }] }, options)).results[0].value,
-    get: async (options) => Number((await kv.get(key, options))?.value ?? 0),
+    async add(by = 1, options = {}) {
+      const call = rules.add.check(options, arguments[2]);
+      return (await kv.txn({ then: [{ type: 'increment', key, by }] }, call)).results[0].value;
+    },
+    async get(options) {
+      return Number((await kv.get(key, rules.get.check(options, arguments[1])))?.value ?? 0);
+    },
     async reset(options) {
       const { results } = await kv.txn(
         {
@@ -24,7 +33,7 @@ export function counter(kv: Kv, name: string): Counter {
             { type: 'delete', key },
           ],
         },
-        options,
+        rules.reset.check(options, arguments[1]),
       );
       return Number(results[0]?.value ?? 0);
     },

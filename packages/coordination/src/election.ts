@@ -1,14 +1,18 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
+import { isUint8Array } from 'node:util/types';
 import type { ReadOptions } from '@raft/core';
-import type { JsonValue, KvEntry } from '@raft/kv';
+import { type JsonFields, type JsonValue, type KvEntry, plainValue } from '@raft/kv';
 import { type Kv, prefixOf, sequenceOf } from './keys.js';
 import type { Held, Place } from './line.js';
-import { acquire, type LockOptions, lineOf, lockOptions } from './lock.js';
-import { checkOptions, invalid } from './options.js';
+import { acquire, type LockOptions, lineOf } from './lock.js';
+import { checkKv, invalid } from './options.js';
+import { rules } from './rules.js';
 import { nextEvent, persist, withSignal } from './waiting.js';
 
-export interface ElectOptions extends LockOptions {
+export interface ElectOptions<T = never> extends LockOptions {
   /** What others read about this candidate when it is the leader, such as its URL. Default: its host name and process id. */
-  readonly value?: JsonValue;
+  readonly value?: JsonValue | (T & JsonFields<T>);
 }
 
 export interface Leader {
@@ -20,18 +24,22 @@ export interface Leader {
 const maxValueLength = 64 * 1024;
 
 /** Waits until this caller is the leader of `name`. Candidates succeed each other in the order of arrival. */
-export async function elect(kv: Kv, name: string, options: ElectOptions = {}): Promise<Held> {
-  checkOptions(options, ['value', ...lockOptions]);
-  const line = lineOf(prefixOf('election', name), options);
-  const { value = line.value } = options;
+export async function elect<T = never>(kv: Kv, name: string, options: ElectOptions<T> = {}): Promise<Held> {
+  checkKv(kv);
+  const call = rules.elect.check(options, arguments[3]) ?? {};
+  const line = lineOf(prefixOf('election', name), call);
+  const value = call.value === undefined ? line.value : (plainValue(call.value, 'value') as JsonValue);
+  if (isUint8Array(value)) throw invalid('the value of a candidate must be JSON, not bytes');
   // Contenders read their neighbours' values, and must get them in one page.
   if (JSON.stringify(value)?.length > maxValueLength) throw invalid('the value of a candidate must be at most 64 KiB');
-  return acquire(kv, { ...line, value }, options, `this candidate did not become the leader of '${name}'`);
+  return acquire(kv, { ...line, value }, call, `this candidate did not become the leader of '${name}'`);
 }
 
 /** The current leader of an election; null if it has no candidate. */
 export async function leaderOf(kv: Kv, name: string, options?: ReadOptions): Promise<Leader | null> {
-  return leaderFrom((await kv.range({ prefix: prefixOf('election', name), limit: 1 }, options)).entries[0]);
+  checkKv(kv);
+  const call = rules.leaderOf.check(options, arguments[3]);
+  return leaderFrom((await kv.range({ prefix: prefixOf('election', name), limit: 1 }, call)).entries[0]);
 }
 
 /** Yields the current leader, and each later one. A slow reader skips to the latest. */
@@ -40,9 +48,9 @@ export async function* watchLeader(
   name: string,
   options: { readonly signal?: AbortSignal } = {},
 ): AsyncGenerator<Leader | null, void> {
-  checkOptions(options, ['signal']);
+  checkKv(kv);
   const prefix = prefixOf('election', name);
-  const call = withSignal(options.signal);
+  const call = withSignal(rules.watchLeader.check(options, arguments[3])?.signal);
   /** Undefined before the first. */
   let token: number | null | undefined;
   const nextLeader = async (): Promise<Leader | null> => {

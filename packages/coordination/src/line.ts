@@ -6,6 +6,7 @@ import { RaftError } from '@raft/core';
 import type { JsonValue, KvCondition, KvEntry, KvRenewedLease } from '@raft/kv';
 import { isEmpty, nextProof, surveyOf } from './agreement.js';
 import type { Kv } from './keys.js';
+import { checkCallback, rules } from './rules.js';
 import { isTransient, nextEvent, Scope, withSignal } from './waiting.js';
 
 /** A lock, a permit of a semaphore, or a leadership. `await using` releases it. */
@@ -122,7 +123,8 @@ function hold(
   };
   const timer = kv.clock.setTimer(watch, watchAfterMs);
   let released: Promise<void> | undefined;
-  const release = (): Promise<void> => {
+  const release = async (argument?: unknown): Promise<void> => {
+    checkCallback(rules.release, argument);
     timer.cancel();
     released ??= revokeQuietly(lease);
     return released;

@@ -1,6 +1,8 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import { type Kv, prefixOf, thisProcess } from './keys.js';
 import { enter, type Held, type Line } from './line.js';
-import { checkInteger, checkOptions, checkTtl, defaultTtlMs } from './options.js';
+import { checkInteger, checkKv, checkTtl, defaultTtlMs } from './options.js';
+import { rules } from './rules.js';
 import { persist, type WaitOptions } from './waiting.js';
 
 /** `signal` and `timeoutMs` limit only the wait: neither releases what was acquired. */
@@ -14,13 +16,13 @@ export interface SemaphoreOptions extends LockOptions {
   readonly permits: number;
 }
 
-export const lockOptions = ['ttlMs', 'signal', 'timeoutMs'];
 const maxPermits = 5_000;
 
 /** Waits for a lock, in the order of arrival. It is renewed until it is released. Not reentrant. */
 export async function lock(kv: Kv, name: string, options: LockOptions = {}): Promise<Held> {
-  checkOptions(options, lockOptions);
-  return acquire(kv, lineOf(prefixOf('lock', name), options), options, `the lock '${name}' was not acquired`);
+  checkKv(kv);
+  const call = rules.lock.check(options, arguments[3]) ?? {};
+  return acquire(kv, lineOf(prefixOf('lock', name), call), call, `the lock '${name}' was not acquired`);
 }
 
 /** Takes a lock if nobody holds it or waits for it; otherwise returns null. */
@@ -29,18 +31,19 @@ export async function tryLock(
   name: string,
   options: Omit<LockOptions, 'timeoutMs'> = {},
 ): Promise<Held | null> {
-  checkOptions(options, ['ttlMs', 'signal']);
-  return enter(kv, lineOf(prefixOf('lock', name), options), false, options.signal);
+  checkKv(kv);
+  const call = rules.tryLock.check(options, arguments[3]) ?? {};
+  return enter(kv, lineOf(prefixOf('lock', name), call), false, call.signal ?? undefined);
 }
 
 /** Waits for one of `permits`, in the order of arrival. */
 export async function semaphore(kv: Kv, name: string, options: SemaphoreOptions): Promise<Held> {
-  checkOptions(options, ['permits', ...lockOptions]);
-  const { permits } = options;
+  checkKv(kv);
+  const { permits, ...call } = rules.semaphore.required(options, arguments[3]);
   checkInteger('permits', permits, 1, maxPermits);
   const prefix = prefixOf('semaphore', name);
-  const line = { ...lineOf(prefix, options), permits, markers: `${prefixOf('semaphore-permits', name)}${permits}/` };
-  return acquire(kv, line, options, `no permit of the semaphore '${name}' was acquired`);
+  const line = { ...lineOf(prefix, call), permits, markers: `${prefixOf('semaphore-permits', name)}${permits}/` };
+  return acquire(kv, line, call, `no permit of the semaphore '${name}' was acquired`);
 }
 
 export function lineOf(prefix: string, { ttlMs = defaultTtlMs }: LockOptions): Line {

@@ -1,4 +1,7 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import { type Kv, prefixOf, thisProcess } from './keys.js';
+import { checkKv, invalid } from './options.js';
+import { rules } from './rules.js';
 
 /** The shape of node-cron's `RunCoordinator`. */
 export interface NodeCronCoordinator {
@@ -10,8 +13,11 @@ const minClaimMs = 3_600_000;
 
 /** For node-cron's `setRunCoordinator`: each tick of a `distributed` task runs on one instance. */
 export function nodeCronCoordinator(kv: Kv): NodeCronCoordinator {
+  checkKv(kv);
+  rules.nodeCronCoordinator.check(undefined, arguments[1]);
   return {
     async shouldRun(key, ttlMs) {
+      if (typeof (ttlMs ?? 0) !== 'number') throw invalid('shouldRun takes a key and a number of milliseconds');
       const options = { ttlMs: ttlMs > minClaimMs ? Math.ceil(ttlMs) : minClaimMs };
       return (await kv.cas(`${prefixOf('node-cron', key)}claim`, { version: 0 }, thisProcess(), options)).ok;
     },

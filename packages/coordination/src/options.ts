@@ -1,15 +1,12 @@
 import { RaftError } from '@raft/core';
+import type { Kv } from './keys.js';
 
 export function invalid(problem: string, cause?: unknown): RaftError {
   return new RaftError('RAFT_VALIDATION', problem, { cause, fatal: false });
 }
 
-/** A misspelt option would silently take its default. */
-export function checkOptions(options: object, known: readonly string[]): void {
-  if (typeof options !== 'object' || options === null)
-    throw invalid(`options must be an object of ${known.join(', ')}`);
-  const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown !== undefined) throw invalid(`there is no option '${unknown}': use ${known.join(', ')}`);
+export function checkKv(kv: Kv): void {
+  if (typeof kv?.txn !== 'function') throw invalid('the first argument must be a KvClient: pass new KvClient(node)');
 }
 
 export function checkInteger(name: string, value: number, min: number, max = Number.MAX_SAFE_INTEGER): void {

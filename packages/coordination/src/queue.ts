@@ -1,7 +1,9 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import type { ApplyOptions, ReadOptions } from '@raft/core';
-import type { JsonValue, KvEntry, KvOperation } from '@raft/kv';
+import { type JsonValue, type KvEntry, type KvInput, type KvOperation, plainValue } from '@raft/kv';
 import { type Kv, prefixOf, thisProcess } from './keys.js';
-import { checkInteger, checkOptions } from './options.js';
+import { checkInteger, checkKv } from './options.js';
+import { rules } from './rules.js';
 import { nextEvent, persist, type WaitOptions, withSignal } from './waiting.js';
 
 export interface QueueOptions {
@@ -26,7 +28,7 @@ export interface Job<T> {
 
 export interface Queue<T> {
   /** Adds a job, once, and returns its id. */
-  push(value: T, options?: ApplyOptions): Promise<string>;
+  push<Given = T>(value: KvInput<T, Given>, options?: ApplyOptions): Promise<string>;
   /** Waits for the oldest job that nobody is working on. */
   take(options?: WaitOptions): Promise<Job<T>>;
   /** Takes one job after another. */
@@ -37,8 +39,8 @@ export interface Queue<T> {
 
 /** A work queue with at-least-once delivery. `T` is JSON or bytes, and is not checked at run time. */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
-  checkOptions(options, ['ackWithinMs']);
-  const { ackWithinMs = 30_000 } = options;
+  checkKv(kv);
+  const { ackWithinMs = 30_000 } = rules.queue.check(options, arguments[3]) ?? {};
   checkInteger('ackWithinMs', ackWithinMs, 1);
   return new WorkQueue(kv, name, ackWithinMs);
 }
@@ -64,25 +66,25 @@ class WorkQueue<T> implements Queue<T> {
     this.#claims = `${this.#prefix}claims/`;
   }
 
-  async push(value: T, options?: ApplyOptions): Promise<string> {
-    const { results } = await this.kv.txn(
-      { then: [{ type: 'append', prefix: this.#jobs, value: value as JsonValue }] },
-      options,
-    );
+  async push(value: unknown, options?: ApplyOptions): Promise<string> {
+    const call = rules.push.check(options, arguments[2]);
+    const step = { type: 'append', prefix: this.#jobs, value: plainValue(value, 'value') as JsonValue } as const;
+    const { results } = await this.kv.txn({ then: [step] }, call);
     return results[0].key.slice(this.#jobs.length);
   }
 
   async take(options: WaitOptions = {}): Promise<Job<T>> {
-    checkOptions(options, ['signal', 'timeoutMs']);
-    return persist(this.kv.clock, options, `no job came from the queue '${this.name}'`, (signal) => this.#take(signal));
+    const call = rules.take.check(options, arguments[1]) ?? {};
+    return persist(this.kv.clock, call, `no job came from the queue '${this.name}'`, (signal) => this.#take(signal));
   }
 
   async *jobs(options: Pick<WaitOptions, 'signal'> = {}): AsyncGenerator<Job<T>, void> {
-    for (;;) yield await this.take(options);
+    const call = rules.jobs.check(options, arguments[1]);
+    for (;;) yield await this.take(call);
   }
 
-  size(options?: ReadOptions): Promise<number> {
-    return this.kv.count(this.#jobs, options);
+  async size(options?: ReadOptions): Promise<number> {
+    return this.kv.count(this.#jobs, rules.size.check(options, arguments[1]));
   }
 
   async #take(signal: AbortSignal | undefined): Promise<Job<T>> {
@@ -161,9 +163,15 @@ class WorkQueue<T> implements Queue<T> {
     const remove = (key: string): KvOperation => ({ type: 'delete', key });
     return {
       ...job,
-      ack: (options) => run(Object.values(keys).map(remove), options),
-      extend: (options) => run([{ type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs }], options),
-      async nack({ delayMs = 0, ...options } = {}) {
+      ack: async (options, surplus?: unknown) =>
+        run(Object.values(keys).map(remove), rules.ack.check(options, surplus)),
+      extend: async (options, surplus?: unknown) =>
+        run(
+          [{ type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs }],
+          rules.extend.check(options, surplus),
+        ),
+      async nack(given, surplus?: unknown) {
+        const { delayMs = 0, ...options } = rules.nack.check(given, surplus) ?? {};
         checkInteger('delayMs', delayMs, 0);
         return run(
           [delayMs === 0 ? remove(claim) : { type: 'set', key: claim, value: delayed, ttlMs: delayMs }],

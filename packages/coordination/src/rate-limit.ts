@@ -1,7 +1,9 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import type { CallOptions } from '@raft/core';
 import type { KvCondition } from '@raft/kv';
 import { type Kv, prefixOf } from './keys.js';
-import { checkInteger, checkOptions } from './options.js';
+import { checkInteger, checkKv } from './options.js';
+import { rules } from './rules.js';
 
 export interface RateLimitOptions extends CallOptions {
   /** The most calls that are allowed within any `windowMs`. */
@@ -25,8 +27,8 @@ const digits = [...'0123456789'];
  * count. Each allowed call is a key until it leaves the window.
  */
 export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions): Promise<RateLimitResult> {
-  checkOptions(options, ['limit', 'windowMs', 'signal', 'timeoutMs']);
-  const { limit, windowMs, ...call } = options;
+  checkKv(kv);
+  const { limit, windowMs, ...call } = rules.rateLimit.required(options, arguments[3]);
   checkInteger('limit', limit, 1);
   checkInteger('windowMs', windowMs, 1);
   // All keys stay under the name's prefix, where processes of earlier releases count them. The calls of those processes do

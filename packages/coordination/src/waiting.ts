@@ -22,7 +22,7 @@ export class Scope extends AbortController implements Disposable {
   constructor(...parents: readonly (AbortSignal | undefined)[]) {
     super();
     for (const parent of parents) {
-      if (parent === undefined) continue;
+      if (!parent) continue;
       if (parent.aborted) this.abort(parent.reason);
       this.#parents.push(parent);
       follow(parent, this.#follow);
@@ -97,5 +97,5 @@ export async function nextEvent(
 }
 
 export function withSignal(signal: AbortSignal | undefined): { readonly signal?: AbortSignal } {
-  return signal === undefined ? {} : { signal };
+  return signal ? { signal } : {};
 }

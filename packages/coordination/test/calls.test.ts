@@ -143,13 +143,14 @@ it('each number is accepted at its limit, and rejected beyond it', async () => {
     [(run) => ticking({}, run), () => {}, 'job'],
     ...[
       (options) => tryLock(kv, 'it', options),
-      (options) => semaphore(kv, 'other', options && { permits: 1, ...options }),
+      (options) => semaphore(kv, 'other', options === 60 ? options : { permits: 1, ...options }),
       (options) => elect(kv, 'other', options),
       (options) => watchLeader(kv, 'it', options).next(),
-      (options) => rateLimit(kv, 'it', options && { limit: 1, windowMs: 1, timeoutMs: 500, ...options }),
+      (options) =>
+        rateLimit(kv, 'it', options === 60 ? options : { limit: 1, windowMs: 1, timeoutMs: 500, ...options }),
       (options) => queue(kv, 'it', options),
       (options) => queue(kv, 'it').take(options),
-    ].map((call) => [call, {}, { unknown: 1 }, null]),
+    ].map((call) => [call, {}, { delay: 1 }, 60]),
   ]) {
     await call(accepted);
     for (const value of rejected) {

@@ -11,8 +11,9 @@ export {
 } from './client/client.js';
 export type { KvLease, KvRenewedLease } from './client/lease.js';
 export type { KvNode } from './client/node.js';
+export { plainValue } from './client/plain-value.js';
 export type { KvWatchOptions } from './client/watch.js';
-export { type JsonValue, jsonEqual, maxJsonDepth } from './json.js';
+export { type JsonFields, type JsonValue, jsonEqual, type KvInput, maxJsonDepth } from './json.js';
 export type { KvLimitChanges, KvUsage } from './protocol.js';
 export { KvStateMachine } from './state-machine.js';
 export type { KvLimits, KvStateMachineOptions } from './store/limits.js';

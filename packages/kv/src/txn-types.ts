@@ -58,7 +58,7 @@ interface Results<V> {
   readonly timeToLive: KvLeaseStatus | null;
 }
 
-type ResultsOf<Operations extends readonly KvOperation<V>[], V> = {
+type ResultsOf<Operations extends readonly KvOperation<unknown>[], V> = {
   readonly [I in keyof Operations]: Results<V>[Operations[I]['type']];
 };
 
@@ -76,8 +76,8 @@ export interface KvTxn<
 /** `ok` tells whether the conditions held. `results` has one result per step of the branch that ran. `index` is the revision. */
 export type KvTxnResult<
   V = JsonValue,
-  Then extends readonly KvOperation<V>[] = readonly KvOperation<V>[],
-  Else extends readonly KvOperation<V>[] = readonly KvOperation<V>[],
+  Then extends readonly KvOperation<unknown>[] = readonly KvOperation<V>[],
+  Else extends readonly KvOperation<unknown>[] = readonly KvOperation<V>[],
 > =
   | { readonly ok: true; readonly results: ResultsOf<Then, V>; readonly index: number }
   | { readonly ok: false; readonly results: ResultsOf<Else, V>; readonly index: number };

@@ -118,9 +118,9 @@ describe('a transaction', () => {
       [() => kv.set('k', 1, { ttlMs: 0 }), 'ttlMs must be an integer from 1'],
       [() => kv.set('k', 1, { ttlMs: 5, lease: '1' }), 'either lease or ttlMs'],
       [() => kv.set('k', 1, { lease: { id: '1' } }), 'given by its id'],
-      [() => kv.set('k', { nested: Uint8Array.of(1) }), 'only plain objects'],
+      [() => kv.set('k', { nested: Uint8Array.of(1) }), 'value.nested is a Uint8Array'],
       [() => kv.setMany([{ key: 'k', value: 1 }, { key: '' }], { ttlMs: 5 }), 'missing'],
-      [() => kv.grant({ ttl: 5 }), 'ttlMs must be'],
+      [() => kv.grant({ ttl: 5 }), "did you mean 'ttlMs'"],
     ];
     const before = await kv.revision();
     for (const [call, text] of cases) {

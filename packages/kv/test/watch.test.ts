@@ -125,7 +125,7 @@ describe('a watch', () => {
       { key: 'a', form: 1 },
       { key: 'a', from: 1, initial: true },
     ]) {
-      expect(() => cluster.kv().watch(options)).toThrow('the watch is not valid');
+      expect(() => cluster.kv().watch(options)).toThrow(/^(the )?watch (is not valid|was given|has no option)/);
     }
   });
 });

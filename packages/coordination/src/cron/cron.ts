@@ -1,8 +1,10 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import { RaftError, type ReadOptions } from '@raft/core';
 import type { KvEntry, KvRenewedLease } from '@raft/kv';
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
 import { revokeQuietly } from '../line.js';
-import { checkInteger, checkOptions, checkTtl, defaultTtlMs, invalid } from '../options.js';
+import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from '../options.js';
+import { checkCallback, rules } from '../rules.js';
 import { nextEvent, Scope, sleep } from '../waiting.js';
 import { Schedule } from './schedule.js';
 import type { CronContext, CronJob, CronOptions, CronRun } from './types.js';
@@ -19,10 +21,11 @@ export function cron(
   job: (context: CronContext) => unknown,
   options: CronOptions = {},
 ): CronJob {
-  checkOptions(options, ['timeZone', 'missed', 'graceMs', 'ttlMs', 'onError']);
-  const { timeZone = 'UTC', missed = 'skip', graceMs = 30_000, ttlMs = defaultTtlMs } = options;
-  const { onError = (error) => process.emitWarning(`cron job '${name}': ${messageOf(error)}`, 'RaftCronWarning') } =
-    options;
+  checkKv(kv);
+  const given = rules.cron.check(options, arguments[5]) ?? {};
+  const { timeZone = 'UTC', missed = 'skip', graceMs = 30_000, ttlMs = defaultTtlMs } = given;
+  const onError =
+    given.onError ?? ((error) => process.emitWarning(`cron job '${name}': ${messageOf(error)}`, 'RaftCronWarning'));
   const prefix = prefixOf('cron', name);
   const schedule = new Schedule(expression, timeZone, name, kv.clock.wallNow());
   if (typeof job !== 'function') throw invalid('the job must be a function: cron(kv, name, expression, job, options)');
@@ -60,16 +63,18 @@ class Runner implements CronJob {
   }
 
   async lastRun(options?: ReadOptions): Promise<CronRun | null> {
-    const { last, running } = await this.#read(options);
+    const { last, running } = await this.#read(rules.lastRun.check(options, arguments[1]));
     const run = (last?.value ?? null) as CronRun | null;
     return run?.state === 'running' && running === undefined ? { ...run, state: 'interrupted' } : run;
   }
 
   nextTick(): Date {
+    rules.nextTick.check(undefined, arguments[0]);
     return new Date(this.schedule.after(this.kv.clock.wallNow()));
   }
 
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
+    checkCallback(rules.stop, arguments[0]);
     this.#stopping.abort(new RaftError('RAFT_STOPPED', 'the cron job was stopped'));
     return this.#done;
   }

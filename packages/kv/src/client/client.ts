@@ -1,3 +1,4 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import { isUint8Array } from 'node:util/types';
 import {
   type ApplyOptions,
@@ -8,13 +9,25 @@ import {
   systemClock,
   type WatchBatch,
 } from '@raft/core';
-import type { JsonFields, JsonValue } from '../json.js';
+import type { JsonFields, JsonValue, KvInput, KvStepInput } from '../json.js';
 import type { KvLimitChanges, KvUsage, TxnOutcome } from '../protocol.js';
 import type { KvCondition, KvExpiry, KvLeaseStatus, KvOperation, KvTxn, KvTxnResult } from '../txn-types.js';
-import type { KvCommand, KvEntry, KvEvent, KvExpectation, KvKeys, KvPage, KvRange, KvResult } from '../types.js';
+import type {
+  KvCommand,
+  KvEntry,
+  KvEvent,
+  KvExpectation,
+  KvKeys,
+  KvPage,
+  KvQuery,
+  KvRange,
+  KvResult,
+} from '../types.js';
+import { checkNode, entriesOf, expectationOf, rules } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
 import { applyOnce, checked, inOrder, type KvNode, leaseExpired, notProposed, query, typedError } from './node.js';
+import { plainTxn, plainValue } from './plain-value.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
 /** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
@@ -54,71 +67,87 @@ export interface KvHistory {
 
 /**
  * A client for the cluster's key-value map, usable through any node. Throws the errors of `apply` and `read`. An
- * invalid command is rejected with `RAFT_INVALID_COMMAND` before it is proposed.
+ * invalid command, a misspelt option or one that the call would not honour is rejected with `RAFT_INVALID_COMMAND` before
+ * anything is sent.
  *
- * `V` is the type of the values; include `Uint8Array` for bytes. It is not checked at run time.
+ * `V` is the type of the values; include `Uint8Array` to read bytes. It is not checked at run time.
  */
 export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue> {
   /** Times the renewal of leases, and the recipes of `@raft/coordination`. Replace it to test in virtual time. */
   readonly clock: Clock;
   readonly #node: KvNode;
 
-  constructor(node: KvNode, { clock = systemClock }: { readonly clock?: Clock } = {}) {
+  constructor(node: KvNode, options?: { readonly clock?: Clock }) {
+    checkNode(node);
     this.#node = node;
-    this.clock = clock;
+    this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
   }
 
   /** Reads `key`; returns null if it is absent. Linearizable by default. */
   async get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null> {
-    return fromWire((await query<KvEntry<V> | null>(this.#node, { type: 'get', key, ...at(options) }, options)).value);
+    const call = rules.get.check(options, arguments[2]);
+    if (typeof key !== 'string') throw rules.get.error('is not valid: a key must be a string');
+    return fromWire(await this.#readAt<KvEntry<V> | null>({ type: 'get', key }, call));
   }
 
   /** Sets a key unconditionally. Without `lease` or `ttlMs` it no longer expires. */
-  async set(key: string, value: V, options?: KvSetOptions): Promise<KvDone> {
-    if (isPlain(value, options))
-      return done(await this.#change({ type: 'set', key, value: value as JsonValue }, options));
-    return done(await this.#changeIf(key, undefined, { type: 'set', key, value, ...expiryOf(options) }, options));
+  async set<T = V>(key: string, value: KvInput<V, T>, options?: KvSetOptions): Promise<KvDone> {
+    const call = rules.set.check(options, arguments[3]);
+    const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
+    if (isPlain(value, call)) return done(await this.#change(step as KvCommand, call));
+    return done(await this.#changeIf(key, undefined, { ...step, ...expiryOf(call) }, call));
   }
 
   /**
    * Sets many keys in one write and returns one result each. Not atomic: other writes may interleave, and some may
    * fail.
    */
-  async setMany(
-    entries: readonly { readonly key: string; readonly value: V }[],
+  async setMany<T = V>(
+    entries: readonly { readonly key: string; readonly value: KvInput<V, T> }[],
     options?: KvSetOptions,
   ): Promise<PromiseSettledResult<KvDone>[]> {
-    if (entries.every(({ value }) => isPlain(value, options))) {
-      const commands = entries.map(({ key, value }) =>
+    const call = rules.setMany.check(options, arguments[2]);
+    const list = entriesOf(entries);
+    if (list.every(({ value }) => isPlain(value, call))) {
+      const commands = list.map(({ key, value }) =>
         checked<KvCommand>({ type: 'set', key, value: value as JsonValue }),
       );
-      return (await this.#node.applyMany(commands, inOrder(this.#node, options))).map((outcome) =>
+      return (await this.#node.applyMany(commands, inOrder(this.#node, call && rules.write.pick(call)))).map((outcome) =>
         outcome.status === 'rejected'
           ? { status: 'rejected', reason: typedError(outcome.reason) }
           : { status: 'fulfilled', value: done(written(outcome.value)) },
       );
     }
-    if (options?.session !== undefined && 'sequence' in options.session) {
+    if (call?.session !== undefined && 'sequence' in call.session) {
       throw notProposed('setMany with bytes or an expiry takes no sequence number: use txn');
     }
-    for (const { key, value } of entries)
-      checked(txnToWire({ then: [{ type: 'set', key, value, ...expiryOf(options) }] }));
-    return Promise.allSettled(entries.map(({ key, value }) => this.set(key, value, options)));
+    for (const { key, value } of list) checked(txnToWire({ then: [{ type: 'set', key, value, ...expiryOf(call) }] }));
+    return Promise.allSettled(list.map(({ key, value }) => this.set<T>(key, value, call)));
   }
 
-  /** Compare-and-set. The expectation is `{ version }`, `{ value }`, or `{ version: 0 }` for an absent key. */
-  cas(key: string, expect: KvExpectation<V>, value: V, options?: KvSetOptions): Promise<KvWritten<V>> {
-    if (isPlain(value, options) && !expectsBytes(expect)) {
-      return this.#change({ type: 'cas', key, expect, value } as KvCommand, options);
+  /** Compare-and-set. The expectation is `{ version }`, `{ value }`, an entry that was read, or `{ version: 0 }` for an absent key. */
+  async cas<T = V, E = V>(
+    key: string,
+    expect: KvExpectation<KvInput<V, E>>,
+    value: KvInput<V, T>,
+    options?: KvSetOptions,
+  ): Promise<KvWritten<V>> {
+    const call = rules.cas.check(options, arguments[4]);
+    const expected = expectationOf(key, expect as KvExpectation<V>);
+    const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
+    if (isPlain(value, call) && !needsCondition(expected)) {
+      return this.#change({ type: 'cas', key, expect: expected, value: step.value } as KvCommand, call);
     }
-    return this.#changeIf(key, { ...expect, key }, { type: 'set', key, value, ...expiryOf(options) }, options);
+    return this.#changeIf(key, { ...expected, key }, { ...step, ...expiryOf(call) }, call);
   }
 
   /** Removes a key; `existed` tells whether it was there. */
-  delete(key: string, { expect, ...options }: KvDeleteOptions<V> = {}): Promise<KvWritten<V>> {
-    if (expect === undefined) return this.#change({ type: 'delete', key }, options);
-    if (expectsBytes(expect)) return this.#changeIf(key, { ...expect, key }, { type: 'delete', key }, options);
-    return this.#change({ type: 'delete', key, expect } as KvCommand, options);
+  async delete<E = V>(key: string, options?: KvDeleteOptions<KvInput<V, E>>): Promise<KvWritten<V>> {
+    const { expect, ...call } = rules.delete.check(options, arguments[2]) ?? {};
+    if (expect === undefined) return this.#change({ type: 'delete', key }, call);
+    const expected = expectationOf(key, expect as KvExpectation<V>);
+    if (needsCondition(expected)) return this.#changeIf(key, { ...expected, key }, { type: 'delete', key }, call);
+    return this.#change({ type: 'delete', key, expect: expected } as KvCommand, call);
   }
 
   /** Removes the keys of a prefix or range, atomically. */
@@ -126,51 +155,55 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     keys: KvKeys,
     options?: ApplyOptions,
   ): Promise<{ readonly deleted: number; readonly index: number }> {
-    const step = { ...keys, type: 'deleteRange' } as const;
-    const { results, index } = await this.txn({ then: [step] }, options);
+    const call = rules.deleteRange.check(options, arguments[2]);
+    const step = { ...rules.deletedKeys.check(keys), type: 'deleteRange' } as const;
+    const { results, index } = await this.txn({ then: [step] }, call);
     return { deleted: results[0].deleted, index };
   }
 
   /** Runs `then` if all conditions of `if` hold, and `else` otherwise: atomically, and once. */
-  txn<const Then extends readonly KvOperation<V>[] = readonly []>(
+  txn<const Then extends readonly KvOperation<KvStepInput<V>>[] = readonly []>(
     txn: { readonly if?: undefined; readonly then: Then },
     options?: ApplyOptions,
   ): Promise<Extract<KvTxnResult<V, Then>, { ok: true }>>;
   txn<
-    const Then extends readonly KvOperation<V>[] = readonly [],
-    const Else extends readonly KvOperation<V>[] = readonly [],
-  >(txn: KvTxn<V, Then, Else>, options?: ApplyOptions): Promise<KvTxnResult<V, Then, Else>>;
+    const Then extends readonly KvOperation<KvStepInput<V>>[] = readonly [],
+    const Else extends readonly KvOperation<KvStepInput<V>>[] = readonly [],
+  >(txn: KvTxn<KvStepInput<V>, Then, Else>, options?: ApplyOptions): Promise<KvTxnResult<V, Then, Else>>;
   async txn(given: object, options?: ApplyOptions): Promise<unknown> {
-    const txn: KvTxn<V> = given;
-    const { value, index } = await applyOnce<TxnOutcome>(this.#node, txnToWire(txn), options);
+    const call = rules.txn.check(options, arguments[2]);
+    const txn = plainTxn<V>(rules.transaction.required(given));
+    const { value, index } = await applyOnce<TxnOutcome>(this.#node, txnToWire(txn), call);
     return { ok: value.ok, results: resultsFromWire(value.results, value.ok ? txn.then : txn.else), index };
   }
 
   /** One page of the keys with a prefix, or in a range. */
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
-    return pageFromWire(
-      (await query<KvPage<V>>(this.#node, { ...at(options), ...range, type: 'range' }, options)).value,
-    );
+    const call = rules.range.check(options, arguments[2]);
+    return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
   }
 
   /** Counts the keys with a prefix, or in a range. */
   async count(keys: string | KvKeys = '', options?: KvReadOptions): Promise<number> {
-    const range = typeof keys === 'object' && keys !== null ? keys : { prefix: keys };
-    return (await query<number>(this.#node, { ...at(options), ...range, type: 'count' }, options)).value;
+    const call = rules.count.check(options, arguments[2]);
+    const range = typeof keys === 'string' ? { prefix: keys } : rules.countKeys.required(keys);
+    return this.#readAt<number>({ ...range, type: 'count' }, call);
   }
 
   /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
-    for (let after: string | null | undefined = range.after; after !== null; ) {
-      const page: KvPage<V> = await this.range(after === undefined ? range : { ...range, after }, options);
+    const call = rules.scan.check(options, arguments[2]);
+    for (let keys = rules.scanKeys.check(range); ; ) {
+      const page = await this.range(keys, call);
       yield* page.entries;
-      after = page.next;
+      if (page.next === null) return;
+      keys = { ...keys, after: page.next };
     }
   }
 
   /** The current revision: read several things at it, and watch from the next. */
   async revision(options?: ReadOptions): Promise<number> {
-    return (await query(this.#node, { type: 'count' }, options)).index;
+    return (await query(this.#node, { type: 'count' }, rules.revision.check(options, arguments[1]))).index;
   }
 
   /**
@@ -178,38 +211,39 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
    * the next one, and the reason of `signal` when that aborts.
    */
   watch(options: KvWatchOptions): AsyncGenerator<KvEvent<V>, void> {
-    return watchEvents(this.#node, options);
+    return watchEvents(this.#node, rules.watch.required(options, arguments[1]));
   }
 
   /** Like `watch`, in batches that never split a transaction. Resume with `from: batch.index + 1`. */
   watchBatches(options: KvWatchOptions): AsyncGenerator<WatchBatch<KvEvent<V>>, void> {
-    return watchBatches(this.#node, options);
+    return watchBatches(this.#node, rules.watchBatches.required(options, arguments[1]));
   }
 
   /** Creates a lease that ends `ttlMs` after its last keep-alive. */
   grant(options: KvGrantOptions & { readonly renew: true }): Promise<KvRenewedLease>;
   grant(options: KvGrantOptions): Promise<KvLease>;
   async grant(options: KvGrantOptions): Promise<KvLease> {
-    const ttlMs = options?.ttlMs;
+    const { ttlMs, renew, ...call } = rules.grant.required(options, arguments[1]);
     const sentAt = this.clock.now();
-    const { id } = (await applyOnce<{ readonly id: string }>(this.#node, { type: 'grant', ttlMs }, options)).value;
-    const revoke = async (call?: ApplyOptions): Promise<void> => {
-      await this.revoke(id, call);
+    const { id } = (await applyOnce<{ readonly id: string }>(this.#node, { type: 'grant', ttlMs }, call)).value;
+    const revoke = async (...rest: [ApplyOptions?]): Promise<void> => {
+      await this.revoke(id, ...rest);
     };
-    const keepAlive = (call?: ApplyOptions): Promise<void> => this.keepAlive(id, call);
+    const keepAlive = (...rest: [ApplyOptions?]): Promise<void> => this.keepAlive(id, ...rest);
     const lease: KvLease = { id, ttlMs, keepAlive, revoke, [Symbol.asyncDispose]: () => revoke() };
-    if (options.renew !== true) return lease;
+    if (renew !== true) return lease;
     // After a slow grant, as during an election, little of the time could be trusted.
     const now = this.clock.now();
     if (now - sentAt < ttlMs / 2) return renewed(lease, sentAt, this.clock);
-    await keepAlive(options.signal && { signal: options.signal });
+    await keepAlive(call.signal && { signal: call.signal });
     return renewed(lease, now, this.clock);
   }
 
   /** Restarts a lease's time, ahead of commands that wait. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
   async keepAlive(lease: string, options?: ApplyOptions): Promise<void> {
+    const call = rules.keepAlive.check(options, arguments[2]);
     const command = { type: 'keepAlive', lease } as const;
-    const { value } = await applyOnce<{ readonly ok: boolean }>(this.#node, command, { urgent: true, ...options });
+    const { value } = await applyOnce<{ readonly ok: boolean }>(this.#node, command, { urgent: true, ...call });
     if (!value.ok) throw leaseExpired(lease);
   }
 
@@ -218,24 +252,27 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     lease: string,
     options?: ApplyOptions,
   ): Promise<{ readonly existed: boolean; readonly deleted: number }> {
+    const call = rules.revoke.check(options, arguments[2]);
     const command = { type: 'revoke', lease } as const;
-    const { existed, deleted } = (await applyOnce<{ existed: boolean; deleted: number }>(this.#node, command, options))
+    const { existed, deleted } = (await applyOnce<{ existed: boolean; deleted: number }>(this.#node, command, call))
       .value;
     return { existed, deleted };
   }
 
   /** How long a lease has left; null if it has ended. It is a command, because the cluster's time is only known at an entry of the log. */
   async timeToLive(lease: string, options?: ApplyOptions): Promise<KvLeaseStatus | null> {
-    return (await this.txn({ then: [{ type: 'timeToLive', lease }] }, options)).results[0];
+    const call = rules.timeToLive.check(options, arguments[2]);
+    return (await this.txn({ then: [{ type: 'timeToLive', lease }] }, call)).results[0];
   }
 
   /** Iterates over all leases, those of keys with a `ttlMs` included. */
   async *leases(options?: ReadOptions): AsyncGenerator<Omit<KvLeaseStatus, 'remainingMs'>, void> {
+    const call = rules.leases.check(options, arguments[1]);
     for (let after = ''; ; ) {
       const { value: page } = await query<Omit<KvLeaseStatus, 'remainingMs'>[]>(
         this.#node,
         { type: 'leases', after },
-        options,
+        call,
       );
       if (page.length === 0) return;
       yield* page;
@@ -245,7 +282,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** How far back the history reaches on the node that answers, and its limits. */
   async history(options?: ReadOptions): Promise<KvHistory> {
-    return (await query<KvHistory>(this.#node, { type: 'history' }, options)).value;
+    return (await query<KvHistory>(this.#node, { type: 'history' }, rules.history.check(options, arguments[1]))).value;
   }
 
   /** Changes the limits of the history on all members. */
@@ -253,22 +290,34 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     limits: Partial<Pick<KvHistory, 'maxChanges' | 'maxBytes'>>,
     options?: ApplyOptions,
   ): Promise<void> {
-    await applyOnce(this.#node, { ...limits, type: 'limitHistory' }, options);
+    const call = rules.limitHistory.check(options, arguments[2]);
+    await applyOnce(this.#node, { ...rules.historyLimits.required(limits), type: 'limitHistory' }, call);
   }
 
   /** The size of the map, and its limits. */
   async usage(options?: ReadOptions): Promise<KvUsage> {
-    return (await query<KvUsage>(this.#node, { type: 'usage' }, options)).value;
+    return (await query<KvUsage>(this.#node, { type: 'usage' }, rules.usage.check(options, arguments[1]))).value;
   }
 
   /** Sets limits for the whole cluster. They take precedence over the members' own settings; null returns one to its default. */
   async setLimits(limits: KvLimitChanges, options?: ApplyOptions): Promise<void> {
-    await applyOnce(this.#node, { ...limits, type: 'limit' }, options);
+    const call = rules.setLimits.check(options, arguments[2]);
+    await applyOnce(this.#node, { ...rules.limits.required(limits), type: 'limit' }, call);
   }
 
   /** Forgets the history before `revision`. The limits do that automatically. */
   async compact(revision: number, options?: ApplyOptions): Promise<void> {
-    await applyOnce(this.#node, { type: 'compact', revision }, options);
+    await applyOnce(this.#node, { type: 'compact', revision }, rules.compact.check(options, arguments[2]));
+  }
+
+  /** The revision may stand among the keys or among the options. It is a part of the query, and no option of the node. */
+  async #readAt<A>(asked: KvQuery, options: KvReadOptions | undefined): Promise<A> {
+    if (options?.revision === undefined) return (await query<A>(this.#node, asked, options)).value;
+    const { revision } = options;
+    if ((asked.revision ?? revision) !== revision) {
+      throw rules.read.error(`was given two revisions, ${asked.revision} and ${revision}: give one`);
+    }
+    return (await query<A>(this.#node, { ...asked, revision }, rules.read.pick(options))).value;
   }
 
   async #change(command: KvCommand, options: ApplyOptions | undefined): Promise<KvWritten<V>> {
@@ -287,7 +336,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     options: ApplyOptions | undefined,
   ): Promise<KvWritten<V>> {
     const guard = condition === undefined ? {} : { if: [condition], else: [{ type: 'get', key }] as const };
-    const { ok, results, index } = await this.txn({ ...guard, then: [step] }, options);
+    const { ok, results, index } = await this.txn({ ...guard, then: [step] }, rules.write.pick(options));
     if (!ok) return { ok, current: results[0], index };
     return { ok, version: step.type === 'set' ? index : 0, existed: results[0].existed, index };
   }
@@ -297,16 +346,13 @@ function isPlain(value: unknown, options: KvExpiry | undefined): boolean {
   return options?.lease === undefined && options?.ttlMs === undefined && !isUint8Array(value);
 }
 
-function expectsBytes(expect: KvExpectation<unknown>): boolean {
-  return isUint8Array((expect as { readonly value?: unknown } | null)?.value);
+/** Whether only the condition of a transaction can express the expectation. */
+function needsCondition(expect: KvExpectation<unknown>): boolean {
+  return 'op' in expect || 'exists' in expect || ('value' in expect && isUint8Array(expect.value));
 }
 
 function expiryOf({ lease, ttlMs }: KvExpiry = {}): KvExpiry {
   return { ...(lease !== undefined && { lease }), ...(ttlMs !== undefined && { ttlMs }) };
-}
-
-function at(options: KvReadOptions | undefined): { readonly revision: number } | undefined {
-  return options?.revision === undefined ? undefined : { revision: options.revision };
 }
 
 /** `V` is asserted by the caller and not checked. */

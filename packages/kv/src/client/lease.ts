@@ -1,4 +1,5 @@
 import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
+import { rules } from './arguments.js';
 
 /** Keys that are written with its id end with it: `ttlMs` after the last `keepAlive`, or when it is revoked. */
 export interface KvLease extends AsyncDisposable {
@@ -64,9 +65,10 @@ export function renewed(lease: KvLease, grantedAt: number, clock: Clock): KvRene
     );
   };
 
-  const revoke = (options?: CallOptions): Promise<void> => {
+  const revoke = async (options?: CallOptions, surplus?: unknown): Promise<void> => {
+    const call = rules.revoke.check(options, surplus);
     if (!signal.aborted) end('was revoked');
-    return lease.revoke(options);
+    await lease.revoke(call);
   };
 
   extend(grantedAt);

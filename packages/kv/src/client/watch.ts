@@ -1,7 +1,7 @@
-import { RaftError, type WatchBatch, type WatchOptions } from '@raft/core';
+import { RaftError, type ReadResult, type WatchBatch, type WatchOptions } from '@raft/core';
 import { watchProblem } from '../checks/queries.js';
 import { keyAfter } from '../store/key-range.js';
-import type { KvEvent, KvKeys, KvPage } from '../types.js';
+import type { KvEvent, KvKeys, KvPage, KvRange } from '../types.js';
 import { fromWire } from './bytes.js';
 import { type KvNode, query } from './node.js';
 
@@ -17,7 +17,7 @@ export interface KvWatchOptions extends KvKeys, Pick<WatchOptions, 'signal'> {
 type Batches<V> = AsyncGenerator<WatchBatch<KvEvent<V>>, void>;
 
 export function watchBatches<V>(node: KvNode, options: KvWatchOptions): Batches<V> {
-  const { from, signal, initial = false, ...keys } = options ?? {};
+  const { from, signal, initial = false, ...keys } = options;
   const problem = initial && from !== undefined ? 'give either from or initial' : watchProblem(keys);
   if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the watch is not valid: ${problem}`);
   if (node.watch === undefined) {
@@ -30,13 +30,26 @@ export function watchBatches<V>(node: KvNode, options: KvWatchOptions): Batches<
   let isClosed = false;
 
   async function* batches(): Batches<V> {
-    if (changes === undefined) {
-      const current = await currentEntries<V>(node, keys, call);
-      yield current;
-      if (isClosed) return;
-      changes = open(current.index + 1);
+    try {
+      if (changes === undefined) yield* listingAndFirstChange();
+      for await (const batch of changes ?? []) yield decoded(batch);
+    } finally {
+      await changes?.return();
     }
-    for await (const { events, index } of changes) yield { events: events.map(fromWire), index };
+  }
+
+  /** The watch collects changes from the first page on, so the history need not reach back to it when the reader is ready. */
+  async function* listingAndFirstChange(): Batches<V> {
+    const range = rangeOf(keys);
+    const first = await query<KvPage<V>>(node, range, call);
+    if (isClosed) return yield await listing(node, range, first, call);
+    changes = open(first.index + 1);
+    // A watch opens at its first `next`. A failure waits for the reader, who may never come back for it.
+    const firstChange = changes.next();
+    firstChange.catch(() => {});
+    yield await listing(node, range, first, call);
+    const { done, value } = await firstChange;
+    if (done !== true) yield decoded(value);
   }
 
   return closing(batches(), () => {
@@ -58,24 +71,29 @@ export function watchEvents<V>(node: KvNode, options: KvWatchOptions): AsyncGene
   return closing(events(), () => batches.return());
 }
 
-/** All pages at the revision of the first. */
-async function currentEntries<V>(
+function decoded<V>({ events, index }: WatchBatch<KvEvent<V>>): WatchBatch<KvEvent<V>> {
+  return { events: events.map(fromWire), index };
+}
+
+function rangeOf({ key, ...keys }: Pick<KvWatchOptions, 'key' | keyof KvKeys>): KvRange {
+  return { type: 'range', limit: 1_000, ...(key === undefined ? keys : { start: key, end: keyAfter(key) }) };
+}
+
+/** All pages at the revision of the first, as events. */
+async function listing<V>(
   node: KvNode,
-  { key, ...keys }: Pick<KvWatchOptions, 'key' | keyof KvKeys>,
+  range: KvRange,
+  { value: first, index }: ReadResult<KvPage<V>>,
   call: Pick<WatchOptions, 'signal'>,
 ): Promise<WatchBatch<KvEvent<V>>> {
-  const range = {
-    type: 'range',
-    limit: 1_000,
-    ...(key === undefined ? keys : { start: key, end: keyAfter(key) }),
-  } as const;
+  const local = { ...call, consistency: 'local' } as const;
+  // A remote node has opened the watch once it answers a later read. A listing of one page would have none.
+  if (first.next === null) await query(node, { type: 'count' }, local);
   const events: KvEvent<V>[] = [];
-  const { value: first, index } = await query<KvPage<V>>(node, range, call);
   for (let page = first; ; ) {
     for (const { key, value, version } of page.entries.map(fromWire)) events.push({ type: 'put', key, value, version });
     if (page.next === null) return { events, index };
-    const next = { ...range, after: page.next, revision: index };
-    page = (await query<KvPage<V>>(node, next, { ...call, consistency: 'local' })).value;
+    page = (await query<KvPage<V>>(node, { ...range, after: page.next, revision: index }, local)).value;
   }
 }
 

@@ -1,0 +1,55 @@
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { expect, it } from 'vitest';
+import { collectWarnings, outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
+import { connect } from '../src/index.ts';
+import { Cluster, until } from './support/cluster.ts';
+
+const error = (code, message) => ({ code, message: expect.stringContaining(message) });
+
+it('a wrong argument is rejected before anything is sent, and the client goes on', async () => {
+  await using cluster = await Cluster.start(1);
+  for (const [options, message] of [
+    [{ timeout: 1 }, "did you mean 'connectTimeoutMs'?"],
+    [{ applyTimeout: 1 }, "did you mean 'applyTimeoutMs'?"],
+    [{ clusterID: 'a' }, "did you mean 'clusterId'?"],
+    [{ ca: 'x' }, "did you mean 'tls'?"],
+    [{ password: 'x' }, "did you mean 'token'?"],
+    [{ codec: 'json' }, 'must be a codec'],
+    [{ signal: true }, 'must be an AbortSignal'],
+    [{ tls: true }, 'must be an object'],
+    [{ tls: { ca: 'ca.crt' } }, 'not a path'],
+    [{ tls: { serverName: 'a' } }, "did you mean 'servername'?"],
+    [{ tls: { rejectUnauthorized: false } }, 'always verified'],
+  ]) {
+    await expect(cluster.connect(options)).rejects.toMatchObject(error('RAFT_INVALID_CONFIG', message));
+  }
+  await expect(connect(cluster.leader.proxy.address)).rejects.toThrow('a string, but options must be an object');
+
+  const remote = await cluster.connect();
+  for (const [name, ...first] of [['apply', 1], ['applyMany', [1]], ['read', 1], ['watch', 1], ['close']]) {
+    for (const [rest, message] of [
+      [[{ timeout: 1 }], `${name} has no option 'timeout'`],
+      [[{ ttlMs: 1 }], `${name} has no option 'ttlMs'`],
+      [[60], 'must be an object'],
+      [[{}, {}], 'too many'],
+    ]) {
+      expect(await outcomeOf(() => remote[name](...first, ...rest))).toMatchObject(error('RAFT_VALIDATION', message));
+    }
+  }
+  await expect(remote.applyMany('ab')).rejects.toThrow('an array of commands');
+  await expect(remote.read(1, { revision: 1 })).rejects.toThrow("no option 'revision'");
+  expect((await remote.apply('first')).value).toBe(1);
+});
+
+it("the map's own options do not reach the connection, and a harmless one gets one warning", async () => {
+  await using cluster = await Cluster.start(1, {}, { stateMachine: new KvStateMachine() });
+  await until(() => expect(cluster.leader.node.clusterInfo().applicationVersion).toBeGreaterThan(1));
+  const warnings = collectWarnings();
+  const kv = new KvClient(await cluster.connect({ name: 'orders' }));
+  const lease = await kv.grant({ ttlMs: 60_000, renew: false });
+  await kv.setMany([{ key: 'k', value: 1 }], { lease: lease.id });
+  const { index } = await kv.set('k', 2, { ttlMs: 60_000, user: 'ann' });
+  await kv.delete('k', { expect: { version: index } });
+  expect(await kv.get('k', { revision: index })).toMatchObject({ value: 2 });
+  expect(warnings).toEqual(['connect has no option "name"', 'set has no option "user"']);
+});

@@ -1,0 +1,107 @@
+/** What each call takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
+import { callRules, OptionRules } from '@raft/core';
+
+const { none, signal, call, apply, read } = callRules;
+
+const holding = signal.with({
+  types: { ttlMs: 'unknown' },
+  requests: [
+    { option: 'ttlMs', names: /^(duration|lease\w*|stale|hold\w*)$/ },
+    { option: 'permits', names: /^(permit|limit|max|count|size|slot|capacity|concurrency)$/ },
+    { option: 'value', names: /^(value|data|metadata|owner|identity|candidate)$/ },
+    {
+      names:
+        /^(reentrant|shared|mode|ifavailable|(non)?block(ing)?|nowait|try|steal|retry\w*|on(lost|elected|compromised))$/,
+    },
+  ],
+});
+const waiting = holding.with({ types: { timeoutMs: 'unknown' } });
+
+const ofQueue = [
+  { option: 'ackWithinMs', names: /^(ack\w*|visibility\w*|lockduration)$/, advice: 'give ackWithinMs to queue()' },
+  {
+    names:
+      /^(concurrency|batch(size)?|count|prefetch|autoack|jobid|dedup\w*|unique|[lf]ifo|repeat|deadletter\w*|requeue|max(size|length|deliveries))$/,
+  },
+];
+const onJob = apply.with({ requests: ofQueue });
+
+/** The rules for the options of each function and method. */
+export const rules = {
+  lock: waiting.with({ call: 'lock' }),
+  tryLock: holding.with({ call: 'tryLock', requests: [{ names: /^timeout$/, advice: 'it does not wait; use lock' }] }),
+  semaphore: waiting.with({ call: 'semaphore', types: { permits: 'unknown' } }),
+  elect: waiting.with({ call: 'elect', types: { value: 'unknown' } }),
+  release: none.with({ call: 'release' }),
+  leaderOf: read.with({ call: 'leaderOf' }),
+  watchLeader: signal.with({ call: 'watchLeader', requests: [{ names: /^(from|initial|consistency|minindex)$/ }] }),
+
+  counter: none.with({ call: 'counter' }),
+  add: apply.with({ call: 'add', requests: [{ names: /^(by|min|max|initial)$/ }] }),
+  get: read.with({ call: 'get' }),
+  reset: apply.with({
+    call: 'reset',
+    requests: [{ names: /^(to|value|initial)$/, advice: 'it sets the counter to 0' }],
+  }),
+
+  rateLimit: call.with({
+    call: 'rateLimit',
+    types: { limit: 'unknown', windowMs: 'unknown' },
+    requests: [
+      { option: 'limit', names: /^(max|point)$/ },
+      { option: 'windowMs', names: /^(interval|period|duration|per)$/ },
+      { names: /^(cost|weight|token|burst|key|block\w*|session)$/ },
+    ],
+  }),
+
+  queue: none.with({
+    call: 'queue',
+    types: { ackWithinMs: 'unknown' },
+    requests: [{ option: 'ackWithinMs', names: /^(timeout|ttl)$/ }, ...ofQueue],
+  }),
+  push: onJob.with({
+    call: 'push',
+    requests: [{ names: /^(delay|runat|at)$/, advice: 'a job is due at once; only nack delays a delivery' }],
+  }),
+  take: call.with({ call: 'take', requests: [...ofQueue, { names: /^((non)?block(ing)?|nowait)$/ }] }),
+  jobs: call.with({ call: 'jobs', requests: ofQueue }),
+  size: read.with({ call: 'size', requests: [{ names: /^(state|status)$/ }] }),
+  ack: onJob.with({ call: 'ack' }),
+  nack: onJob.with({
+    call: 'nack',
+    types: { delayMs: 'unknown' },
+    requests: [{ option: 'delayMs', names: /^(after|retry(after|in))$/ }],
+  }),
+  extend: onJob.with({
+    call: 'extend',
+    requests: [{ names: /^(by|ms|duration)$/, advice: 'give ackWithinMs to queue()' }],
+  }),
+
+  cron: none.with({
+    call: 'cron',
+    types: { timeZone: 'string', missed: 'unknown', graceMs: 'unknown', ttlMs: 'unknown', onError: 'function' },
+    requests: [
+      { option: 'timeZone', names: /^(tz|zone|utc(offset)?)$/ },
+      { option: 'missed', names: /^(catchup|misfire\w*|\w*missed\w*)$/ },
+      { option: 'onError', names: /^(catch|errorhandler)$/ },
+      { names: /^signal$/, advice: 'call stop() to end the job' },
+      {
+        names:
+          /^(immediate(ly)?|runon\w+|(start|stop|end)(at|date)?|scheduled|paused|(allow)?overlap|max(run|execution)|jitter|on(tick|complete))$/,
+      },
+    ],
+  }),
+  lastRun: read.with({ call: 'lastRun' }),
+  nextTick: new OptionRules({ call: 'nextTick' }),
+  stop: none.with({ call: 'stop', requests: [{ names: /^(force|graceful)$/ }] }),
+
+  nodeCronCoordinator: none.with({ call: 'nodeCronCoordinator' }),
+};
+
+/**
+ * For a method without parameters that is often a callback, as in `process.once('SIGTERM', stop)`. Only what looks like options
+ * is checked, because the method must work whatever else it is called with.
+ */
+export function checkCallback(method: OptionRules, argument: unknown): void {
+  if (argument?.constructor === Object) method.check(argument);
+}

@@ -1,0 +1,105 @@
+import { isUint8Array } from 'node:util/types';
+import { RaftError } from '@raft/core';
+import { jsonProblem, maxJsonDepth } from '../json.js';
+import type { KvTxn } from '../txn-types.js';
+
+/**
+ * The value as the map stores it: bytes, or JSON made of this realm's plain objects. Other plain data is copied into that form:
+ * objects of another realm, database rows and other instances that hold their content in their own properties. Properties that are
+ * `undefined` are left out. Throws, with the path, for a part that a reader would not get back.
+ *
+ * @internal
+ */
+export function plainValue<V>(value: V, path: string): V {
+  if (value === undefined || isUint8Array(value) || jsonProblem(value) === undefined) return value;
+  // The copy has the same fields, so it is still a `V`.
+  return copyOf(value, path, []) as V;
+}
+
+/** Applies `plainValue` to the conditions and steps. Whatever is malformed is left to the check of the command. */
+export function plainTxn<V>(txn: KvTxn<V>): KvTxn<V> {
+  const lists = Object.entries(txn).map(([name, list]: [string, unknown]) => {
+    if (!Array.isArray(list)) return [name, list];
+    const items = list.map((item: { readonly value?: unknown } | null, i) => {
+      const value = plainValue(item?.value, `${name}[${i}].value`);
+      return value === item?.value ? item : { ...item, value };
+    });
+    return [name, items];
+  });
+  return Object.fromEntries(lists);
+}
+
+function copyOf(value: unknown, path: string, ancestors: object[]): unknown {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
+  if (typeof value === 'number' && Number.isFinite(value)) return value;
+  if (typeof value === 'number' || value === undefined) throw notJson(path, String(value), 'use null');
+  if (typeof value === 'bigint') throw notJson(path, 'a BigInt', 'convert it to a string');
+  if (typeof value !== 'object') throw notJson(path, `a ${typeof value}`, 'leave it out');
+  if (ancestors.includes(value)) throw notJson(path, 'a circular reference', 'leave it out');
+  if (ancestors.length === maxJsonDepth) {
+    throw rejected(path, `a value must not be nested more than ${maxJsonDepth} levels deep, as ${path} is`);
+  }
+  ancestors.push(value);
+  const copy = Array.isArray(value)
+    ? Array.from(value, (item, i) => copyOf(item, `${path}[${i}]`, ancestors))
+    : Object.fromEntries(
+        fieldsOf(value, path).map(([name, item]) => [name, copyOf(item, below(path, name), ancestors)]),
+      );
+  ancestors.pop();
+  return copy;
+}
+
+function fieldsOf(object: object, path: string): [string, unknown][] {
+  const type = Object.prototype.toString.call(object).slice('[object '.length, -1);
+  if (isUint8Array(object) || type === 'ArrayBuffer') {
+    throw notJson(
+      path,
+      named(object, type),
+      'bytes must be a Uint8Array that is the whole value, or text such as base64',
+    );
+  }
+  if (type === 'Date') throw notJson(path, 'a Date', 'convert it with toISOString() or getTime()');
+  if (typeof (object as { readonly toJSON?: unknown }).toJSON === 'function') {
+    throw notJson(path, `${named(object, type)} with a toJSON method`, 'call that, and store its result');
+  }
+  const fields = Object.entries(object);
+  const isBuiltIn = type !== 'Object' && Object.getPrototypeOf(object) !== null;
+  if (isBuiltIn || hidesContent(object, fields.length > 0)) {
+    throw notJson(
+      path,
+      named(object, type),
+      'its content is not in its own properties, so copy it to a plain object or an array',
+    );
+  }
+  return fields.filter(([, value]) => value !== undefined);
+}
+
+/** Whether the object inherits data or getters, or has methods and no field that they could work on: JSON would store none of that. */
+function hidesContent(object: object, hasFields: boolean): boolean {
+  for (let above = Object.getPrototypeOf(object); above !== null; above = Object.getPrototypeOf(above)) {
+    // This is `Object.prototype`, of whichever realm.
+    if (Object.hasOwn(above, 'isPrototypeOf')) return false;
+    const inherited = Object.entries(Object.getOwnPropertyDescriptors(above)).filter(
+      ([name]) => name !== 'constructor' && !Object.hasOwn(object, name),
+    );
+    if (inherited.some(([, { value }]) => !hasFields || typeof value !== 'function')) return true;
+  }
+  return false;
+}
+
+function named(object: object, type: string): string {
+  const name = object.constructor?.name || type;
+  return name === 'Object' ? 'an object' : `${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`;
+}
+
+function below(path: string, name: string): string {
+  return /^[A-Za-z_$][\w$]*$/.test(name) ? `${path}.${name}` : `${path}[${JSON.stringify(name)}]`;
+}
+
+function notJson(path: string, what: string, next: string): RaftError {
+  return rejected(path, `${path} is ${what}, which is not JSON: ${next}`);
+}
+
+function rejected(path: string, problem: string): RaftError {
+  return new RaftError('RAFT_INVALID_COMMAND', `the command was not proposed: ${problem}`, { details: { path } });
+}

@@ -1,0 +1,245 @@
+import { parse } from 'node:querystring';
+import { runInNewContext } from 'node:vm';
+import { describe, expect, it, vi } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { collectWarnings, outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
+import { KvClient } from '../src/index.ts';
+import { LoneMap } from './lone-map.ts';
+
+const { signal } = new AbortController();
+
+async function expectRejected(call, message) {
+  const send = vi.fn();
+  const kv = new KvClient({ apply: send, applyMany: send, read: send, watch: send });
+  expect(await outcomeOf(() => call(kv))).toMatchObject({
+    code: 'RAFT_INVALID_COMMAND',
+    message: expect.stringContaining(message),
+  });
+  expect(send).not.toHaveBeenCalled();
+}
+
+/** The arguments that precede the options. */
+const leading = {
+  get: ['k'],
+  set: ['k', 1],
+  setMany: [[{ key: 'k', value: 1 }]],
+  cas: ['k', { version: 0 }, 1],
+  delete: ['k'],
+  deleteRange: [{ prefix: 'k' }],
+  txn: [{ then: [] }],
+  range: [{}],
+  count: [''],
+  scan: [{}],
+  revision: [],
+  watch: [],
+  watchBatches: [],
+  grant: [],
+  keepAlive: ['1'],
+  revoke: ['1'],
+  timeToLive: ['1'],
+  leases: [],
+  history: [],
+  limitHistory: [{ maxChanges: 1 }],
+  usage: [],
+  setLimits: [{ quotaBytes: 1 }],
+  compact: [1],
+};
+
+describe('a wrong argument is rejected before anything is sent', () => {
+  it.each(Object.getOwnPropertyNames(KvClient.prototype).slice(1))('by %s', async (method) => {
+    const calling =
+      (...rest) =>
+      (kv) =>
+        kv[method](...leading[method], ...rest);
+    await expectRejected(calling({ singal: signal }), `${method} has no option 'singal': did you mean 'signal'?`);
+    await expectRejected(calling({ delayMs: 1 }), `${method} has no option 'delayMs'`);
+    await expectRejected(calling({ signal: new AbortController() }), 'must be an AbortSignal');
+    await expectRejected(calling(60), `${method} was given 60, but options must be an object`);
+    await expectRejected(calling(signal), 'an AbortSignal, but options must be an object');
+    await expectRejected(calling({}, { timeoutMs: 1 }), 'an argument too many');
+  });
+
+  it.each([
+    'ttl',
+    'TTL',
+    'ttl_ms',
+    'ttlms',
+    'tllMs',
+    'ttlSeconds',
+    'ex',
+    'PX',
+    'expire',
+    'expiresIn',
+    'expires_at',
+    'maxAge',
+  ])('for an expiry that is called %s', (name) =>
+    expectRejected((kv) => kv.set('k', 1, { [name]: 1 }), "did you mean 'ttlMs'?"),
+  );
+
+  it.each([
+    [(kv) => kv.set('k', 1, { timeout: 1 }), "did you mean 'timeoutMs'?"],
+    [(kv) => kv.set('k', 1, { leaseId: '1' }), "did you mean 'lease'?"],
+    [(kv) => kv.set('k', 1, { id: '1', ttlMs: 5, keepAlive() {} }), 'set takes { lease: lease.id }'],
+    [(kv) => kv.set('k', 1, { NX: true }), 'use cas'],
+    [(kv) => kv.set('k', 1, { expect: { version: 0 } }), 'use cas'],
+    [(kv) => kv.set('k', 1, 'EX', 60), 'an argument too many'],
+    [(kv) => kv.set('k', 1, { forward: 'no' }), 'as forward, which must be a boolean'],
+    [(kv) => kv.set('k', 1, { session: { id: 's', sequence: 1, inorder: true } }), "did you mean 'inOrder'?"],
+    [(kv) => kv.delete('k', { version: 3 }), "did you mean 'expect'?"],
+    [(kv) => kv.delete('k', { recursive: true }), 'deleteRange'],
+    [(kv) => kv.delete('k', { ttlMs: 1 }), "delete has no option 'ttlMs'"],
+    [(kv) => kv.txn({ then: [] }, { ttlMs: 1 }), "txn has no option 'ttlMs'"],
+    [(kv) => kv.txn({ success: [] }), "did you mean 'then'?"],
+    [(kv) => kv.txn([]), 'an Array, but options must be an object'],
+    [(kv) => kv.txn(), 'undefined, but options must be an object'],
+    [(kv) => kv.get('k', { consistency: 'eventual' }), 'one of linearizable, lease, bounded, local'],
+    [(kv) => kv.get('k', { consistency: 'local', maxStalenessMs: 1 }), "with consistency 'bounded'"],
+    [(kv) => kv.get('k', { rev: 1 }), "did you mean 'revision'?"],
+    [(kv) => kv.get(['a', 'b']), 'a key must be a string'],
+    [(kv) => kv.range('a/'), 'a string, but options must be an object'],
+    [(kv) => kv.scan('a/'), 'a string, but options must be an object'],
+    [(kv) => kv.range({ prefx: 'a/' }), "did you mean 'prefix'?"],
+    [(kv) => kv.scan({ limt: 1 }), "did you mean 'limit'?"],
+    [(kv) => kv.range({ cursor: 'a' }), "did you mean 'after'?"],
+    [(kv) => kv.range({ consistency: 'local' }), 'it belongs in the second argument'],
+    [(kv) => kv.range({}, { limit: 1 }), 'the first argument selects the keys'],
+    [(kv) => kv.range({ revision: 1 }, { revision: 2 }), 'two revisions'],
+    [(kv) => kv.count({ prefix: 'a', after: 'b' }), "has no option 'after'"],
+    [(kv) => kv.deleteRange({ prefix: 'a', except: 'b' }), "has no field 'except'"],
+    [(kv) => kv.watch({ prefix: 'a', revision: 1 }), "did you mean 'from'?"],
+    [(kv) => kv.watch({ prefix: 'a', timeoutMs: 1 }), "did you mean 'signal'?"],
+    [(kv) => kv.watch({ prefix: 'a', initial: 'false' }), 'must be a boolean'],
+    [(kv) => kv.grant({ ttlMs: 1, keepAlive: true }), "did you mean 'renew'?"],
+    [(kv) => kv.keepAlive('1', { ttlMs: 1 }), "keepAlive has no option 'ttlMs'"],
+    [(kv) => kv.limitHistory({ maxChange: 1 }), "did you mean 'maxChanges'?"],
+    [(kv) => kv.setLimits({ quota: null }), "did you mean 'quotaBytes'?"],
+    [(kv) => kv.setMany({ k: 1 }), 'an array of { key, value }'],
+    [(kv) => kv.setMany([['k', 1]]), 'an Array, but options must be an object'],
+    [(kv) => kv.setMany([{ key: 'k', value: 1, ttlMs: 1 }]), 'one expiry for all entries'],
+    [(kv) => kv.setMany([{ key: 'k', value: 1, lease: '1' }]), 'one expiry for all entries'],
+    [(kv) => kv.cas('k', { value: 1, verison: 2 }, 1), "did you mean 'version'?"],
+    [(kv) => kv.cas('k', { key: 'other', version: 2 }, 1), 'another key'],
+    [(kv) => kv.cas('k', null, 1), 'null, but options must be an object'],
+    [() => new KvClient(Promise.resolve()), 'await it first'],
+    [() => new KvClient(new LoneMap(), { timeoutMs: 1 }), 'no defaults'],
+    [() => new KvClient(new LoneMap(), { prefix: 'app/' }), "has no option 'prefix'"],
+  ])('in %s', expectRejected);
+
+  it('by a lease, which goes on', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    await using lease = await cluster.kv().grant({ ttlMs: 1_000, renew: true });
+    await expect(lease.keepAlive(5_000)).rejects.toThrow('must be an object');
+    await expect(lease.keepAlive({}, 5_000)).rejects.toThrow('too many');
+    await expect(lease.revoke({ timeout: 1 })).rejects.toThrow("did you mean 'timeoutMs'?");
+    expect(lease.signal.aborted).toBe(false);
+  });
+});
+
+describe('a harmless property', () => {
+  it('gets one warning per method and name', async () => {
+    const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
+    const extras = { user: {}, team: 'a', request: {}, tracer: {}, traceId: 'x', params: {}, startedAt: 1 };
+    const context = { ...extras, signal, requestId: 'r', ttl: undefined };
+    for (const value of [1, 2, Buffer.from('x')]) await kv.set('k', value, context);
+    expect(warnings.splice(0)).toEqual(Object.keys(extras).map((name) => `set has no option "${name}"`));
+    for (const _ of [1, 2]) expect(await kv.get('k', { user: {}, requestId: 'r' })).not.toBeNull();
+    expect(warnings).toEqual(['get has no option "user"', 'get has no option "requestId"']);
+  });
+
+  it('gets none after 32 others, when wrong ones are still rejected', async () => {
+    const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
+    for (let i = 0; i < 100; i++) await kv.revision({ [`field${i}`]: 1 });
+    expect(warnings).toHaveLength(32);
+    await expect(kv.revision({ timeout: 1 })).rejects.toMatchObject({ details: { nearest: 'timeoutMs' } });
+  });
+
+  it('lets an entry that was read be copied, or expected', async () => {
+    const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
+    await kv.set('k', 1, { ttlMs: 1_000 });
+    const entry = await kv.get('k');
+    expect(await kv.setMany([{ ...entry, key: 'copy' }])).toMatchObject([{ status: 'fulfilled' }]);
+    expect(await kv.cas('k', entry, 1)).toMatchObject({ ok: true });
+    expect(await kv.cas('k', entry, 2, { ttlMs: 1_000 })).toMatchObject({ ok: false });
+    expect(await kv.delete('k', { expect: entry })).toMatchObject({ ok: false });
+    expect(warnings).toEqual([
+      'an entry of setMany has no option "lease"',
+      'an entry of setMany has no option "version"',
+    ]);
+  });
+
+  it('does not cost the expectation its comparison', async () => {
+    const { kv } = new LoneMap();
+    await kv.set('k', 1);
+    expect(await kv.cas('k', { value: 1, op: '!=' }, 2)).toMatchObject({ ok: false });
+  });
+});
+
+describe('a value', () => {
+  class Row {
+    id = 1;
+    tags = ['a'];
+    describe() {}
+  }
+  class Hidden {
+    readonly #id = 1;
+    id() {
+      return this.#id;
+    }
+  }
+  class Computed extends Row {
+    get total() {
+      return 1;
+    }
+  }
+  const circular = { list: [] };
+  circular.list.push(circular, circular);
+
+  it.each([
+    ['another realm', runInNewContext('({ id: 1, tags: ["a"] })')],
+    ['no prototype', Object.assign(Object.create(null), new Row())],
+    ['a prototype without content', Object.assign(Object.create(Object.create(null)), new Row())],
+    ['a class', new Row()],
+    ['a clone', structuredClone(new Row())],
+    ['a query string', parse('a=1&b=2&b=3')],
+    ['undefined properties', { id: 1, note: undefined, inner: [{ note: undefined }] }],
+    ['a field __proto__', runInNewContext('JSON.parse(\'{"__proto__":{"a":1}}\')')],
+  ])('with %s is stored and compared as its JSON', async (_, value) => {
+    const { kv } = new LoneMap();
+    await kv.set('a', value);
+    await kv.setMany([{ key: 'b', value }]);
+    await kv.cas('a', { value }, value, { ttlMs: 1_000 });
+    await kv.txn({ if: [{ key: 'b', value }], then: [{ type: 'set', key: 'c', value }] });
+    const { entries } = await kv.range();
+    expect(entries.map((entry) => JSON.stringify(entry.value))).toEqual(Array(3).fill(JSON.stringify(value)));
+    expect(await kv.delete('a', { expect: { value } })).toMatchObject({ ok: true });
+  });
+
+  it.each([
+    [{ items: [1, 2, { at: new Date() }] }, 'value.items[2].at is a Date'],
+    [{ 'a b': Number.NaN }, 'value["a b"] is NaN'],
+    [[1, undefined], 'value[1] is undefined'],
+    [{ id: 1n }, 'value.id is a BigInt'],
+    [{ run() {} }, 'value.run is a function'],
+    [{ file: Buffer.from('x') }, 'value.file is a Buffer'],
+    [runInNewContext('({ map: new Map() })'), 'value.map is a Map'],
+    [{ url: new URL('http://localhost') }, 'value.url is a URL with a toJSON method'],
+    [new Error('x'), 'value is an Error'],
+    [new Hidden(), 'value is a Hidden'],
+    [new Computed(), 'value is a Computed'],
+    [Object.create({ inherited: 1 }), 'value is an object'],
+    [circular, 'value.list[0] is a circular reference'],
+  ])('that would not come back is named by its path: %#', async (value, message) => {
+    await expectRejected((kv) => kv.set('k', value), message);
+    await expectRejected((kv) => kv.cas('k', { value }, 1), `expect.${message}`);
+    await expectRejected((kv) => kv.setMany([{ key: 'k', value }]), `entries[0].${message}`);
+    await expectRejected((kv) => kv.txn({ else: [{ type: 'set', key: 'k', value }] }), `else[0].${message}`);
+  });
+
+  it('that only the client converts is still rejected in the log', async () => {
+    for (const value of [new Row(), { note: undefined }]) {
+      await expect(new LoneMap().apply({ type: 'set', key: 'k', value })).rejects.toMatchObject({
+        code: 'RAFT_COMMAND_REJECTED',
+      });
+    }
+  });
+});
