@@ -19,6 +19,8 @@ tests:
       - { series: 'raft_health_status{cluster="c",node="a",check="disk-space"}', values: "0x60" }
       - { series: 'raft_health_status{cluster="c",node="a",check="certificates"}', values: "0x60" }
       - { series: 'raft_sync_writes{cluster="c",node="a"}', values: "1x60" }
+      - { series: 'raft_state_bytes{cluster="c",node="a"}', values: "79x60" }
+      - { series: 'raft_quota_bytes{cluster="c",node="a"}', values: "100x60" }
     alert_rule_test:
       - { eval_time: 14m, alertname: RaftNoLeader, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftFrequentElections, exp_alerts: [] }
@@ -28,6 +30,8 @@ tests:
       - { eval_time: 14m, alertname: RaftSnapshotFailing, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftHighErrorRate, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftDiskNearlyFull, exp_alerts: [] }
+      - { eval_time: 14m, alertname: RaftQuotaNearlyFull, exp_alerts: [] }
+      - { eval_time: 14m, alertname: RaftQuotaFull, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftCertificateExpiring, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftSyncWritesOff, exp_alerts: [] }
   - name: RaftNoLeader fires
@@ -139,6 +143,34 @@ tests:
               runbook_url: "docs/operations.md#disk-full"
               summary: "The disk of a is nearly full"
               next: "Free some space: a full disk stops the node"
+  - name: RaftQuotaNearlyFull fires
+    interval: 15s
+    input_series:
+      - { series: 'raft_state_bytes{cluster="c",node="a"}', values: "80x60" }
+      - { series: 'raft_quota_bytes{cluster="c",node="a"}', values: "100x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQuotaNearlyFull
+        exp_alerts:
+          - exp_labels: { cluster: c, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/operations.md#the-map-is-full"
+              summary: "The map of cluster c takes 80% of its quota"
+              next: "Delete keys, or give the members more heap. raft kv limits shows the size and the quota"
+  - name: RaftQuotaFull fires
+    interval: 15s
+    input_series:
+      - { series: 'raft_state_bytes{cluster="c",node="a"}', values: "99x60" }
+      - { series: 'raft_quota_bytes{cluster="c",node="a"}', values: "100x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQuotaFull
+        exp_alerts:
+          - exp_labels: { cluster: c, severity: critical }
+            exp_annotations:
+              runbook_url: "docs/operations.md#the-map-is-full"
+              summary: "The map of cluster c is full: writes that grow it are rejected"
+              next: "Delete keys, or give the members more heap. Reads and deletes go on"
   - name: RaftCertificateExpiring fires
     interval: 15s
     input_series:

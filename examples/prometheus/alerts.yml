@@ -69,6 +69,23 @@ groups:
           runbook_url: "docs/operations.md#disk-full"
           summary: "The disk of {{ $labels.node }} is nearly full"
           next: "Free some space: a full disk stops the node"
+      - alert: RaftQuotaNearlyFull
+        expr: max by (cluster) (raft_state_bytes / raft_quota_bytes) >= 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/operations.md#the-map-is-full"
+          summary: "The map of cluster {{ $labels.cluster }} takes {{ $value | humanizePercentage }} of its quota"
+          next: "Delete keys, or give the members more heap. raft kv limits shows the size and the quota"
+      # Writes are rejected before they exceed the quota, so a full map stays just below it.
+      - alert: RaftQuotaFull
+        expr: max by (cluster) (raft_state_bytes / raft_quota_bytes) >= 0.98
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          runbook_url: "docs/operations.md#the-map-is-full"
+          summary: "The map of cluster {{ $labels.cluster }} is full: writes that grow it are rejected"
+          next: "Delete keys, or give the members more heap. Reads and deletes go on"
       - alert: RaftCertificateExpiring
         expr: raft_health_status{check="certificates"} > 0
         labels: { severity: warning }

@@ -48,6 +48,14 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
         'Move other load off the disk, or the node to a faster one.',
       ],
     },
+    'the-map-is-full': {
+      title: 'The map is full',
+      steps: [
+        'Delete keys. Reads and deletes go on, and writes resume as soon as there is room.',
+        'Or give every member more heap, and restart one at a time. The default quota is a quarter of the smallest heap.',
+        '`raft kv limits` shows the size and the quota, and changes a quota that was set for the cluster.',
+      ],
+    },
     'writes-are-not-synced': {
       title: 'Writes are not synced',
       steps: ['Set `storage.sync_writes: true`, and restart one node at a time.'],

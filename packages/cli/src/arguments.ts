@@ -1,3 +1,4 @@
+import { parseSize } from '@raft/config';
 import { InvalidArgumentError } from 'commander';
 
 /** A duration such as `500ms`, `10s`, `1m` or `2h`, in milliseconds. */
@@ -18,6 +19,13 @@ export function numberFromZero(text: string): number {
 export function wholeNumber(text: string): number {
   if (/^[1-9]\d{0,14}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('It must be a whole number from 1.');
+}
+
+/** A number of bytes, or a size such as `64MiB`, as in the configuration. */
+export function bytes(text: string): number {
+  const value = /^\d+$/.test(text) ? Number(text) : parseSize(text);
+  if (Number.isSafeInteger(value) && value > 0) return value;
+  throw new InvalidArgumentError('It must be a number of bytes, or a size such as 64MiB.');
 }
 
 /** Endpoints, separated by commas or in repeated options. */

@@ -27,6 +27,7 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['apply', 'set {"key":"kept","value":2}', asReader, /role/],
   ['kv put', 'kept 2', 'kept 2 --if-version 0', /has version/],
   ['kv del', 'kept', asReader, /role/],
+  ['kv limits', '--quota 1MiB', '--max-keys-visited 1', /from 100/],
   ['lease grant', '1h', asReader, /role/],
   ['lease keep-alive', '$lease', '999999', /no lease/],
   ['lease revoke', '$lease', asReader, /role/],

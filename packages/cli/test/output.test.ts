@@ -90,6 +90,7 @@ it('every command prints JSON with -o json', async () => {
       'kv put | k 1',
       'kv get | k',
       'kv list',
+      'kv limits',
       'kv del | k',
       'lease grant | 1h',
       'lease list',

@@ -10,6 +10,7 @@ import { election } from './keys/election.js';
 import { etcdApi, etcdTls } from './keys/etcd-api.js';
 import { events } from './keys/events.js';
 import { health } from './keys/health.js';
+import { map, mapHistory } from './keys/map.js';
 import { node } from './keys/node.js';
 import { logging, metrics, tracing } from './keys/observability.js';
 import type { Observation } from './keys/observation.js';
@@ -33,6 +34,8 @@ const observations: Readonly<Record<string, Readonly<Record<string, Observation>
   'storage.rocksdb': rocksdb,
   'storage.lmdb': lmdb,
   'storage.postgres': postgres,
+  map,
+  'map.history': mapHistory,
   backup,
   election,
   health,

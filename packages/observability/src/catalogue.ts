@@ -69,6 +69,10 @@ export const metrics = {
   apply_duration_seconds: timed('How long the state machine took for one batch.'),
   proposals_pending: gauge('Pending apply requests.'),
   uncommitted_bytes: gauge('Bytes that this leader has appended and that are not committed.'),
+  state_bytes: gauge(
+    'The size of the state, as its quota counts it. Only for a state machine with a quota, such as the map.',
+  ),
+  quota_bytes: gauge('The size above which the state does not grow.'),
   proposals_rejected_total: counter('Apply requests that failed.', 'reason'),
   reads_total: { ...counter('Successful reads.'), ...byConsistency },
   read_duration_seconds: { ...timed('Latency of reads.'), ...byConsistency },

@@ -53,6 +53,8 @@ const readings = {
     peers(node, ({ lastContactMs }) => (lastContactMs === null ? null : lastContactMs / 1_000)),
   proposals_pending: (_, { inflightProposals }) => one(inflightProposals),
   uncommitted_bytes: (_, { uncommittedBytes }) => one(uncommittedBytes),
+  state_bytes: (_, { stateBytes = null }) => one(stateBytes),
+  quota_bytes: (_, { quotaBytes = null }) => one(quotaBytes),
   transport_messages_total: (node) => traffic(node, ({ messages }) => messages),
   transport_bytes_total: (node) => traffic(node, ({ bytes }) => bytes),
   transport_reconnects_total: (node) => {

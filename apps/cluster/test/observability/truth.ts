@@ -84,6 +84,8 @@ export function truthOf({ status, checks, snapshotBytes, done }: NodeTruth): Rec
     apply_duration_seconds: [between(1, stats.lastApplied)],
     proposals_pending: [exactly(0)],
     uncommitted_bytes: [exactly(0)],
+    state_bytes: [exactly(stats.stateBytes)],
+    quota_bytes: [exactly(stats.quotaBytes)],
     proposals_rejected_total: done.refused === 0 ? [] : [exactly(done.refused, { reason: 'RAFT_COMMAND_REJECTED' })],
     reads_total: [
       exactly(done.linearizable, { consistency: 'linearizable' }),

@@ -21,7 +21,7 @@ export function versionsOf({ version, applicationVersion }: MemberView): string 
 export function reportedBy({ report }: MemberView): Readonly<Record<string, string>> {
   if (report === null) return { Snapshot: unknown, 'Disk free': unknown, 'Sync p99': unknown, 'Loop p99': unknown };
   const { stats, disk, at } = report;
-  const { snapshotIndex, lastSnapshotAt } = stats;
+  const { snapshotIndex, lastSnapshotAt, stateBytes = 0, quotaBytes } = stats;
   return {
     Snapshot:
       lastSnapshotAt === null
@@ -30,6 +30,7 @@ export function reportedBy({ report }: MemberView): Readonly<Record<string, stri
     'Disk free': disk?.totalBytes
       ? `${bytes(disk.freeBytes)}, ${Math.floor((100 * disk.freeBytes) / disk.totalBytes)} %`
       : unknown,
+    ...(quotaBytes !== undefined && { 'State size': `${bytes(stateBytes)} of ${bytes(quotaBytes)}` }),
     'Sync p99': duration(stats.storageSyncP99Ms || null),
     'Loop p99': duration(stats.loopDelayP99Ms || null),
   };

@@ -7,6 +7,7 @@ type Facts = Omit<ClusterView, keyof Summary>;
 const memberDown = 'a-member-is-down-or-lags';
 const runbookOfCheck: Readonly<Record<string, string>> = {
   'disk-space': 'disk-full',
+  quota: 'the-map-is-full',
   storage: 'slow-disk',
   'event-loop': 'frequent-elections',
   'replication-lag': memberDown,

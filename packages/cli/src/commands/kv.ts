@@ -7,6 +7,7 @@ import { checkLease, keys, type MapUse, untilInterrupted, type Value, withMap } 
 import { printable } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 import { addImportCommand } from './kv-import.js';
+import { addLimitsCommand } from './kv-limits.js';
 
 interface PutFlags {
   readonly ttl?: number;
@@ -170,5 +171,6 @@ export function addKvCommands(program: Command, { io, act }: Shell): void {
     .action(
       act((key: string, flags: WatchFlags, command: Command) => withMap(command, io, (use) => watch(use, key, flags))),
     );
+  addLimitsCommand(kv, { io, act });
   addImportCommand(kv, { io, act });
 }

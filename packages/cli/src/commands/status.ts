@@ -3,6 +3,7 @@ import { forOperators } from '@raft/config';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
+import { quotaText } from '../output/sizes.js';
 import type { Shell } from '../shell.js';
 import { type MemberRow, type Survey, survey, viewFrom } from '../survey.js';
 import { repeated } from '../watch.js';
@@ -56,6 +57,13 @@ function summaryOf(cluster: Survey): string {
   return `${led}; ${availableVoters} of ${voters} voters reachable, ${Math.max(0, availableVoters - quorumSize)} more may fail`;
 }
 
+/** The size of the state on the member that has applied the most; nothing if its state machine has no quota. */
+function sizeOf({ rows }: Survey): readonly string[] {
+  const all = rows.flatMap(({ own }) => (own?.stats.quotaBytes === undefined ? [] : [own.stats]));
+  const { stateBytes = 0, quotaBytes } = all.sort((a, b) => b.lastApplied - a.lastApplied)[0] ?? {};
+  return quotaBytes === undefined ? [] : [`the state takes ${quotaText(stateBytes, quotaBytes)}`];
+}
+
 function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
   const manual = runbook === null ? '' : ` (docs/operations.md#${runbook})`;
   return forOperators(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`);
@@ -85,7 +93,7 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
           const { rows, client } = cluster;
           io.noteLine(`cluster ${cluster.clusterId}: ${summaryOf(cluster)}`);
           if (!cluster.hasQuorum) io.noteLine(`${forOperators(await client.why())}`);
-          for (const note of notesOf(cluster)) io.noteLine(note);
+          for (const note of [...sizeOf(cluster), ...notesOf(cluster)]) io.noteLine(note);
           invocation.print.rows('members', rows, viewOf(cluster, invocation.print.format === 'wide'));
           if (rows.some(({ own, status, state }) => own === null && status === null && state === undefined))
             io.noteLine(

@@ -4,6 +4,7 @@ import { adminOf, adminUrlOf } from './admin.js';
 import type { Companion } from './companion.js';
 import { discoveryOf } from './discovery.js';
 import { etcdApiOf } from './etcd-api.js';
+import { mapOf } from './map.js';
 import type { Part } from './packages.js';
 import { silentEvents } from './silent-events.js';
 import { compactionOf, encrypted, storageOf } from './storage.js';
@@ -30,6 +31,7 @@ export async function nodeOptions<C, R, Q, A>(
   companions: Companion[],
 ): Promise<RaftNodeOptions<C, R, Q, A> & { readonly logger: Logger }> {
   const { logger } = given;
+  companions.push(mapOf(config, given.stateMachine));
   const tls = await tlsOf(config, logger);
   if (tls !== null) companions.push(tls);
   const store = given.storage ?? (await storageOf(config, logger));

@@ -8,6 +8,7 @@ import { election } from '../groups/election.js';
 import { etcdApi } from '../groups/etcd-api.js';
 import { events } from '../groups/events.js';
 import { health } from '../groups/health.js';
+import { map } from '../groups/map.js';
 import { nodeKeys } from '../groups/node.js';
 import { observability } from '../groups/observability.js';
 import { raft } from '../groups/raft.js';
@@ -25,6 +26,7 @@ export const configSchema = z.strictObject(
     discovery,
     autopilot,
     storage,
+    map,
     election,
     health,
     backup,

@@ -16,7 +16,10 @@ export const sizePattern = new RegExp(
   String.raw`^(\d+(?:\.\d+)?)\s?(?:([kKmMgGtT])(?:${anyCase('ib?|b')})|([kKMGT])|${anyCase('b|bytes?')})$`,
 );
 
-/** The bytes of text that `sizePattern` matches; otherwise NaN. */
+/**
+ * The bytes of text that `sizePattern` matches; otherwise NaN.
+ * @internal
+ */
 export function parseSize(text: string): number {
   const [, amount, binary, decimal] = sizePattern.exec(text) ?? [];
   const power = 'BKMGT'.indexOf((binary ?? decimal ?? 'B').toUpperCase());

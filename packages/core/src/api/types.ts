@@ -274,6 +274,9 @@ export interface Stats {
   readonly uncommittedBytes: number;
   /** Memory used by cached entries, pending commands and send queues: see `maxMemoryBytes`. */
   readonly memoryBytes: number;
+  /** The size of the state, and the size above which it does not grow. Absent unless the state machine has `quotaUsage`. */
+  readonly stateBytes?: number;
+  readonly quotaBytes?: number;
   readonly uptimeMs: number;
   /** Wall-clock milliseconds; 0 before the start. */
   readonly startedAt: number;

@@ -20,7 +20,7 @@ interface Reported {
 const defaultTimeoutMs = 1_000;
 const maxConfigurations = 20;
 /** These do no I/O, and their results change as soon as another member fails. */
-const peerChecks = ['raft-node', 'quorum', 'transport', 'replication-lag', 'clock'];
+const peerChecks = ['raft-node', 'quorum', 'transport', 'replication-lag', 'clock', 'quota'];
 
 class ReportCall extends Call<MemberReport> {
   constructor(

@@ -88,7 +88,13 @@ export class OptionRules {
       if (value === undefined) continue;
       const type = this.#types.get(name);
       if (type === undefined) hasUnknown = true;
-      if ((value === null && (type !== undefined || !this.#spec.isStrict)) || type === 'unknown' || type === 'label' || type === typeof value) continue;
+      if (
+        (value === null && (type !== undefined || !this.#spec.isStrict)) ||
+        type === 'unknown' ||
+        type === 'label' ||
+        type === typeof value
+      )
+        continue;
       if (type !== undefined) this.#checkValue(name, type, options as Options);
       else if (Object.hasOwn(options, name)) this.#checkUnknown(name.slice(0, maxNameLength));
     }

@@ -112,10 +112,11 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
       const commands = list.map(({ key, value }) =>
         checked<KvCommand>({ type: 'set', key, value: value as JsonValue }),
       );
-      return (await this.#node.applyMany(commands, inOrder(this.#node, call && rules.write.pick(call)))).map((outcome) =>
-        outcome.status === 'rejected'
-          ? { status: 'rejected', reason: typedError(outcome.reason) }
-          : { status: 'fulfilled', value: done(written(outcome.value)) },
+      return (await this.#node.applyMany(commands, inOrder(this.#node, call && rules.write.pick(call)))).map(
+        (outcome) =>
+          outcome.status === 'rejected'
+            ? { status: 'rejected', reason: typedError(outcome.reason) }
+            : { status: 'fulfilled', value: done(written(outcome.value)) },
       );
     }
     if (call?.session !== undefined && 'sequence' in call.session) {

@@ -56,6 +56,7 @@ export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readon
     'event-loop': eventLoopCheck({ options, delayMs: () => nodeMonitor.loopDelay.percentile(0.99) }),
     clock: clockCheck({ peers, options, others }),
     memory: memoryCheck({ memory: nodeMonitor.memory, options }),
+    quota: () => nodeMonitor.quota.finding(),
     certificates: certificatesCheck(transport, clock),
   };
 }

@@ -2,6 +2,7 @@ import type { QuorumStatus } from '../../api/events.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
+import type { StateMachine } from '../../contracts/state-machine.js';
 import { coreVersion } from '../../util/version.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
@@ -13,6 +14,7 @@ import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
 import { MemberEvents } from './member-events.js';
 import { type Introduction, Peers } from './peer-monitor.js';
+import { QuotaMonitor } from './quota.js';
 import { Stalls } from './stalls.js';
 import { Ticker } from './ticker.js';
 
@@ -25,6 +27,7 @@ export interface NodeMonitorParts {
   readonly disk: Pick<DiskReserve, 'isLow' | 'review'>;
   readonly options: {
     readonly logger: Logger;
+    readonly stateMachine: Pick<StateMachine, 'quotaUsage'>;
     readonly heartbeatIntervalMs: number;
     readonly statsPeriodMs: number;
     readonly adminUrl?: string;
@@ -51,6 +54,7 @@ export class NodeMonitor {
   readonly memory: Memory;
   readonly peers: Peers;
   readonly stalls: Stalls;
+  readonly quota: QuotaMonitor;
   /** When this node's log, and its commit index, reached each index. */
   readonly logTimes = new IndexTimes();
   readonly commitTimes = new IndexTimes();
@@ -69,6 +73,7 @@ export class NodeMonitor {
     this.rotatedAt = clock.now();
     this.rates = new Rates(this.sample(), options);
     this.stalls = new Stalls({ replica, emitter, logger });
+    this.quota = new QuotaMonitor(options);
     this.memberEvents = new MemberEvents({ replica, emitter, logger, quorumStatus });
     this.peers = new Peers({
       clock,
@@ -121,6 +126,7 @@ export class NodeMonitor {
     this.logTimes.poll(replica.log.lastIndex, now);
     this.commitTimes.poll(replica.commit, now);
     this.memory.poll();
+    this.quota.poll();
     this.stalls.poll(now, lateMs);
     // After a pause of this node, a lack of contact says nothing about the peers.
     if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberEvents.poll(now);

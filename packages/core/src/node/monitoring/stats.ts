@@ -16,6 +16,7 @@ type Lifecycle = Pick<Stats, 'nodeId' | 'clusterId' | 'state' | 'syncWrites' | '
 export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats {
   const live = liveOnly(lifecycle, runtime);
   const { clusterSize, healthyNodes, hasQuorum, leader } = clusterInfo(lifecycle.clusterId, live);
+  const usage = runtime?.nodeMonitor.quota.usage;
   return {
     ...lifecycle,
     status: statusOf(lifecycle, hasQuorum),
@@ -27,6 +28,7 @@ export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats
     ...consensusStats(runtime),
     ...operationStats(runtime),
     ...latencyStats(runtime),
+    ...(usage && { stateBytes: usage.bytes, quotaBytes: usage.quotaBytes }),
   };
 }
 

@@ -1,0 +1,55 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Cluster } from './support/cluster.js';
+import { raft } from './support/shell.js';
+
+let cluster: Cluster;
+
+beforeAll(async () => {
+  cluster = await Cluster.start(['a']);
+});
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+const run = (line: string) => raft(line.split(' '), { RAFT_ENDPOINT: cluster.leader.server.url });
+const data = async (line: string) => JSON.parse((await run(`${line} -o json`)).out).data;
+
+it('sets every limit, and returns it to its default', async () => {
+  const before = await data('kv limits');
+  const flags =
+    '--quota 2MiB --max-keys-visited 500 --max-bytes-touched 100000 --history-max-changes 9 --history-max-bytes 1MB --history-max-age 1m';
+  expect((await data(`kv limits ${flags}`)).limits).toEqual({
+    quotaBytes: 2 ** 21,
+    maxKeysVisited: 500,
+    maxBytesTouched: 100_000,
+    historyMaxChanges: 9,
+    historyMaxBytes: 2 ** 20,
+    historyMaxAgeMs: 60_000,
+  });
+  expect((await run('kv limits')).out).toMatch(
+    /^the map has 0 keys and takes 0 B, 0 % of its quota of 2 MiB\nLIMIT +VALUE\nquota +2 MiB\n/,
+  );
+  expect(await run('kv limits --quota 1TiB')).toMatchObject({
+    code: 1,
+    notes: expect.stringContaining('a heap of about 4 TiB'),
+  });
+  expect(await run('kv limits --quota lots')).toMatchObject({
+    code: 1,
+    notes: expect.stringContaining('such as 64MiB'),
+  });
+  expect(await data(`kv limits ${flags.replace(/ \d\w*/g, ' default')}`)).toEqual(before);
+});
+
+it('a full map shows in status and health, and its node stays ready', async () => {
+  await run(`kv put large ${'x'.repeat(4_000)}`);
+  expect((await run('kv limits --quota 2KiB')).notes).toContain('writes that grow it will be rejected');
+  await run('kv limits --quota 2KiB --yes');
+  expect(await run('kv put more 1')).toMatchObject({ code: 1, notes: expect.stringContaining('quota') });
+  const { notes } = await run('status');
+  expect(notes).toMatch(/^the state takes [\d.]+ KiB, \d+ % of its quota of 2 KiB$/m);
+  expect(notes).toMatch(/on a, quota: .* Next: delete keys.*#the-map-is-full/);
+  expect(await run('health')).toMatchObject({ code: 2, out: expect.stringMatching(/quota +degraded/) });
+  const get = (path) => fetch(`${cluster.leader.server.url}${path}`);
+  expect([(await get('/readyz')).status, (await get('/health')).status]).toEqual([200, 200]);
+  expect((await (await get('/status')).json()).stats).toMatchObject({ quotaBytes: 2_048 });
+  await run('kv del large');
+  expect((await run('status')).notes).not.toContain('Next: delete keys');
+});
