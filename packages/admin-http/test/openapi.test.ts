@@ -1,6 +1,7 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { Cluster } from './support/cluster.js';
 
 interface Schema {
@@ -98,6 +99,6 @@ it.each(nodes)('a node that %s answers whatever the document allows, and more', 
       const response = await fetch(target, { method, ...(method === 'post' && { body: JSON.stringify(body) }) });
       await expectDeliberate(response, path, `${method} ${target} ${JSON.stringify(body)}`);
     });
-    await fc.assert(property, { numRuns, examples: [[{}, {}]] });
+    await fc.assert(property, { numRuns: rounds(numRuns), examples: [[{}, {}]] });
   }
 });

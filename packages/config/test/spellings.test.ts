@@ -1,6 +1,7 @@
 import { type Config, describeConfig, loadConfig, type ResolvedConfig } from '@raft/config';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { changedKeys } from '../src/node/changes.js';
 import { variableOf } from '../src/sources/environment.js';
 import { fileWith } from './support/files.js';
@@ -150,7 +151,7 @@ it('one configuration gives one result, however it is spelled, laid out, encoded
       expect(changedKeys((await loadConfig(file, { env })).config, await cleanOf(all))).toEqual([]);
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: rounds(200) });
 });
 
 it('a list of peers gives one result, however it is written', async () => {
@@ -177,7 +178,7 @@ it('a list of peers gives one result, however it is written', async () => {
       expect(config.peers).toEqual(peers);
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 50 });
+  await fc.assert(property, { seed: 1, numRuns: rounds(50) });
 });
 
 it('a shown configuration is read back unchanged, except for its secrets', async () => {
@@ -186,5 +187,5 @@ it('a shown configuration is read back unchanged, except for its secrets', async
     const again = await loadConfig(fileWith(JSON.stringify(describeConfig(config))), { env: {} });
     expect(changedKeys(config, again.config)).toEqual(['security.cluster_secret']);
   });
-  await fc.assert(property, { seed: 1, numRuns: 20 });
+  await fc.assert(property, { seed: 1, numRuns: rounds(20) });
 });

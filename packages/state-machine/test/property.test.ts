@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { machineOf } from './support/machine.ts';
 import { scriptOf } from './support/scripts.ts';
 
@@ -51,7 +52,7 @@ it('commands do what they do to plain values, whatever failures, queries and res
     }
     expect(machine.digest()).toBe(machineOf(model).digest());
   });
-  await fc.assert(property, { seed: 1, numRuns: 120 });
+  await fc.assert(property, { seed: 1, numRuns: rounds(120) });
 });
 
 it('a member that restores a snapshot before each command stays equal to one that applies the log', async () => {
@@ -68,5 +69,5 @@ it('a member that restores a snapshot before each command stays equal to one tha
       expect([await applying.snapshot(), applying.digest()]).toEqual([await restoring.snapshot(), restoring.digest()]);
     }
   });
-  await fc.assert(property, { seed: 2, numRuns: 120 });
+  await fc.assert(property, { seed: 2, numRuns: rounds(120) });
 });

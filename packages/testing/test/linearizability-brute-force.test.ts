@@ -8,11 +8,12 @@ import {
   type Violation,
 } from '@raft/testing/linearizability';
 import { describe, expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { firstImpossibleReturn, isEachLinearizable, isLinearizable } from './linearizability-brute-force.js';
 import { generate, Random, type Shape, type Workload } from './linearizability-generate.js';
 import { counters, dice, lists, maps, registers, tickets } from './linearizability-workloads.js';
 
-const HISTORIES = 400;
+const HISTORIES = rounds(400);
 
 /** The orders that a violation shows must be orders of the history that the model allows. */
 function expectOrder<State, Input, Output>(

@@ -1,10 +1,11 @@
 import { checkLinearizable } from '@raft/testing/linearizability';
 import { describe, expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { generate, Random, type Workload } from './linearizability-generate.js';
 import { isLinearizableByWingGong } from './linearizability-wing-gong.js';
 import { counters, dice, lists, maps, registers, tickets } from './linearizability-workloads.js';
 
-const HISTORIES = 800;
+const HISTORIES = rounds(800);
 
 /** Histories of up to 11 operations of all shapes: few and many clients, few and many timeouts, right and wrong. */
 function agreesWithWingGong<State, Input, Output>(name: string, workload: Workload<State, Input, Output>): void {

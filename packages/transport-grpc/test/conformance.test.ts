@@ -1,8 +1,4 @@
-import * as security from '@raft/security';
-import { transportMatrix } from '@raft/testing/transport';
-import { describe, it } from 'vitest';
+import { transportKit } from '../../../tooling/vitest/transport-kit.ts';
 import { grpcTransport } from '../src/index.js';
 
-const effort = Number(process.env.RAFT_TRANSPORT_EFFORT ?? 1);
-const create = (settings: object) => grpcTransport({ host: '127.0.0.1', ...settings });
-transportMatrix({ name: 'grpc', create, security, effort, all: effort > 1 }, { describe, it });
+transportKit('grpc', (settings) => grpcTransport({ host: '127.0.0.1', ...settings }), 'quick');

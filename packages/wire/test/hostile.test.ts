@@ -1,6 +1,7 @@
 import { EntryBlock, RaftError } from '@raft/core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { raft } from '../generated/raft.js';
 import { decodeHandshake, decodeHandshakeReply, decodeMessage, encodeMessage, wireLimits } from '../src/index.js';
 import { anyMessage } from './arbitraries.js';
@@ -28,7 +29,7 @@ describe('hostile bytes', () => {
   it.each(Object.entries(decoders))('%s throws only RAFT_CONNECTION_FAILED on random bytes', (_name, decode) => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => expectOrderly(decode, bytes)),
-      { numRuns: 2000 },
+      { numRuns: rounds(2000) },
     );
   });
 
@@ -40,7 +41,7 @@ describe('hostile bytes', () => {
         for (const { at, to } of changes) bytes[at % bytes.length] = to;
         expectOrderly(decodeMessage, bytes);
       }),
-      { numRuns: 3000 },
+      { numRuns: rounds(3000) },
     );
   });
 
@@ -50,7 +51,7 @@ describe('hostile bytes', () => {
         const bytes = encodeMessage(message);
         expectOrderly(decodeMessage, bytes.subarray(0, cut % bytes.length));
       }),
-      { numRuns: 1000 },
+      { numRuns: rounds(1000) },
     );
   });
 

@@ -1,9 +1,10 @@
 import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../../tooling/vitest/rounds.ts';
 import { runFormation } from '../../src/simulator/index.js';
 
-const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? 8);
+const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? rounds(8));
 
 it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 15_000 * seeds }, async () => {
   let [crashes, splits] = [0, 0];
@@ -13,7 +14,7 @@ it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 15_
     crashes += result.crashes;
     splits += Number(result.wasSplit);
   }
-  expect(crashes).toBeGreaterThan(50);
+  expect(crashes).toBeGreaterThan(6 * seeds);
   // A long run in which the nodes never disagree would prove little.
   expect(splits).toBeGreaterThanOrEqual(Math.floor(seeds / 50));
 });

@@ -1,6 +1,7 @@
 import { json } from 'node:stream/consumers';
 import { CommandRejected } from '@raft/core';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../../tooling/vitest/rounds.ts';
 import { simulate } from '../../src/state-machine/index.js';
 
 /** `stepOf` says what `add` adds at a cluster version. */
@@ -34,7 +35,7 @@ function counter(version, stepOf) {
 
 const workload = { command: (random) => (random() < 0.8 ? 'add' : 'double'), queries: [null] };
 const deploy = (stepOf) =>
-  simulate({ previous: () => counter(1, () => 1), stateMachine: () => counter(2, stepOf), workload, seeds: 4 });
+  simulate({ previous: () => counter(1, () => 1), stateMachine: () => counter(2, stepOf), workload, seeds: rounds(4) });
 
 it('passes a deploy whose new behaviour starts with the version', async () => {
   expect((await deploy((version) => (version > 1 ? 10 : 1))).failures).toEqual([]);

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { Chaos } from '../harness/chaos.js';
 
 it('whole-cluster power loss under load, many seeds: nothing committed is lost, and the cluster goes on', () => {
   let interrupted = 0;
-  for (let seed = 1; seed <= 200; seed++) {
+  for (let seed = 1; seed <= rounds(200); seed++) {
     const chaos = new Chaos({ voters: ['a', 'b', 'c'], seed });
     const { cluster } = chaos;
     chaos.run(50);

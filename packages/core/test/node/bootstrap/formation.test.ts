@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
 import { Formation, type FormationParts } from '../../../src/node/bootstrap/formation.js';
 import { configurationOf } from '../../consensus/harness/logs.js';
 import { seededRandom } from '../../consensus/harness/random.js';
 import { InitialMembers } from '../support/initial-members.js';
 
-const seeds = Array.from({ length: Number(process.env.RAFT_FORMATION_ORDERS ?? 1_500) }, (_, i) => i + 1);
+const seeds = Array.from({ length: Number(process.env.RAFT_FORMATION_ORDERS ?? rounds(1_500)) }, (_, i) => i + 1);
 
 describe('the bootstrap of a cluster by three nodes out of four', () => {
   it('happens once or not at all, and happens when all see the same', async () => {

@@ -3,7 +3,10 @@ import type { KeyValue, Storage } from '../../../src/index.js';
 import { TestCluster, until } from '../support/cluster.js';
 
 const three = ['a', 'b', 'c'];
+/** A member that has lost its hard state returns as a learner, and votes again after this time. */
+const promoting = { stabilizationTimeMs: 200 };
 const compacting = {
+  ...promoting,
   snapshotThreshold: 20,
   snapshotMinBytes: 0,
   trailingLogs: 10,
@@ -85,7 +88,7 @@ async function isWell(cluster: TestCluster, id: string, total: number): Promise<
 
 describe('a corrupt follower is repaired by the others', () => {
   it.each(Object.entries(harms))('%s', async (_, harm) => {
-    await using cluster = await TestCluster.start(three);
+    await using cluster = await TestCluster.start(three, promoting);
     for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
     await isWell(cluster, await harmed(cluster, harm), 9);
   });
@@ -101,7 +104,7 @@ describe('a corrupt follower is repaired by the others', () => {
 /** Two of three members: neither of them can be elected without the other's vote. */
 describe('a corrupt node whose vote is needed', () => {
   it('fetches its lost entries from the other, and then votes', async () => {
-    await using cluster = await TestCluster.start(three);
+    await using cluster = await TestCluster.start(three, promoting);
     for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
     const leader = await cluster.leader();
     const id = await harmed(cluster, harms['a log record in the middle flipped']!);
