@@ -5,7 +5,6 @@ import { basename, join, resolve } from 'node:path';
 import { statusOf } from '../processes/family.mjs';
 import { checkArguments, forms, readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
-import { describeDisk } from './report/disk.mjs';
 import { formatTable } from './report/table.mjs';
 
 /**
@@ -99,9 +98,8 @@ async function measure(suite) {
   await mkdir(folder, { recursive: true });
   try {
     const { about, run } = await load(suite);
-    const disk = await describeDisk(folder);
     const result = await run(await contextOf(folder));
-    const json = `${JSON.stringify({ suite, about, disk, ...result.data, tables: result.tables })}\n`;
+    const json = `${JSON.stringify({ suite, about, ...result.data, tables: result.tables })}\n`;
     const text = `${result.tables.map(formatTable).join('\n\n')}\n`;
     process.stdout.write(values.json ? json : text);
   } finally {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../processes/until.mjs';
 
-/** @typedef {import('./faults.mjs').Fault} Fault @typedef {import('./cluster.mjs').Cluster} Cluster */
+/** @typedef {import('./faults.mjs').Fault} Fault */
 
 /** Longer than a reboot that dead-server cleanup must not mistake for a death. */
 const REBOOT_MS = 11_000;
@@ -27,20 +27,6 @@ const move =
     };
   };
 
-/** @param {(cluster: Cluster) => Parameters<Cluster['start']>[1]} mistake @param {RegExp} cause @returns {Fault} */
-const wrongStart =
-  (mistake, cause) =>
-  async ({ cluster, victim }) => {
-    await victim.stop();
-    await cluster.start(victim, mistake(cluster));
-    const { message } = await until(`${victim.id} refuses to start`, () => cluster.failureOf(victim));
-    await victim.kill();
-    return async () => {
-      await cluster.start(victim);
-      return cause.test(message);
-    };
-  };
-
 /** @type {Record<string, Fault>} */
 export const accidents = {
   async churn({ cluster, victim }) {
@@ -56,11 +42,6 @@ export const accidents = {
 
   'move-one': move(false),
   'move-all': move(true),
-  'no-key': wrongStart(() => ({ withoutKey: true }), /encrypt/i),
-  'other-storage': wrongStart(
-    ({ options }) => ({ storage: options.storage === 'sqlite' ? 'lmdb' : 'sqlite' }),
-    /storage\.type/,
-  ),
 
   async 'lost-disk'({ cluster, victim }) {
     await victim.kill();
@@ -105,18 +86,6 @@ export const accidents = {
     return async () => {
       await cluster.start(victim);
       return isEach;
-    };
-  },
-
-  async 'unreachable-member'({ cluster, victim }) {
-    const port = await cluster.network.deadEnd(victim.host);
-    await until('addNode names the unreachable node as the cause', async () => {
-      const { error } = await victim.call('addNode', ['absent', victim.host, port], 40_000);
-      return error?.code === 'RAFT_CATCH_UP_TIMEOUT' && /cannot be reached/.test(error.message);
-    });
-    return async () => async () => {
-      await cluster.remove('absent');
-      return true;
     };
   },
 

@@ -68,8 +68,8 @@ export class Cluster {
     node.port = await this.network.expose(node.host, BIND_PORT);
   }
 
-  /** @param {NodeProcess} node @param {{ withoutKey?: boolean, storage?: string } & import('./member.mjs').Preparation} [changes] */
-  async start(node, { withoutKey = false, storage = this.options.storage, ...preparation } = {}) {
+  /** @param {NodeProcess} node @param {import('./member.mjs').Preparation} [preparation] */
+  async start(node, preparation = {}) {
     const members =
       preparation.registered === undefined
         ? { peers: this.peers() }
@@ -89,8 +89,8 @@ export class Cluster {
       },
       transport: { type: this.options.transport },
       autopilot: { stabilization_time: '300ms', dead_server_cleanup: true },
-      storage: { type: storage, path: node.data },
-      security: withoutKey ? {} : { enable_encryption: true, encryption_key: this.encryptionKey },
+      storage: { type: this.options.storage, path: node.data },
+      security: { enable_encryption: true, encryption_key: this.encryptionKey },
       admin_api: { enabled: false },
     };
     await node.start({ config: /** @type {import('@raft/config').Config} */ (config), ...preparation });

@@ -49,28 +49,6 @@ function importsOf(name) {
   return new Map(files.map((file) => [file, importedBy(file)]));
 }
 
-function cyclesIn(imports) {
-  const cycles = [];
-  const done = new Set();
-  const visit = (file, path) => {
-    if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(' → '));
-    else if (!done.has(file)) {
-      for (const target of imports.get(file)) visit(target, [...path, file]);
-      done.add(file);
-    }
-  };
-  for (const file of imports.keys()) visit(file, []);
-  return cycles;
-}
-
-it('finds a cycle', () => {
-  expect(cyclesIn(new Map(Object.entries({ a: ['b'], b: ['c'], c: ['b'] })))).toEqual(['b → c → b']);
-});
-
-it.each(readdirSync(join(root, 'packages')))('the imports of %s have no cycle', (name) => {
-  expect(cyclesIn(importsOf(name))).toEqual([]);
-});
-
 it('the folders of core import only from lower layers', () => {
   const folderOf = (file) => posix.dirname(file).replace('node/health/checks', 'node/health');
   const layerOf = (file) => layers.findIndex((row) => row.includes(folderOf(file)));

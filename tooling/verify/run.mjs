@@ -8,48 +8,24 @@
  * workspace's `root`, `args` (what follows NAME) and `log(line)`.
  */
 import { readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { basename } from 'node:path';
+import { rejectArguments } from '../scripts/lib/arguments.mjs';
+import { root } from '../scripts/lib/workspace.mjs';
 
-const here = dirname(fileURLToPath(import.meta.url));
-const root = join(here, '..', '..');
-const suites = join(here, 'suites');
+const suites = readdirSync(new URL('suites', import.meta.url)).map((file) => basename(file, '.mjs'));
+const log = (/** @type {string} */ line) => process.stdout.write(`${line}\n`);
 
 const [name, ...args] = process.argv.slice(2);
 if (name === undefined) {
-  process.stdout.write(`${suiteNames().join('\n')}\n`);
-} else if (suiteNames().includes(name)) {
-  process.exitCode = (await verify(name)) ? 0 : 1;
+  log(suites.join('\n'));
 } else {
-  process.stderr.write(`unknown check "${name}"; choose from: ${suiteNames().join(', ')}\n`);
-  process.exitCode = 1;
-}
-
-/** @param {string} suite */
-async function verify(suite) {
-  const { run } = await import(pathToFileURL(join(suites, `${suite}.mjs`)).href);
-  const { passed, ...figures } = await attempt(run);
-  process.stdout.write(`${JSON.stringify(figures, null, 2)}\n${suite}: ${passed === true ? 'passed' : 'FAILED'}\n`);
-  return passed === true;
-}
-
-/**
- * A suite that throws has failed.
- * @param {(ctx: { root: string, args: string[], log: (line: string) => void }) => Promise<Record<string, unknown>>} run
- * @returns {Promise<Record<string, unknown>>}
- */
-async function attempt(run) {
-  try {
-    return await run({ root, args, log: (line) => process.stdout.write(`${line}\n`) });
-  } catch (error) {
-    process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`);
-    return { passed: false, error: String(error) };
-  }
-}
-
-function suiteNames() {
-  return readdirSync(suites)
-    .filter((file) => file.endsWith('.mjs'))
-    .map((file) => file.slice(0, -'.mjs'.length))
-    .sort();
+  if (!suites.includes(name))
+    rejectArguments(`unknown check "${name}"`, `usage: npm run verify -- ${suites.join('|')}`);
+  const { run } = await import(`./suites/${name}.mjs`);
+  const { passed, ...figures } = await run({ root, args, log }).catch((/** @type {unknown} */ error) => {
+    console.error(error);
+    return { passed: false };
+  });
+  log(`${JSON.stringify(figures, null, 2)}\n${name}: ${passed === true ? 'passed' : 'FAILED'}`);
+  process.exitCode = passed === true ? 0 : 1;
 }

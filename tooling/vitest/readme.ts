@@ -1,7 +1,6 @@
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { expect, it, vi } from 'vitest';
+import { freePorts } from '../processes/ports.mjs';
 
 /** The quick start of a package's README is its `test/quick-start.ts`, letter for letter, and prints what it says. */
 export function quickStartTest(
@@ -21,10 +20,7 @@ export function quickStartTest(
 
 /** Gives a quick start that listens `count` free loopback ports, as a list in the environment variable `name`. */
 export async function stubFreePorts(name: string, count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
+  const ports = await freePorts(count);
   vi.stubEnv(name, ports.join());
   return ports;
 }

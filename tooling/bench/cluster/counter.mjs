@@ -1,3 +1,5 @@
+import { text } from 'node:stream/consumers';
+
 /** @typedef {import('@raft/core').StateMachine<Uint8Array, number, null, number>} CounterMachine */
 /** @typedef {import('@raft/core').RaftNode<Uint8Array, number, null, number>} CounterNode */
 
@@ -24,9 +26,6 @@ export class Counter {
 
   /** @param {AsyncIterable<Uint8Array>} snapshot */
   async restore(snapshot) {
-    /** @type {Uint8Array[]} */
-    const pieces = [];
-    for await (const piece of snapshot) pieces.push(piece);
-    this.count = Number(Buffer.concat(pieces).toString());
+    this.count = Number(await text(snapshot));
   }
 }

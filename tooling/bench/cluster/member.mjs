@@ -1,11 +1,12 @@
 /** One member of a measured cluster, in a process of its own. */
+import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { until } from '../../processes/until.mjs';
 import { instruments } from '../lib/instruments.mjs';
 import { runLoad } from '../lib/load.mjs';
 import { Counter } from './counter.mjs';
 import { fillMap, mapWriter } from './map.mjs';
-import { loadCore, loadKv, partOf, storages, transports } from './parts.mjs';
+import { partOf, storages, transports } from './parts.mjs';
 import { firstWrite, longestGap } from './recovery.mjs';
 import { delayMessages } from './slow-network.mjs';
 
@@ -31,17 +32,18 @@ const methods = {
   ...instruments,
   /** @param {import('../../processes/cluster.mjs').MemberPlan & Stack} plan */
   async start({ root, id, port, peers, folder, transport, storage, dsn, machine, networkMs }) {
-    const { RaftNode, rawCodec } = await loadCore(root);
+    const load = loaderOf(root);
+    const { RaftNode, rawCodec } = await load('core/index');
     const options = {
       nodeId: id,
       clusterId: 'bench',
       peers,
-      storage: await partOf(storages, storage)(root, { folder, dsn, schema: id }),
-      transport: await partOf(transports, transport)(root, port),
+      storage: await partOf(storages, storage)(load, { folder, dsn, schema: id }),
+      transport: await partOf(transports, transport)(load, port),
     };
     if (networkMs) delayMessages(options.transport, networkMs);
     if (machine === 'kv') {
-      const { KvClient, KvStateMachine } = await loadKv(root);
+      const { KvClient, KvStateMachine } = await load('kv/index');
       const mapNode = new RaftNode({ ...options, stateMachine: new KvStateMachine() });
       map = new KvClient(mapNode);
       // Its commands go through `map`; the other methods do not depend on the state machine.

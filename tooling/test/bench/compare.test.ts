@@ -1,7 +1,7 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { compare } from '../../bench/lib/compare.mjs';
 import type { Subject } from '../../bench/lib/measure.mjs';
-import { leastWindow, prepare, warmUp } from '../../bench/lib/warm-up.mjs';
+import { leastWindow, warmUp } from '../../bench/lib/warm-up.mjs';
 
 const quiet = { windowMs: 1, quick: true, log: () => undefined };
 
@@ -61,41 +61,6 @@ test.each([
   expect(100 * beforeThat(windows.fast)).toBeGreaterThanOrEqual(warmUp.operations);
   expect(beforeThat(windows.slow)).toBe(warmMs);
   expect([windows.fast?.at(-1), windows.slow?.at(-1)]).toEqual([neededMs, neededMs]);
-});
-
-test.each([
-  [1, 2_000],
-  [5, 2_000],
-  [40, 250],
-  [500, 100],
-])('with %i rounds, a window for one operation a ms takes %i ms', async (rounds, ms) => {
-  const steady = subject('steady', new Array(100).fill(1_000));
-  expect(await prepare([steady], { clients: 1, bytes: 8 }, 100, rounds)).toBe(ms);
-});
-
-test('the subjects warm up in turns, each for as long as it needs', async () => {
-  const order: string[] = [];
-  const needing = (name: string, pieces: number): Subject => ({
-    ...subject(name, []),
-    async load({ durationMs }) {
-      order.push(name);
-      const latencyMicros = { p50: 1, p99: 1, p999: 1 };
-      return { operations: warmUp.operations / pieces, failures: 0, failure: undefined, durationMs, latencyMicros };
-    },
-  });
-  await prepare([needing('a', 2), needing('b', 4), needing('c', 2)], { clients: 1, bytes: 8 }, 1);
-  expect(order.join('')).toBe('abcabcbb');
-});
-
-test('a subject warms up again for another number of clients, not for another size', async () => {
-  const steady = subject('steady', new Array(100).fill(warmUp.operations / 10));
-  const load = vi.spyOn(steady, 'load');
-  const pieces = async (clients: number, bytes: number) => {
-    load.mockClear();
-    await prepare([steady], { clients, bytes }, 1);
-    return load.mock.calls.length;
-  };
-  expect([await pieces(1, 16), await pieces(1, 256), await pieces(64, 256)]).toEqual([10, 1, 10]);
 });
 
 /** Answers `rates[round]` operations in a second of every measured window. */

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { partOf, storages } from '../../bench/cluster/parts.mjs';
+import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
@@ -11,7 +12,7 @@ let store;
 const methods = {
   /** @param {string} name @param {string} folder */
   async open(name, folder) {
-    store = await partOf(storages, name)(root, { folder: join(folder, 'store'), schema: '', dsn: undefined });
+    store = await partOf(storages, name)(loaderOf(root), { folder: join(folder, 'store'), schema: '', dsn: undefined });
     await store.open();
   },
   /** Resolves to `written`, or the code of the error. @param {string} key @param {number} bytes */
