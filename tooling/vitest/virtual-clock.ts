@@ -94,7 +94,7 @@ const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(reso
 export async function until(check: () => boolean, options: UntilOptions = {}): Promise<void> {
   const { what, withinMs = 120_000, withinRealMs = 50_000, step = nextTurn } = options;
   const [start, realStart] = [clock.now(), performance.now()];
-  while (!check()) {
+  for (let steps = 1; !check(); steps++) {
     const [ms, realMs] = [clock.now() - start, performance.now() - realStart];
     if (ms > withinMs || realMs > withinRealMs) {
       throw new Error(
@@ -102,6 +102,8 @@ export async function until(check: () => boolean, options: UntilOptions = {}): P
       );
     }
     await step();
+    // In a long wait, checks would cost more than the nodes' work.
+    if (steps > 2_000 && step === nextTurn) for (let turn = 0; turn < 15; turn++) await step();
   }
 }
 

@@ -87,7 +87,7 @@ describe('certificates of another authority', () => {
       peers: [{ id: 'e', address: '127.0.0.1', port: 7000 }],
       ...withName('DNS:b.raft.svc'),
     });
-    dialler.node.addNode('a', member.address, member.port, { timeoutMs: 500 }).catch(() => {});
+    dialler.node.addNode('a', member.address, member.port, { timeoutMs: 20_000 }).catch(() => {});
     await vi.waitFor(
       () => expect(JSON.stringify(dialler.lines)).toContain('its certificate is not valid for node e'),
       20_000,

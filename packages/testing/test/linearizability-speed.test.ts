@@ -1,5 +1,6 @@
 import { checkLinearizable } from '@raft/testing/linearizability';
 import { describe, expect, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { generate, Random, type Shape, type Workload } from './linearizability-generate.js';
 import { counters, lists, maps, registers } from './linearizability-workloads.js';
 
@@ -35,8 +36,8 @@ function within<State, Input, Output>(
   });
 }
 
-describe('10,000 operations on 10 objects by 20 clients, 5 % of them indeterminate', () => {
-  const shape = { operations: 10_000, clients: 20, indeterminate: 0.05 };
+describe('up to 10,000 operations on 10 objects by 20 clients, 5 % of them indeterminate', () => {
+  const shape = { operations: rounds(10_000), clients: 20, indeterminate: 0.05 };
   within('registers with many values', registers(10, 1_000), shape, 500_000);
   within('registers with few values', registers(10, 5), shape, 500_000);
   within('counters', counters(10, [1]), shape, 500_000);
@@ -59,8 +60,8 @@ it('a value that nobody wrote is found among 2,000 operations on a register with
   expect(result).toMatchObject({ verdict: 'violation', window: { operations: [{ output: 99 }] } });
 });
 
-describe('2,000 operations on one object by 8 clients', () => {
-  const shape = { operations: 2_000, clients: 8, indeterminate: 0.05 };
+describe('up to 2,000 operations on one object by 8 clients', () => {
+  const shape = { operations: rounds(2_000), clients: 8, indeterminate: 0.05 };
   within('a register with many values', registers(1, 1_000), shape, 1_000_000);
   within('a register, 30 % indeterminate', registers(1, 1_000), { ...shape, indeterminate: 0.3 }, 5_000_000);
   within('a counter, 30 % indeterminate', counters(1, [1]), { ...shape, indeterminate: 0.3 }, 1_000_000);

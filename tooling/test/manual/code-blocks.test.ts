@@ -23,6 +23,7 @@ function compile(blocks) {
     blocks.map((block, n) => [join(root, dirname(block.path), `block-${n}.mts`).replaceAll('\\', '/'), block]),
   );
   const host = ts.createCompilerHost(options);
+  host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone;
   const { readFile } = host;
   host.readFile = (name) => {
     const block = files.get(name);

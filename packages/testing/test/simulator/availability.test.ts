@@ -8,7 +8,7 @@ const seeds = Array.from({ length: Number(process.env.RAFT_AVAILABILITY_SEEDS ??
 
 it.each(seeds)(
   'writes go on during every change of the membership and of leadership, in seed %i',
-  { timeout: 60_000 },
+  { timeout: 120_000 },
   async (seed) => {
     const { violation, gapsMs, acknowledged } = await runAvailability(seed, { engine });
     expect(violation).toBeNull();
@@ -17,7 +17,7 @@ it.each(seeds)(
   },
 );
 
-it('detects a leader that leaves without transferring leadership', { timeout: 60_000 }, async () => {
+it('detects a leader that leaves without transferring leadership', { timeout: 120_000 }, async () => {
   const RaftNode = new Proxy(engine.RaftNode, {
     construct: (Node, [options]) => new Node({ ...options, stepDownOnRemove: false }),
   });

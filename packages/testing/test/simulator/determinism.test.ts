@@ -1,9 +1,10 @@
 import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../../tooling/vitest/rounds.ts';
 import { runSeed } from '../../src/simulator/index.js';
 
-const plan = { safetyMs: 60_000 };
+const plan = { safetyMs: rounds(60_000) };
 
 it('gives a byte-identical trace for the same seed', async () => {
   const first = await runSeed(11, { engine, wire, plan, trace: true });

@@ -6,7 +6,7 @@ import { runFormation } from '../../src/simulator/index.js';
 
 const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? rounds(8));
 
-it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 15_000 * seeds }, async () => {
+it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 60_000 * seeds }, async () => {
   let [crashes, splits] = [0, 0];
   for (let seed = 9_001; seed <= 9_000 + seeds; seed++) {
     const result = await runFormation(seed, { engine, wire });

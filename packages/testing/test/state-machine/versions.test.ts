@@ -35,7 +35,13 @@ function counter(version, stepOf) {
 
 const workload = { command: (random) => (random() < 0.8 ? 'add' : 'double'), queries: [null] };
 const deploy = (stepOf) =>
-  simulate({ previous: () => counter(1, () => 1), stateMachine: () => counter(2, stepOf), workload, seeds: rounds(4) });
+  simulate({
+    previous: () => counter(1, () => 1),
+    stateMachine: () => counter(2, stepOf),
+    workload,
+    seeds: rounds(4),
+    durationMs: rounds(60_000),
+  });
 
 it('passes a deploy whose new behaviour starts with the version', async () => {
   expect((await deploy((version) => (version > 1 ? 10 : 1))).failures).toEqual([]);

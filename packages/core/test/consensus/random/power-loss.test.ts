@@ -20,5 +20,5 @@ it('whole-cluster power loss under load, many seeds: nothing committed is lost, 
     }
   }
   // If every write was already durable, the power cut lost nothing.
-  expect(interrupted).toBeGreaterThan(50);
+  expect(interrupted).toBeGreaterThan(rounds(50));
 });

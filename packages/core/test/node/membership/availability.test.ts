@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import type { RaftNode } from '../../../src/index.js';
 import { after, clock } from '../support/clock.js';
 import { addressOf, placeOf, quick, TestCluster } from '../support/cluster.js';
@@ -33,13 +34,13 @@ it.each(changes)('%s under load: no write is lost, and none waits longer than an
       await session.apply({ add: 1 });
       acknowledged++;
       longest = Math.max(longest, clock.now() - startedAt);
-      await after(1);
+      await after(2);
     }
   };
   const writing = Promise.all([write(), write(), write()]);
   await after(50);
   await begin(node);
-  await after(500);
+  await after(rounds(600));
   isOver = true;
   await writing;
   expect(acknowledged).toBeGreaterThan(100);

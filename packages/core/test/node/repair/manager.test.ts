@@ -7,6 +7,8 @@ import { corruptRecordStorage } from '../support/corrupt-record-storage.js';
 const three = ['a', 'b', 'c'];
 /** Nothing stays in memory, so that the disk is asked. */
 const forgetful = { logCacheBytes: 0, scrubBytesPerSecond: 0 };
+/** For tests in which minutes pass: they would otherwise spend their time on heartbeats. */
+const unhurried = { heartbeatIntervalMs: 150, electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000 };
 const compacting = {
   snapshotThreshold: 20,
   snapshotMinBytes: 0,
@@ -71,7 +73,7 @@ describe('a log record that is corrupted while its node runs', () => {
     ['of a follower', three],
     ['of the only voter', ['a']],
   ])('is found and repaired by the scrubber %s', async (_, ids) => {
-    await using cluster = await TestCluster.start(ids, { logCacheBytes: 0 });
+    await using cluster = await TestCluster.start(ids, { ...unhurried, logCacheBytes: 0 });
     await written(cluster, 20);
     const node = ids.length === 1 ? await cluster.leader() : await cluster.follower();
     const storage = cluster.storages.get(node.nodeId)!;
@@ -97,7 +99,7 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
   }
 
   it('is requested until a peer is reachable', async () => {
-    await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
+    await using cluster = await TestCluster.start(three, { ...unhurried, logCacheBytes: 0 });
     await written(cluster, 20);
     const { nodeId } = await cluster.follower();
     const damaged = await corruptAlone(cluster, nodeId);
@@ -107,7 +109,7 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
   });
 
   it('does not keep its node from stopping', async () => {
-    await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
+    await using cluster = await TestCluster.start(three, { ...unhurried, logCacheBytes: 0 });
     await written(cluster, 20);
     await corruptAlone(cluster, 'a');
     await cluster.node('a').stop();
@@ -115,7 +117,7 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
   });
 
   it('is replaced after a restart when the others have only a snapshot, and the error says so', async () => {
-    await using cluster = await TestCluster.start(three, { logCacheBytes: 0, ...compacting });
+    await using cluster = await TestCluster.start(three, { ...unhurried, logCacheBytes: 0, ...compacting });
     await written(cluster, 10);
     const { nodeId } = await cluster.follower();
     await corruptAlone(cluster, nodeId);
@@ -129,7 +131,7 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
 });
 
 it('a record that is corrupted after it was read once is found the next time', async () => {
-  await using cluster = await TestCluster.start(three, { logCacheBytes: 0 });
+  await using cluster = await TestCluster.start(three, { ...unhurried, logCacheBytes: 0 });
   await written(cluster, 20);
   await after(130_000);
   const storage = cluster.storages.get((await cluster.follower()).nodeId)!;
@@ -139,7 +141,7 @@ it('a record that is corrupted after it was read once is found the next time', a
 });
 
 it('a corrupt record that only a snapshot can replace waits for one that succeeds', async () => {
-  await using cluster = await TestCluster.start(['a'], { logCacheBytes: 0 });
+  await using cluster = await TestCluster.start(['a'], { ...unhurried, logCacheBytes: 0 });
   await written(cluster, 20);
   const machine = cluster.machine('a');
   let failures = 0;
@@ -202,7 +204,7 @@ describe('a snapshot that is corrupted while its node runs', () => {
   });
 
   it('is replaced when the scrubber finds it, also where nobody writes', async () => {
-    await using cluster = await TestCluster.start(three, compacting);
+    await using cluster = await TestCluster.start(three, { ...unhurried, ...compacting });
     await written(cluster, 50);
     const follower = await cluster.follower();
     await follower.read('total');
