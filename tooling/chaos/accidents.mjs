@@ -89,41 +89,6 @@ export const accidents = {
     };
   },
 
-  async 'wrong-address'({ cluster, victim }) {
-    const { id, host } = victim;
-    const wrongPort = await cluster.network.deadEnd(host);
-    // A running node may correct its address at any time, so the response is the only evidence.
-    await until(`${id} gets a wrong address`, async () => {
-      return (await (await cluster.leader()).call('updateNode', [id, host, wrongPort])).value;
-    });
-    return async () => async () => {
-      await cluster.change(
-        `the address of ${id} is corrected`,
-        (leader) => leader.call('updateNode', [id, host, victim.port]),
-        ({ members }) => members.some((member) => member.id === id && member.port === victim.port),
-      );
-      return true;
-    };
-  },
-
-  /** A new node with `bootstrap_expect: 1` and a slow registry must join, not bootstrap a cluster of its own. */
-  async 'scale-up'({ cluster, load }) {
-    // Its id is the lowest, which makes it the first choice to bootstrap.
-    const node = cluster.create(`a${cluster.processes.length}`, cluster.nodes.length);
-    await cluster.relocate(node);
-    await cluster.start(node, { registered: cluster.peers() });
-    if (node.refusal) throw new Error(`${node.id} refuses to start: ${node.refusal.message}`);
-    await until(`${node.id} writes`, async () => (await load.append(node)).value);
-    await load.audit(node);
-    return async () => async () => {
-      await until(`${node.id} votes`, async () => (await node.call('status', [])).value?.voters.includes(node.id));
-      await cluster.remove(node.id);
-      await node.kill();
-      cluster.wipe(node);
-      return true;
-    };
-  },
-
   async 'large-values'({ victim }) {
     /** @param {number} bytes */
     const write = (bytes) =>

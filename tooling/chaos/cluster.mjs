@@ -20,8 +20,6 @@ export class Cluster {
   damaged = new Set();
   /** Nodes whose disk was full. No other node may need a restart. @type {Set<NodeProcess>} */
   starved = new Set();
-  /** Also nodes that are members for one round only. @type {NodeProcess[]} */
-  processes = [];
   /**
    * Violations that do not end the run.
    * @type {string[]}
@@ -50,12 +48,10 @@ export class Cluster {
     const host = `127.${1 + ((process.pid >> 8) % 250)}.${process.pid & 255}.${slot + 1}`;
     const disk = smallDisks[slot];
     const place = { id, host, disk, data: join(disk ?? folder, id), logPath: records.logOf(id) };
-    const node = new NodeProcess(place, (term) => {
+    return new NodeProcess(place, (term) => {
       this.note(`${id} is leader in term ${term}`);
       this.#onElected(id, term);
     });
-    this.processes.push(node);
-    return node;
   }
 
   /** @param {string} event */
@@ -70,15 +66,11 @@ export class Cluster {
 
   /** @param {NodeProcess} node @param {import('./member.mjs').Preparation} [preparation] */
   async start(node, preparation = {}) {
-    const members =
-      preparation.registered === undefined
-        ? { peers: this.peers() }
-        : { bootstrap_expect: 1, advertise_port: node.port, discovery: { type: 'dns' } };
     const config = {
       node_id: node.id,
       bind_addr: node.host,
       bind_port: BIND_PORT,
-      ...members,
+      peers: this.peers(),
       raft: {
         election_timeout_max: ELECTION_TIMEOUT_MAX_MS,
         // Small enough that a node which was away for seconds needs a snapshot.
@@ -152,7 +144,7 @@ export class Cluster {
 
   leader() {
     return until('a leader is elected', async () => {
-      for (const node of this.processes)
+      for (const node of this.nodes)
         if (node.isResponsive && (await node.call('status', [])).value?.isLeader) return node;
       return undefined;
     });

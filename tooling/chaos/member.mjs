@@ -3,16 +3,15 @@ import { createReadStream, createWriteStream } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { pipeline } from 'node:stream/promises';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { createNode, createStorage } from '@raft/config';
-import { MemoryRegistry, memoryDiscovery, RaftNode } from '@raft/core';
+import { RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { failureOf, notify, serve } from '../processes/serve.mjs';
 import { recipeMethods } from './member-recipes.mjs';
 
 /**
- * What an operator does to the storage before the start, and the nodes that a registry lists in place of `peers`.
- * @typedef {{ restoreFrom?: string, recover?: boolean, registered?: import('@raft/core').DiscoveredNode[] }} Preparation
+ * What an operator does to the storage before the start.
+ * @typedef {{ restoreFrom?: string, recover?: boolean }} Preparation
  * @typedef {Preparation & { host: string, config: import('@raft/config').Config }} Spec
  */
 
@@ -25,20 +24,8 @@ function dialFrom(host) {
   syncBuiltinESMExports();
 }
 
-/** A registry that takes a second to answer. @param {import('@raft/core').DiscoveredNode[]} nodes */
-async function slowRegistry(nodes) {
-  const registry = new MemoryRegistry();
-  for (const node of nodes) {
-    const other = memoryDiscovery({ registry });
-    await other.start();
-    await other.register(node);
-  }
-  const discovery = memoryDiscovery({ registry });
-  return { ...discovery, start: () => sleep(1_000).then(discovery.start) };
-}
-
 /** @param {Spec} spec */
-async function startNode({ host, config, restoreFrom, recover, registered }) {
+async function startNode({ host, config, restoreFrom, recover }) {
   dialFrom(host);
   if (restoreFrom !== undefined || recover) {
     const { storage, config: resolved, reachedAt } = await createStorage(config, { env: {} });
@@ -50,7 +37,6 @@ async function startNode({ host, config, restoreFrom, recover, registered }) {
     stateMachine: new KvStateMachine(),
     env: {},
     logTo: process.stderr,
-    ...(registered && { discovery: await slowRegistry(registered) }),
   });
   node.on('role.leader', ({ data }) => notify({ leaderIn: data.term }));
   await node.start();
@@ -97,7 +83,6 @@ function methodsOf(node) {
     stop: () => node.stop(),
     addNode: node.addNode.bind(node),
     removeNode: node.removeNode.bind(node),
-    updateNode: node.updateNode.bind(node),
     replaceNode: node.replaceNode.bind(node),
     transferLeadership: node.transferLeadership.bind(node),
   };

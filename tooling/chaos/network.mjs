@@ -39,11 +39,6 @@ export class Network {
     return exposed;
   }
 
-  /** A port at which every connection is reset. It stays bound, so that no other program gets the traffic. @param {string} host */
-  deadEnd(host) {
-    return listen(host, (socket) => socket.destroy());
-  }
-
   /** @param {string} from @param {string} to @param {Mode} mode */
   cut(from, to, mode) {
     this.#cuts.set(`${from}>${to}`, mode);

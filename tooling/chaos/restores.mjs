@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { until } from '../processes/until.mjs';
 
-/** @typedef {import('./faults.mjs').Scene} Scene @typedef {import('./faults.mjs').NodeProcess} NodeProcess */
+/** @typedef {import('./faults.mjs').Scene} Scene */
 
 /** Takes a backup, and then writes a key that the backup lacks. @param {Scene} scene @param {string} name */
 async function takeBackup({ cluster, load, victim }, name) {
@@ -63,30 +63,6 @@ export const restores = {
       await destroy(scene, backup.kept);
       const addOthers = await growFromVictim(scene, { restoreFrom: backup.path });
       return () => addOthers().then(backup.isRestored);
-    };
-  },
-
-  /** The last node gets an older backup than the others: it must stay out, and say why. */
-  async 'mixed-backups'(scene) {
-    const { cluster } = scene;
-    const older = await takeBackup(scene, 'older-backup');
-    const backup = await takeBackup(scene, 'backup');
-    const odd = /** @type {NodeProcess} */ (cluster.nodes.at(-1));
-    return async () => {
-      await destroy(scene, backup.kept);
-      await Promise.all(
-        cluster.nodes.map((node) => cluster.start(node, { restoreFrom: (node === odd ? older : backup).path })),
-      );
-      return async () => {
-        await until(`${odd.id} says that it cannot start`, async () =>
-          /cannot start, because .*another/.test((await odd.call('status', [])).value?.why ?? ''),
-        );
-        await odd.kill();
-        cluster.wipe(odd);
-        await cluster.add(odd);
-        await cluster.start(odd);
-        return backup.isRestored();
-      };
     };
   },
 

@@ -146,7 +146,7 @@ const statuses = await Promise.all(
     refusal: node.refusal,
   })),
 );
-await Promise.all(cluster.processes.map((node) => node.kill()));
+await Promise.all(cluster.nodes.map((node) => node.kill()));
 
 const history = load.recorder.history();
 // Before the checker runs, so that the history survives it.
@@ -155,7 +155,7 @@ const limits = { healLimitMs: HEAL_LIMIT_MS, allowCpuWait: options['allow-cpu-wa
 const violations = [
   ...aborted,
   ...cluster.violations,
-  ...cluster.processes.flatMap((node) => node.violations),
+  ...cluster.nodes.flatMap((node) => node.violations),
   ...load.recipes.violations(),
   ...judge({ history, epochs: load.epochs, rounds }, limits),
 ];
@@ -172,7 +172,7 @@ const report = {
   auditedWrites: load.ledger.length,
   ...load.recipes.counts,
   elections: load.epochs.flatMap(({ leaders }) => leaders).length,
-  installedSnapshots: cluster.processes.reduce((sum, node) => sum + node.installedSnapshots, 0),
+  installedSnapshots: cluster.nodes.reduce((sum, node) => sum + node.installedSnapshots, 0),
   replacements: cluster.replacements,
   slowestHealMs: Math.max(0, ...rounds.map(({ healMs }) => healMs)),
   ...limits,

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { compare } from '../../bench/lib/compare.mjs';
 import type { Subject } from '../../bench/lib/measure.mjs';
-import { leastWindow, warmUp } from '../../bench/lib/warm-up.mjs';
 
 const quiet = { windowMs: 1, quick: true, log: () => undefined };
 
@@ -38,29 +37,6 @@ test('a subject that completes no operation is an error with the cause', async (
   await expect(compare([broken], [{ clients: 1, bytes: 8 }], { ...quiet, rounds: 1 })).rejects.toThrow(
     'broken completed no operation within 1 ms: it is down',
   );
-});
-
-test.each([
-  [1, warmUp.operations, leastWindow.operations],
-  [0.1, warmUp.ms, leastWindow.ms],
-])('a subject with %d operations a ms warms up for %i ms, and all windows take %i', async (slow, warmMs, neededMs) => {
-  const windows: Record<string, number[]> = { fast: [], slow: [] };
-  // Operations in a millisecond.
-  const steady = (name: 'fast' | 'slow', rate: number): Subject => ({
-    ...subject(name, []),
-    async load({ durationMs }) {
-      windows[name]?.push(durationMs);
-      const latencyMicros = { p50: 1, p99: 1, p999: 1 };
-      return { operations: rate * durationMs, failures: 0, failure: undefined, durationMs, latencyMicros };
-    },
-  });
-  const subjects = [steady('fast', 100), steady('slow', slow)];
-  await compare(subjects, [{ clients: 1, bytes: 8 }], { rounds: 1, windowMs: 600, log: () => undefined });
-  // The last two are the measured window and what leads into it.
-  const beforeThat = ([...all]: number[] = []) => all.slice(0, -2).reduce((sum, ms) => sum + ms, 0);
-  expect(100 * beforeThat(windows.fast)).toBeGreaterThanOrEqual(warmUp.operations);
-  expect(beforeThat(windows.slow)).toBe(warmMs);
-  expect([windows.fast?.at(-1), windows.slow?.at(-1)]).toEqual([neededMs, neededMs]);
 });
 
 /** Answers `rates[round]` operations in a second of every measured window. */

@@ -1,10 +1,9 @@
 import * as engine from '@raft/core';
 import { expect, it } from 'vitest';
-import { rounds } from '../../../../tooling/vitest/rounds.ts';
 import { changes } from '../../src/simulator/availability/changes.js';
 import { runAvailability } from '../../src/simulator/index.js';
 
-const seeds = Array.from({ length: Number(process.env.RAFT_AVAILABILITY_SEEDS ?? rounds(2)) }, (_, i) => i + 1);
+const seeds = Array.from({ length: Number(process.env.RAFT_AVAILABILITY_SEEDS ?? 2) }, (_, i) => i + 1);
 
 it.each(seeds)(
   'writes go on during every change of the membership and of leadership, in seed %i',

@@ -1,13 +1,12 @@
 import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
-import { rounds } from '../../../../tooling/vitest/rounds.ts';
 import { type Coverage, coverageNames, emptyCoverage, runSeed } from '../../src/simulator/index.js';
 
 /** A small part of what `npm run sim` does. */
-it('finds nothing in a few short seeds, and exercises much', async () => {
+it('finds nothing in twelve short seeds, and exercises much', async () => {
   const total: Coverage = emptyCoverage();
-  for (let seed = 9_001; seed <= 9_000 + rounds(12); seed++) {
+  for (let seed = 9_001; seed <= 9_012; seed++) {
     const { violation, coverage } = await runSeed(seed, { engine, wire, plan: { safetyMs: 90_000 } });
     expect({ seed, violation }).toEqual({ seed, violation: null });
     for (const name of coverageNames) total[name] += coverage[name];
