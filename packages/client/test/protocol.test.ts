@@ -309,6 +309,24 @@ describe('a watch', () => {
     expect(await sent('cancel', 1)).toEqual([['cancel', request[1]]]);
   });
 
+  it.each([
+    [undefined, [3]],
+    [5_000, [1, 2, 3]],
+    [60_000, [2, 3]],
+  ])('with a progressIntervalMs of %s yields the indexes %j', async (progressIntervalMs, expected) => {
+    const { node, remote, sent } = await start();
+    const watch = remote.watch(0, { from: 1, progressIntervalMs });
+    const batches = Promise.all(expected.map(() => watch.next()));
+    const [[, id]] = await sent('watch', 1);
+    const read = remote.read(0);
+    node.send(['batch', id, 1, [[]]], resultFor((await sent('read', 1))[0]));
+    await read;
+    const now = performance.now.bind(performance);
+    vi.spyOn(performance, 'now').mockImplementation(() => now() + 60_000);
+    node.send(['batch', id, 2, [[]]], ['batch', id, 3, [['event']]]);
+    expect((await batches).map(({ value }) => value.index)).toEqual(expected);
+  });
+
   it('starts after what the client has seen, also on a node that is behind', async () => {
     const { node, remote, sent } = await start({ index: 7 });
     void outcomeOf(remote.watch(0).next());
@@ -369,6 +387,18 @@ describe('the choice of a node', () => {
     await until(() => expect(givesUp ? ended.mock.calls.length : dialled).toBe(givesUp ? 1 : 2));
     await sleep(givesUp ? 120 : 0);
     expect([ended.mock.calls.flat(), dialled]).toMatchObject(givesUp ? [[{ code: `RAFT_${code}` }], 1] : [[], 2]);
+  });
+
+  it('waits for its node to return, although another endpoint has always rejected it', async () => {
+    const [node, wrong] = [await ScriptedNode.start(), await ScriptedNode.start()];
+    const closingWith = (code) => (ws) => ws.send(JSON.stringify([['closing', new RaftError(code, 'no').toJSON()]]));
+    wrong.server.prependListener('connection', closingWith('RAFT_UNAUTHENTICATED'));
+    const remote = await connectTo([node, wrong]);
+    node.server.prependOnceListener('connection', closingWith('RAFT_STOPPED'));
+    node.cut();
+    const failed = vi.fn();
+    remote.read(0).catch(failed);
+    await until(() => expect([node.got('read').length, failed.mock.calls]).toEqual([1, []]));
   });
 
   it('ends when connect is aborted', async () => {

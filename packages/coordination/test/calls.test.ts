@@ -87,6 +87,7 @@ it('a call whose signal has aborted changes nothing', async () => {
   const calls = [
     ...[lock, tryLock, elect].map((acquire) => acquire(kv, 'it', options)),
     semaphore(kv, 'it', { permits: 1, ...options }),
+    lock(kv, 'it', { ...options, timeoutMs: 1_000 }),
     watchLeader(kv, 'it', options).next(),
     rateLimit(kv, 'it', { limit: 1, windowMs: 1, ...options }),
     ...[count.add(1, options), count.reset(options), jobs.push(3, options), jobs.take(options)],
@@ -119,6 +120,25 @@ it.each([
   await using cluster = await alone();
   await begin(cluster.kv());
   expect(await ttlsOf(cluster.kv())).toEqual([ttlMs]);
+});
+
+it('each recipe keeps its keys under its kind and its name, where operators and other releases look for them', async () => {
+  await using cluster = await alone();
+  const kv = cluster.kv();
+  await Promise.all([lock(kv, 'it'), elect(kv, 'it'), semaphore(kv, 'it', { permits: 1 }), counter(kv, 'it').add()]);
+  await Promise.all([queue(kv, 'it').push(1), rateLimit(kv, 'it', { limit: 1, windowMs: 900 })]);
+  await nodeCronCoordinator(kv).shouldRun('it', 1);
+  const kinds = (await kv.range()).entries.map(({ key }) => /^_coordination\/(.*)\/it\//.exec(key)[1]);
+  expect(kinds.join(' ')).toBe('counter election lock node-cron queue rate semaphore-permits semaphore');
+});
+
+it('the timeoutMs of a rate limit is for all its writes together', async () => {
+  await using cluster = await alone();
+  const [kv, slow, timeouts] = [cluster.kv(), cluster.kv(), []];
+  await rateLimit(kv, 'it', { limit: 5, windowMs: 9_000 });
+  slow.txn = (txn, options) => after(timeouts.push(options.timeoutMs) && 100).then(() => kv.txn(txn, options));
+  const { allowed } = await rateLimit(slow, 'it', { limit: 1, windowMs: 9_000, timeoutMs: 1_000 });
+  expect([allowed, timeouts]).toEqual([true, [1_000, 900]]);
 });
 
 it('each number is accepted at its limit, and rejected beyond it', async () => {
@@ -205,6 +225,17 @@ describe('a call that waits', () => {
     expect(await Promise.all(waiting)).toEqual(['enough', 'enough']);
   });
 
+  it('ends at its timeoutMs, also while its place in the line is being written', async () => {
+    await using cluster = await KvCluster.start();
+    const [behind] = cluster.followers;
+    const kv = cluster.kv(behind);
+    const [grant, start] = [kv.grant.bind(kv), clock.now()];
+    kv.grant = (options) => grant(options).finally(() => cluster.network.isolate(behind));
+    await expect(lock(kv, 'it', { timeoutMs: 100 })).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
+    // It spends up to a second on leaving.
+    expect(clock.now() - start).toBeLessThanOrEqual(1_100);
+  });
+
   it('a release reports an error that will last, but not that the node has stopped', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
@@ -240,6 +271,16 @@ describe('a queue', () => {
     vi.spyOn(kv, 'txn').mockImplementationOnce(() => after(10).then(() => Promise.reject(failure('RAFT_FORBIDDEN'))));
     const takes = await Promise.all([jobs.take(), jobs.take({ timeoutMs: 100 })].map(outcomeOf));
     expect(takes).toMatchObject([{ code: 'RAFT_FORBIDDEN' }, { value: 1, attempt: 1 }]);
+  });
+
+  it('wakes a taker for a job that comes together with other changes', async () => {
+    await using cluster = await alone();
+    const jobs = queue(cluster.kv(), 'it');
+    await jobs.push(1);
+    const [first, second] = [await jobs.take(), jobs.take({ timeoutMs: 1_000 })];
+    await after(10);
+    await Promise.all([first.extend(), jobs.push(2)]);
+    expect((await second).value).toBe(2);
   });
 
   it('delivers a job that was given back after its delay, and takes one write per delivery', async () => {
@@ -282,6 +323,21 @@ describe('cron', () => {
     [0, { missed: 'all' }, [1, 2, 3, 4, 5]],
   ])('that starts %i ms after a tick, with %j, runs the minutes %j', async (lateMs, options, expected) => {
     expect(await minutesAfterPause(lateMs, options)).toEqual(expected);
+  });
+
+  it('makes up for the latest missed tick of an uneven schedule, reports nothing, and ends with its node', async () => {
+    await using cluster = await alone();
+    await toFullMinute();
+    const [kv, start, seconds, onError] = [cluster.kv(), clock.wallNow(), [], vi.fn()];
+    await kv.set('_coordination/cron/it/tick', start);
+    await after(50_000);
+    const run = ({ tick }) => seconds.push((tick - start) / 1_000);
+    cron(kv, 'it', '1,2,3,55 * * * * *', run, { missed: 'once', onError });
+    await after(6_000);
+    await cluster.crash('a');
+    const revision = vi.spyOn(kv, 'revision');
+    await after(10_000);
+    expect([seconds, onError.mock.calls, revision.mock.calls]).toEqual([[3, 55], [], []]);
   });
 
   it('reads its expression in UTC or the given zone, and agrees on H by its name', async () => {

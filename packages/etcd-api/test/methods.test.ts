@@ -246,6 +246,14 @@ describe('a watch stream', () => {
     await expect(server.start()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   });
 
+  it('rejects a range that ends where it starts', async () => {
+    await using cluster = await startCluster(1);
+    using watch = await rawWatch(cluster.members[0].url);
+    watch.stream.write({ create_request: { key: bytes('a'), range_end: bytes('a') } });
+    const rejection = { canceled: true, cancel_reason: 'mvcc: watcher range is empty' };
+    await eventually(() => expect(watch.responses).toMatchObject([rejection]));
+  });
+
   it('reads a long history without a gap or a repeat', async () => {
     await using cluster = await startCluster(1);
     const [{ client, kv, url }] = cluster.members;
@@ -334,6 +342,15 @@ describe('on one member', async () => {
       expect(await status('false')).toBe('ok');
     }
     expect(outcomes).toEqual(['ok', 'ok', 'ok', '14 etcdserver: no leader', 'ok']);
+  });
+
+  it('a range is sorted before it is cut to its limit', async () => {
+    for (const [name, value] of ['a3', 'b4', 'c2', 'd1']) await client.put(`sorted/${name}`).value(value);
+    const range = { key: bytes('sorted/'), range_end: bytes('sorted0'), limit: 1 };
+    const firsts = ['Key', 'Value'].flatMap((sort_target) =>
+      ['Ascend', 'Descend'].map((sort_order) => client.kv.range({ ...range, sort_target, sort_order })),
+    );
+    expect((await Promise.all(firsts)).map(({ kvs }) => String(kvs[0].value))).toEqual(['3', '1', '1', '4']);
   });
 
   it('a learner is shown as one', async () => {

@@ -208,6 +208,16 @@ describe('invalid input changes nothing', () => {
     { type: 'grant', ttlMs: 5, id: '1' },
     ...['keepAlive', 'revoke'].flatMap((type) => [{ type }, { type, lease: '1', ttlMs: 5 }]),
     { type: 'compact', revision: 0, physical: true },
+    ...[{ key: '' }, { key: '\u0100' }, { text: 1 }, { lease: 'x' }, { previous: 1 }].map((one) => ({
+      type: 'etcd',
+      request: { op: 'put', key: 'k', text: '1', lease: '', previous: false, ...one },
+    })),
+    ...[1, 'x'.repeat(2_049)].map((url) => ({
+      type: 'etcd',
+      request: { op: 'advertise', member: 'a', url, members: [] },
+    })),
+    { type: 'etcd', request: { op: 'grant', lease: '', ttlMs: 0 } },
+    { type: 'etcd', request: { op: 'compact', revision: 0.5 } },
     { type: 'limitHistory', changes: 5 },
   ])('%o', async (command) => {
     const map = new LoneMap();
