@@ -244,6 +244,9 @@ importers:
 
   packages/admin-http:
     dependencies:
+      '@raft/client-server':
+        specifier: workspace:^
+        version: link:../client-server
       '@raft/middleware':
         specifier: workspace:^
         version: link:../middleware
@@ -364,6 +367,19 @@ importers:
       '@types/ws':
         specifier: ^8.18.1
         version: 8.18.2
+
+  packages/client-server:
+    dependencies:
+      '@raft/wire':
+        specifier: workspace:^
+        version: link:../wire
+    devDependencies:
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../core
+      '@raft/kv':
+        specifier: workspace:*
+        version: link:../kv
 
   packages/config:
     dependencies:
@@ -559,6 +575,9 @@ importers:
       '@raft/security':
         specifier: workspace:^
         version: link:../security
+      '@raft/wire':
+        specifier: workspace:^
+        version: link:../wire
       protobufjs:
         specifier: ^8.8.1
         version: 8.8.1
@@ -954,6 +973,9 @@ importers:
       '@raft/client':
         specifier: workspace:*
         version: link:../packages/client
+      '@raft/client-server':
+        specifier: workspace:*
+        version: link:../packages/client-server
       '@raft/config':
         specifier: workspace:*
         version: link:../packages/config

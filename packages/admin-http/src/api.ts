@@ -1,4 +1,4 @@
-import { Pacer, RaftError } from '@raft/core';
+import { jsonTextOf, Pacer, RaftError } from '@raft/core';
 import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
@@ -9,6 +9,7 @@ import { rejectForeignPages } from './http/browsers.js';
 import { type Caller, credentialsOf } from './http/caller.js';
 import { timeoutQuery } from './http/durations.js';
 import { EventStreams } from './http/event-streams.js';
+import { exchanges } from './http/exchange.js';
 import { ownProblem } from './http/own-problem.js';
 import { validated } from './http/validate.js';
 import type { AnyNode } from './node.js';
@@ -126,7 +127,8 @@ async function serve(
 ): Promise<Response> {
   const { access, openMetrics = false } = services.options;
   const role = route.path === '/metrics' && openMetrics ? null : route.role;
-  const perform = async (call: Call<never, never>): Promise<Response> => toResponse(route, await route.handle(call));
+  const perform = async (call: Call<never, never>): Promise<Response> =>
+    toResponse(route, request, await route.handle(call));
   if (access === undefined || role === null) return perform(await callOf(route, request, params, caller, services));
   const action = `${route.method} ${route.path}`;
   const asked = { action, role, ...credentialsOf(request.headers, caller) };
@@ -160,7 +162,10 @@ async function callOf(
 
 async function bodyOf({ body, shorthand }: Route, request: Request, options: AdminApiOptions): Promise<unknown> {
   if (body === undefined) return {};
-  const json = await readJson(request, { maxBytes: options.maxBodyBytes ?? defaultBodyBytes });
+  const { maxBodyBytes: maxBytes = defaultBodyBytes } = options;
+  exchanges.get(request)?.expectBody(request, maxBytes);
+  const json = await readJson(request, { maxBytes });
+  exchanges.get(request)?.parsed(json);
   if (json === undefined) return validated(body, {}, 'the body');
   if (shorthand === undefined) return validated(body, json, 'the body');
   // A bare null is more likely a client's mistake than a command, so it has to be sent in the field.
@@ -173,10 +178,21 @@ async function bodyOf({ body, shorthand }: Route, request: Request, options: Adm
   );
 }
 
-function toResponse(route: Route, result: unknown): Response {
+async function toResponse(route: Route, request: Request, result: unknown): Promise<Response> {
   if (result instanceof Response) return result;
   const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
-  return new Response(JSON.stringify(result ?? null, jsonValueOf), { status: route.status ?? 200, headers });
+  const exchange = exchanges.get(request);
+  // Probes and changes are answered at once.
+  const body = route.role === 'read' ? await exchange?.inTurn(() => textOf(result)) : exchange?.atOnce(textOf(result));
+  return new Response(body ?? textOf(result), { status: route.status ?? 200, headers });
+}
+
+function textOf(result: unknown): string {
+  try {
+    return jsonTextOf(() => result ?? null);
+  } catch {
+    return JSON.stringify(result, jsonValueOf);
+  }
 }
 
 /** A state machine's results may hold what JSON has no type for. */

@@ -55,8 +55,17 @@ export interface AdminServerOptions extends AdminApiOptions {
   readonly requestTimeoutMs?: number;
   /** The maximum number of connections of `@raft/client`. Default 4,096. */
   readonly maxClientConnections?: number;
-  /** The maximum number of watches on all those connections together. Default 100,000. */
+  /** The maximum number of watches on all those connections together. Default: one per 32 KiB of heap, at most 100,000. */
   readonly maxClientWatches?: number;
+  /** The maximum number of other HTTP connections. Default 4,096. */
+  readonly maxConnections?: number;
+  /**
+   * The most bytes of requests, answers and events that the server holds for all connections. Default: a quarter of the heap, from 32
+   * to 512 MiB.
+   */
+  readonly maxBufferedBytes?: number;
+  /** The same for one connection. Default: half of that. */
+  readonly maxConnectionBufferedBytes?: number;
   /** Default: plain HTTP. With `mutual`, a client may present a certificate, which can carry its role. */
   readonly tls?: TlsOptions;
   /**

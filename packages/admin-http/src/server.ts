@@ -1,14 +1,15 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import { type AddressInfo, isIP } from 'node:net';
-import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
+import { ByteBudget, boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
 import { adminApi, reworded } from './api.js';
 import { ClientGateway } from './clients/gateway.js';
 import { AdminMessage } from './clients/upgrade.js';
 import { rejectForeignNames } from './http/browsers.js';
-import { type Caller, callerOf } from './http/caller.js';
+import { callerOf } from './http/caller.js';
 import { rejectClient } from './http/client-errors.js';
+import { Connections, exchanges } from './http/exchange.js';
 import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
 
@@ -46,6 +47,10 @@ export function adminServer(node: AnyNode, options: AdminServerOptions = {}): Ad
       throw new RaftError('RAFT_INVALID_CONFIG', `${name} must be from 1 to ${2 ** 31 - 1} milliseconds, not ${value}`);
     }
   }
+  const { maxConnections = 1 } = options;
+  if (!Number.isSafeInteger(maxConnections) || maxConnections < 1) {
+    throw new RaftError('RAFT_INVALID_CONFIG', `maxConnections must be a positive integer, not ${maxConnections}`);
+  }
   return new Server(node, options);
 }
 
@@ -55,6 +60,7 @@ const portProperty = Symbol.for('@raft/admin-http.port');
 class Server implements AdminServer {
   private readonly api;
   private readonly clients: ClientGateway;
+  private readonly connections: Connections;
   private readonly server;
   private readonly logger: Logger;
   private stopping: Promise<void> | undefined;
@@ -71,8 +77,11 @@ class Server implements AdminServer {
     const connectionsCheckingInterval = Math.ceil(Math.min(1_000, headersTimeout / 4));
     const timeouts = { headersTimeout, requestTimeout: Math.ceil(requestTimeoutMs), connectionsCheckingInterval };
     this.logger = boundedLogger(toLogger(logger));
+    const { maxConnections = 4_096, maxClientConnections = 4_096 } = options;
+    const budget = new ByteBudget(options);
     this.api = adminApi(node, options);
-    this.clients = new ClientGateway(node, options, (request) => this.checkName(request));
+    this.connections = new Connections(budget, maxConnections);
+    this.clients = new ClientGateway(node, options, budget, (request) => this.checkName(request));
     const common = { ...timeouts, IncomingMessage: AdminMessage };
     const onRequest = (request: IncomingMessage, response: ServerResponse): void =>
       void this.respond(request, response);
@@ -89,6 +98,8 @@ class Server implements AdminServer {
       const renew = (): void => server.setSecureContext(secureOptions(tls));
       this.endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
     }
+    // Those beyond a limit are told so. Only when there are many of them are they dropped without a word.
+    this.server.maxConnections = maxConnections + maxClientConnections + 1_024;
     this.server.on('upgrade', (message, socket, head) => void this.clients.upgrade(message, socket, head));
     this.server.on('clientError', (error, socket) => {
       const response = this.responses.get(socket);
@@ -147,19 +158,21 @@ class Server implements AdminServer {
     if (access === undefined && isLoopback(host) && !allowUnauthenticated) rejectForeignNames(request);
   }
 
-  private async responseTo(request: Request, caller: Caller): Promise<Response> {
+  private async responseTo(message: IncomingMessage, response: ServerResponse): Promise<Response> {
+    const request = nodeRequest(message, response);
     try {
       this.checkName(request);
+      exchanges.set(request, this.connections.exchangeOf(message, response));
     } catch (error) {
       return problemResponse(reworded(RaftError.from(error), this.options), { leader: null, leaderUrl: null });
     }
-    return this.api.fetch(request, caller);
+    return this.api.fetch(request, callerOf(message));
   }
 
   private async respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
     this.responses.set(message.socket, response);
     try {
-      await sendResponse(await this.responseTo(nodeRequest(message, response), callerOf(message)), response);
+      await sendResponse(await this.responseTo(message, response), response);
     } catch (error) {
       // Truncated, because the client chooses the URL, and the error quotes it.
       const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));

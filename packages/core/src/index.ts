@@ -179,7 +179,7 @@ export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export { diskSpaceAt } from './storage/disk-space.js';
 export { boundedLogger } from './util/bounded-logger.js';
-export { type ByteAccount, ByteBudget, type ByteLimits, type Gate, heapBytes } from './util/byte-budget.js';
+export { type ByteAccount, ByteBudget, type ByteLimits, type Gate, heapBytes, heapSizeOf } from './util/byte-budget.js';
 export { defineJsonText } from './util/json-text.js';
 export { OptionRules } from './util/option-rules.js';
 export { Pacer } from './util/pacer.js';

@@ -1,14 +1,21 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RaftError, type RaftNode, type ReadResult } from '@raft/core';
+import { type Gate, RaftError, type RaftNode, type ReadResult } from '@raft/core';
 import type { KvNode } from '@raft/kv';
-import { type EtcdFailed, type EtcdRead, type EtcdResult, type EtcdWrite, readEtcd, writeEtcd } from '@raft/kv/etcd';
+import {
+  type EtcdFailed,
+  type EtcdRead,
+  type EtcdResult,
+  type EtcdWatchSource,
+  type EtcdWrite,
+  readEtcd,
+  writeEtcd,
+} from '@raft/kv/etcd';
 import { etcdError } from './protocol/errors.js';
 
 /** A node whose state machine is the map of `@raft/kv`, or wraps it. */
 export type MapNode = RaftNode<never, unknown, never, unknown>;
 
-const local = { consistency: 'local' } as const;
 /** How long a call waits for a node that is starting, and a read for one that has lost its leader. */
 const patienceMs = 5_000;
 const retryMs = 50;
@@ -42,8 +49,20 @@ export class Backend {
     return succeeded(await patiently(() => writeEtcd(this.#map, request, options), isStarting));
   }
 
-  async read<R extends EtcdRead>(request: R, consistency: 'linearizable' | 'local'): Promise<EtcdResult<R['op']>> {
-    return succeeded((await this.#query(request, consistency)).value);
+  async read<R extends EtcdRead>(
+    request: R,
+    consistency: 'linearizable' | 'local',
+    gate?: Gate,
+  ): Promise<EtcdResult<R['op']>> {
+    return succeeded((await this.#query(request, consistency, gate)).value);
+  }
+
+  async watchSource(): Promise<EtcdWatchSource> {
+    const { watches } = await this.read({ op: 'watches' }, 'local');
+    if (watches !== undefined) return watches;
+    throw new Error(
+      'a state machine that wraps KvStateMachine must pass queries and answers on as they are, without copying them',
+    );
   }
 
   /** This node's revision, and the log index at which it has it. */
@@ -55,8 +74,10 @@ export class Backend {
   #query<R extends EtcdRead>(
     request: R,
     consistency: 'linearizable' | 'local',
+    gate?: Gate,
   ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
-    return patiently(() => readEtcd(this.#map, request, consistency === 'local' ? local : undefined), mayPass);
+    const options = gate === undefined ? { consistency } : { consistency, gate };
+    return patiently(() => readEtcd(this.#map, request, options), mayPass);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type LoggerLike, RaftError, type TlsCredentials, type TlsSource } from '@raft/core';
+import { heapBytes, type LoggerLike, RaftError, type TlsCredentials, type TlsSource } from '@raft/core';
 import { maxTxnLength } from '@raft/kv/etcd';
 import { type Role, roles } from '@raft/security';
 
@@ -15,17 +15,38 @@ export interface EtcdServerOptions {
   readonly defaultRole?: Role;
   /** Required to listen on a non-loopback address without client certificates. Default false. */
   readonly allowUnauthenticated?: boolean;
-  /** The largest write. The node's `maxCommandBytes` limits it too. Default 1.5 MiB. */
+  /** The largest write. If the node's `maxCommandBytes` is set, that limits it too. Default 1.5 MiB. */
   readonly maxRequestBytes?: number;
   /** The most comparisons of a transaction, and operations of each branch: 1 to 10,000. Default 128. */
   readonly maxTxnOperations?: number;
   /** How often an idle watch with `progress_notify` is told the revision, in milliseconds. Default 600,000. */
   readonly progressIntervalMs?: number;
+  /**
+   * The most bytes of requests, answers and events that the server holds for all connections. Default: a quarter of the heap, from 32
+   * to 512 MiB.
+   */
+  readonly maxBufferedBytes?: number;
+  /** The same for one connection. Default: half of that. */
+  readonly maxConnectionBufferedBytes?: number;
+  /** Default 4,096. */
+  readonly maxConnections?: number;
+  /** The most concurrent calls of one connection; its client queues the others. Default 10,000. */
+  readonly maxStreams?: number;
+  /** The most watchers of all connections. A streaming call counts as four. Default: one per 16 KiB of heap. */
+  readonly maxWatchers?: number;
   /** Receives denied requests and unexpected errors. Default: silent. */
   readonly logger?: LoggerLike;
 }
 
-type Defaulted = 'host' | 'port' | 'maxRequestBytes' | 'maxTxnOperations' | 'progressIntervalMs';
+type Defaulted =
+  | 'host'
+  | 'port'
+  | 'maxRequestBytes'
+  | 'maxTxnOperations'
+  | 'progressIntervalMs'
+  | 'maxConnections'
+  | 'maxStreams'
+  | 'maxWatchers';
 export type Settings = EtcdServerOptions & Required<Pick<EtcdServerOptions, Defaulted>>;
 
 export const currentOf = (tls: TlsCredentials | TlsSource): TlsCredentials => ('current' in tls ? tls.current : tls);
@@ -34,6 +55,8 @@ export const currentOf = (tls: TlsCredentials | TlsSource): TlsCredentials => ('
 export function settingsOf(options: EtcdServerOptions): Settings {
   const { host = '127.0.0.1', port = 2_379, maxRequestBytes = 1_572_864, maxTxnOperations = 128 } = options;
   const { progressIntervalMs = 600_000, tls, defaultRole, advertiseUrl } = options;
+  const { maxConnections = 4_096, maxStreams = 10_000, maxWatchers = Math.floor(heapBytes() / 16_384) } = options;
+  const counts = { maxConnections, maxStreams, maxWatchers };
   const within = (name: string, value: number, min: number, max: number): string | false =>
     !(Number.isInteger(value) && value >= min && value <= max) && `${name} must be an integer from ${min} to ${max}`;
   const authenticates = tls !== undefined && currentOf(tls).ca !== undefined;
@@ -43,6 +66,7 @@ export function settingsOf(options: EtcdServerOptions): Settings {
     within('maxRequestBytes', maxRequestBytes, 1, 2 ** 28),
     within('maxTxnOperations', maxTxnOperations, 1, maxTxnLength),
     within('progressIntervalMs', progressIntervalMs, 1, 2 ** 31 - 1),
+    ...Object.entries(counts).map(([name, value]) => within(name, value, 1, 2 ** 31 - 1)),
     advertiseUrl !== undefined && !/^https?:\/\/\S{1,2000}$/.test(advertiseUrl) && 'advertiseUrl must be an HTTP URL',
     defaultRole !== undefined && !roles.includes(defaultRole) && `defaultRole must be one of ${roles.join(', ')}`,
     defaultRole !== undefined && !authenticates && 'defaultRole needs client certificates: give tls a ca',
@@ -50,6 +74,7 @@ export function settingsOf(options: EtcdServerOptions): Settings {
       options.allowUnauthenticated !== true &&
       `anyone who reaches ${host} could change the map: give tls a ca for client certificates, or set allowUnauthenticated`,
   ].filter((problem) => problem !== false);
-  if (problems.length === 0) return { ...options, host, port, maxRequestBytes, maxTxnOperations, progressIntervalMs };
+  if (problems.length === 0)
+    return { ...options, ...counts, host, port, maxRequestBytes, maxTxnOperations, progressIntervalMs };
   throw new RaftError('RAFT_INVALID_CONFIG', `etcdServer: ${problems.join('; ')}`, { details: { problems } });
 }

@@ -7,7 +7,7 @@ import {
   type Http2Session,
 } from 'node:http2';
 import type { AddressInfo, Socket } from 'node:net';
-import { boundedLogger, RaftError, silentLogger, toLogger } from '@raft/core';
+import { ByteBudget, boundedLogger, RaftError, silentLogger, toLogger } from '@raft/core';
 import { Backend, type MapNode } from './backend.js';
 import { currentOf, type EtcdServerOptions, type Settings, settingsOf } from './options.js';
 import { Messages } from './protocol/messages.js';
@@ -26,8 +26,8 @@ export interface EtcdServer extends AsyncDisposable {
 
 const graceMs = 1_000;
 const windowBytes = 4 * 1024 * 1024;
-/** `maxSessionMemory` is in megabytes, and counts responses that wait to be sent: a range can be large. */
-const http2Options = { maxSessionMemory: 1_024, settings: { initialWindowSize: windowBytes / 4 } };
+/** A stream's window bounds what its client can make the server buffer while the stream is not read. */
+const streamWindowBytes = 256 * 1024;
 
 /**
  * Serves etcd's v3 gRPC protocol from a node whose state machine is the map of `@raft/kv`.
@@ -52,8 +52,19 @@ class Server implements EtcdServer {
     private readonly settings: Settings,
   ) {
     const logger = boundedLogger(toLogger(settings.logger ?? silentLogger));
-    this.#router = new Router({ backend, settings, messages: new Messages() }, logger);
+    this.#router = new Router(
+      { backend, settings, messages: new Messages(), budget: new ByteBudget(settings), watchers: { open: 0 } },
+      logger,
+    );
     this.#server = this.#createServer();
+    // HTTP/2 has no error for a whole connection that clients would show, so they see it closed and try another member.
+    this.#server.maxConnections = settings.maxConnections;
+    this.#server.on('drop', () =>
+      logger.warn(
+        { limit: settings.maxConnections },
+        "a connection for etcd's protocol was refused: see maxConnections",
+      ),
+    );
     this.#server.on('error', (error) => logger.warn({ err: error }, "the server for etcd's protocol failed"));
     this.#server.on('connection', (socket: Socket) => {
       this.#sockets.add(socket.setKeepAlive(true, 60_000));
@@ -92,7 +103,12 @@ class Server implements EtcdServer {
   }
 
   #createServer(): Http2Server | Http2SecureServer {
-    const { tls } = this.settings;
+    const { tls, maxStreams: maxConcurrentStreams } = this.settings;
+    // The budget bounds what a session holds, so Node's own limit, in megabytes, must not come first.
+    const http2Options = {
+      maxSessionMemory: 1_024,
+      settings: { initialWindowSize: streamWindowBytes, maxConcurrentStreams },
+    };
     if (tls === undefined) return createServer(http2Options);
     const context = () => {
       const { cert, key, ca } = currentOf(tls);
@@ -116,7 +132,7 @@ class Server implements EtcdServer {
       throw new RaftError('RAFT_TRANSPORT_UNAVAILABLE', message, { cause });
     }
     const { signal } = this.#stopped;
-    const timer = setInterval(() => this.#router.checkLeader(), 1_000).unref();
+    const timer = setInterval(() => this.#router.check(), 1_000).unref();
     signal.addEventListener('abort', () => clearInterval(timer));
     const { advertiseUrl = ['0.0.0.0', '::'].includes(host) ? undefined : this.url } = this.settings;
     if (advertiseUrl !== undefined) void advertise(this.backend, advertiseUrl, signal);

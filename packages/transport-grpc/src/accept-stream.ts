@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import { status } from '@grpc/grpc-js';
-import { contentType, MessageStream } from './message-stream.js';
+import { grpcContentType } from '@raft/wire/grpc';
+import { MessageStream } from './message-stream.js';
 import { raftTransport } from './service.js';
 import { StreamConnection, type StreamContext } from './stream-connection.js';
 
@@ -8,7 +9,7 @@ import { StreamConnection, type StreamContext } from './stream-connection.js';
 export function isPlainConnect(headers: IncomingHttpHeaders): boolean {
   return (
     headers[':path'] === raftTransport.connect.path &&
-    headers['content-type']?.startsWith(contentType) === true &&
+    headers['content-type']?.startsWith(grpcContentType) === true &&
     (headers['grpc-encoding'] ?? 'identity') === 'identity' &&
     headers['grpc-timeout'] === undefined
   );
@@ -28,6 +29,6 @@ export function acceptStream(stream: ServerHttp2Stream, maxBytes: number, contex
   stream.on('end', () => connection.onClosed());
   stream.on('close', () => connection.onClosed());
   stream.on('wantTrailers', () => stream.sendTrailers(trailers));
-  if (!stream.closed) stream.respond({ ':status': 200, 'content-type': contentType }, { waitForTrailers: true });
+  if (!stream.closed) stream.respond({ ':status': 200, 'content-type': grpcContentType }, { waitForTrailers: true });
   return connection;
 }

@@ -4,8 +4,9 @@ import { unescape as unescapeMessage } from 'node:querystring';
 import { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import type { PeerAddress, TlsOptions } from '@raft/core';
+import { grpcContentType } from '@raft/wire/grpc';
 import { clientOptions, type DialEvents, hostAndPort, type TransportSettings } from '@raft/wire/transport';
-import { contentType, MessageStream } from './message-stream.js';
+import { MessageStream } from './message-stream.js';
 import { raftTransport } from './service.js';
 import { StreamConnection } from './stream-connection.js';
 import { streamSettings, windowBytes } from './windows.js';
@@ -44,7 +45,7 @@ export function dialStream(peer: PeerAddress, settings: TransportSettings, event
   const stream = session.request({
     ':method': 'POST',
     ':path': raftTransport.connect.path,
-    'content-type': contentType,
+    'content-type': grpcContentType,
     te: 'trailers',
   });
   const destroy = (): void => {
@@ -106,7 +107,7 @@ function watchStatus(stream: ClientHttp2Stream, onError: (error: Error) => void,
   };
   stream.on('response', (headers) => {
     onHeaders(headers);
-    if (headers[':status'] === 200 && headers['content-type']?.startsWith(contentType) === true) return;
+    if (headers[':status'] === 200 && headers['content-type']?.startsWith(grpcContentType) === true) return;
     onError(new Error(`the response is not gRPC (HTTP status ${headers[':status']}): check the port, and any proxy`));
     onEnd();
   });

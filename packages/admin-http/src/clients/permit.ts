@@ -1,10 +1,11 @@
+import type { Permit as ClientPermit } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import type { AccessControl, AccessRequest } from '@raft/security';
 
 export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate'>;
 
 /** The credentials of a connection. They are checked at every use, because they can be revoked while it is open. */
-export class Permit {
+export class Permit implements ClientPermit {
   constructor(
     private readonly access: AccessControl | undefined,
     private readonly credentials: Credentials,

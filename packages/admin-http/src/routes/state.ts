@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { byteStream } from '../http/byte-stream.js';
 import { duration } from '../http/durations.js';
+import { exchanges } from '../http/exchange.js';
 import { type Route, route } from '../route.js';
 
 const bytes = z.base64().transform((text) => Buffer.from(text, 'base64'));
@@ -85,10 +86,11 @@ export const stateRoutes: readonly Route[] = [
         message: 'give query or query_base64, not both',
       }),
     shorthand: 'query',
-    handle: ({ node, body, limits }) => {
+    handle: ({ node, body, limits, request }) => {
+      const gate = exchanges.get(request)?.gate;
       const { query, consistency, max_staleness: maxStalenessMs } = body;
       const bounds = { ...(consistency && { consistency }), ...(maxStalenessMs !== undefined && { maxStalenessMs }) };
-      return node.read((body.query_base64 ?? query) as never, { ...limits, ...bounds });
+      return node.read((body.query_base64 ?? query) as never, { ...limits, ...bounds, ...(gate && { gate }) });
     },
   }),
   route({

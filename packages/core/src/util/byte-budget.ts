@@ -28,14 +28,19 @@ export interface ByteLimits {
 export interface ByteAccount extends Gate {
   /** Its requests have reached their share: a connection that can stop reading should. */
   readonly isFull: boolean;
+  /** There is no room for an answer that could not wait at the gate, such as the result of a command. */
+  readonly isOverdrawn: boolean;
   /** Counts a request until `answered`. Returns false, and counts nothing, if there is no room for it. */
   receive(bytes: number): boolean;
   answered(bytes: number): void;
-  /** Counts an answer until `sent`. It is never refused: ask `admits` before making it. */
+  /** Counts an answer that waits to be encoded, until `release`. */
   hold(bytes: number): void;
+  release(bytes: number): void;
+  /** Admits the encoding of answers. Since that releases them, it does not wait for those that are held. */
+  readonly sending: Gate;
+  /** Counts bytes that were given to the socket, until `sent`. */
+  queue(bytes: number): void;
   sent(bytes: number): void;
-  /** Like `wait`, ahead of the others. For work that lets go of memory. */
-  waitFirst(retry: () => void): void;
   /** Releases all that it counts, and drops what waits. */
   close(): void;
 }
@@ -47,7 +52,7 @@ const sliceMs = 5;
 const requestShare = { large: 0.5, small: 0.7, smallBytes: 8 * 1024 };
 /** Connections with unsent answers leave the rest to those that have none. */
 const backloggedShare = 0.85;
-/** If nobody could be served for this long, the connection with the most unsent bytes is not reading them. */
+/** If nobody could be served for this long, the connections that hold the most are not reading their answers. */
 const starvedMs = 2_000;
 
 /**
@@ -60,6 +65,28 @@ export function heapBytes(): number {
 }
 
 /**
+ * About what parsed JSON takes on the heap, which for many small objects is twenty times its text.
+ *
+ * @internal
+ */
+export function heapSizeOf(value: unknown): number {
+  let bytes = 0;
+  // A client chooses the depth, so this does not recurse.
+  for (const rest = [value]; rest.length > 0; ) {
+    const next = rest.pop();
+    if (typeof next === 'string') bytes += 24 + next.length;
+    else if (typeof next !== 'object' || next === null) bytes += 16;
+    else if (ArrayBuffer.isView(next)) bytes += 128 + next.byteLength;
+    else {
+      bytes += 64;
+      if (Array.isArray(next)) for (const item of next) rest.push(item);
+      else for (const name in next) rest.push(name, (next as Record<string, unknown>)[name]);
+    }
+  }
+  return bytes;
+}
+
+/**
  * Bounds the bytes that a server holds for its clients: requests until they are answered, and answers until they have left the socket.
  * It also spreads the making of answers over event-loop iterations, and serves the connections in turn.
  *
@@ -68,7 +95,7 @@ export function heapBytes(): number {
 export class ByteBudget {
   readonly maxBytes: number;
   readonly maxConnectionBytes: number;
-  readonly #total = { received: 0, unsent: 0 };
+  readonly #total: Counts = { received: 0, held: 0, unsent: 0 };
   readonly #accounts = new Set<Account>();
   /** The accounts with something that waits, in the order of their turns. */
   readonly #waiting = new Set<Account>();
@@ -90,24 +117,36 @@ export class ByteBudget {
   }
 
   get heldBytes(): number {
-    return this.#total.received + this.#total.unsent;
+    return sumOf(this.#total);
   }
 
   /** `disconnect` must end the connection at once. `maxUnsentBytes` is for one that gains nothing from buffering more. */
   open(disconnect: () => void, maxUnsentBytes = Number.POSITIVE_INFINITY): ByteAccount {
     const total = this.#total;
-    const account: Account = { received: 0, unsent: 0, maxUnsentBytes, first: [], others: new Set(), disconnect };
-    const count = (kind: keyof typeof total, bytes: number): void => {
+    const account: Account = {
+      received: 0,
+      held: 0,
+      unsent: 0,
+      maxUnsentBytes,
+      senders: new Set(),
+      askers: new Set(),
+      disconnect,
+    };
+    const count = (kind: keyof Counts, bytes: number): void => {
       if (!this.#accounts.has(account)) return;
       account[kind] += bytes;
       total[kind] += bytes;
       if (bytes < 0 && this.#waiting.size > 0) this.#schedule();
     };
     const maxReceived = this.maxConnectionBytes * requestShare.large;
+    const isOverdrawn = (): boolean => sumOf(account) >= this.maxConnectionBytes || this.heldBytes >= this.maxBytes;
     this.#accounts.add(account);
     return {
       get isFull() {
         return account.received >= maxReceived;
+      },
+      get isOverdrawn() {
+        return account.held + account.unsent > 0 && isOverdrawn();
       },
       receive: (bytes) => {
         if (!this.#hasRoomForRequest(account, bytes)) return false;
@@ -115,11 +154,16 @@ export class ByteBudget {
         return true;
       },
       answered: (bytes) => count('received', -bytes),
-      hold: (bytes) => count('unsent', bytes),
+      hold: (bytes) => count('held', bytes),
+      release: (bytes) => count('held', -bytes),
+      queue: (bytes) => count('unsent', bytes),
       sent: (bytes) => count('unsent', -bytes),
-      admits: () => this.#hasRoom(account) && this.#hasTime(),
-      wait: (retry) => this.#wait(account, () => account.others.add(retry)),
-      waitFirst: (retry) => this.#wait(account, () => account.first.push(retry)),
+      admits: () => this.#mayAsk(account) && this.#hasTime(),
+      wait: (retry) => this.#wait(account, account.askers, retry),
+      sending: {
+        admits: () => this.#maySend(account) && this.#hasTime(),
+        wait: (retry) => this.#wait(account, account.senders, retry),
+      },
       close: () => this.#close(account),
     };
   }
@@ -137,10 +181,16 @@ export class ByteBudget {
     return this.#total.received < this.maxBytes * share && received < this.maxConnectionBytes * share;
   }
 
-  #hasRoom({ received, unsent, maxUnsentBytes }: Account): boolean {
-    if (unsent === 0) return this.heldBytes < this.maxBytes || this.#total.unsent === 0;
-    if (unsent >= maxUnsentBytes || received + unsent >= this.maxConnectionBytes) return false;
-    return this.heldBytes < this.maxBytes * backloggedShare;
+  #mayAsk(account: Account): boolean {
+    const total = this.#total;
+    if (account.held + account.unsent === 0) return this.heldBytes < this.maxBytes || total.held + total.unsent === 0;
+    const hasOwnRoom = account.unsent < account.maxUnsentBytes && sumOf(account) < this.maxConnectionBytes;
+    return hasOwnRoom && this.heldBytes < this.maxBytes * backloggedShare;
+  }
+
+  #maySend({ unsent, maxUnsentBytes }: Account): boolean {
+    if (unsent === 0) return this.#total.unsent < this.maxBytes;
+    return unsent < Math.min(maxUnsentBytes, this.maxConnectionBytes) && this.#total.unsent < this.maxBytes / 2;
   }
 
   #hasTime(): boolean {
@@ -150,9 +200,9 @@ export class ByteBudget {
     return now < this.#sliceEndsAt;
   }
 
-  #wait(account: Account, add: () => void): void {
+  #wait(account: Account, queue: Set<() => void>, retry: () => void): void {
     if (!this.#accounts.has(account)) return;
-    add();
+    queue.add(retry);
     this.#waiting.add(account);
     this.#schedule();
   }
@@ -171,15 +221,18 @@ export class ByteBudget {
     let isStarved = false;
     // An account that is added again is visited again, after the others.
     for (const account of this.#waiting) {
-      if (!this.#hasRoom(account)) {
+      const { senders, askers } = account;
+      const maySend = senders.size > 0 && this.#maySend(account);
+      if (!maySend && !(askers.size > 0 && this.#mayAsk(account))) {
         isStarved ||= account.unsent === 0;
         continue;
       }
       if (!this.#hasTime()) return;
-      const retry: () => void = account.first.shift() ?? account.others.values().next().value!;
-      account.others.delete(retry);
+      const queue = maySend ? senders : askers;
+      const retry = queue.values().next().value!;
+      queue.delete(retry);
       this.#waiting.delete(account);
-      if (account.first.length + account.others.size > 0) this.#waiting.add(account);
+      if (senders.size + askers.size > 0) this.#waiting.add(account);
       clearTimeout(this.#starvation);
       this.#starvation = undefined;
       retry();
@@ -190,8 +243,9 @@ export class ByteBudget {
   #evict(): void {
     this.#starvation = undefined;
     if (this.#waiting.size === 0 || this.heldBytes < this.maxBytes) return;
-    for (const account of [...this.#accounts].sort((a, b) => b.unsent - a.unsent)) {
-      if (account.unsent === 0 || this.heldBytes < this.maxBytes * backloggedShare) return;
+    for (const account of [...this.#accounts].sort((a, b) => sumOf(b) - sumOf(a))) {
+      if (this.heldBytes < this.maxBytes * backloggedShare) return;
+      if (account.unsent === 0) continue;
       this.#close(account);
       account.disconnect();
     }
@@ -200,19 +254,24 @@ export class ByteBudget {
   #close(account: Account): void {
     if (!this.#accounts.delete(account)) return;
     this.#total.received -= account.received;
+    this.#total.held -= account.held;
     this.#total.unsent -= account.unsent;
     this.#waiting.delete(account);
-    account.first.length = 0;
-    account.others.clear();
+    account.senders.clear();
+    account.askers.clear();
     if (this.#waiting.size > 0) this.#schedule();
   }
 }
 
-interface Account {
-  received: number;
-  unsent: number;
+/** The bytes of requests, of answers before their encoding, and of what is in sockets. */
+type Counts = Record<'received' | 'held' | 'unsent', number>;
+
+const sumOf = ({ received, held, unsent }: Counts): number => received + held + unsent;
+
+interface Account extends Counts {
   readonly maxUnsentBytes: number;
-  readonly first: (() => void)[];
-  readonly others: Set<() => void>;
+  /** What waits to encode an answer, and what waits to make one. */
+  readonly senders: Set<() => void>;
+  readonly askers: Set<() => void>;
   readonly disconnect: () => void;
 }

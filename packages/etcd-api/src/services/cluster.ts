@@ -40,7 +40,7 @@ export function clusterMethods(context: Context): Methods {
         isLearner: nodes.some(({ id, suffrage }) => id === node.nodeId && suffrage === 'learner'),
       };
     }),
-    // `etcdctl endpoint health` lists the alarms. There is no quota, and a corrupt member stops, so there are none.
+    // `etcdctl endpoint health` lists the alarms. The quota raises none, since writes resume by themselves, and a corrupt member stops.
     'Maintenance/Alarm': unary(context, ['read', 'AlarmRequest', 'HeaderResponse'], async ({ action }) => {
       if (action !== 0) throw unimplemented('Raising or clearing an alarm');
       return { header: backend.header((await backend.position()).revision) };

@@ -1,43 +1,50 @@
-import { Pacer } from '@raft/core';
-import { type EtcdOperation, type EtcdOutcome, isReadOnly } from '@raft/kv/etcd';
+import { type EtcdOperation, type EtcdRange, type EtcdTxn, isReadOnly } from '@raft/kv/etcd';
+import type { Body } from '../grpc/body.js';
 import { etcdError } from '../protocol/errors.js';
 import { numberOf } from '../protocol/messages.js';
 import { deleteOf, isSerializable, putOf, rangeOf, txnOf } from '../protocol/requests.js';
-import { responseOf } from '../protocol/responses.js';
-import { type Context, type Methods, paced, unary } from './method.js';
+import { kvResponder } from '../protocol/responses.js';
+import { countTxnItems } from '../protocol/txn-size.js';
+import { type CallInfo, type Context, type Methods, type UnaryMethod, unary, unaryBody } from './method.js';
+
+/** What a comparison or an operation takes on the heap while its transaction is pending. */
+const txnItemBytes = 400;
+/** The response to a write is never dropped if it holds less than this. */
+const smallBytes = 8 * 1024;
+
+const paced = (method: UnaryMethod): UnaryMethod => ({ ...method, isPaced: true });
 
 export function kvMethods(context: Context): Methods {
-  const { backend, settings } = context;
-  const respond = (outcome: EtcdOutcome): object => responseOf(outcome, backend.header(outcome.revision));
-  const write = async (operation: EtcdOperation, bytes: number): Promise<object> => {
-    if (bytes > settings.maxRequestBytes) throw etcdError('requestTooLarge');
-    return respond(await backend.write(operation));
+  const { backend, settings, messages, budget } = context;
+  // The values of a long list are in the map anyway, and must leave room for the answers of others.
+  const respond = kvResponder(messages, 0.4 * budget.maxBytes);
+  const read = async (request: EtcdRange | EtcdTxn, isLocal: boolean, { gate }: CallInfo): Promise<Body> => {
+    const outcome = await backend.read(request, isLocal ? 'local' : 'linearizable', gate);
+    return respond(outcome, backend.header(outcome.revision));
   };
-  const pacer = new Pacer();
+  const write = async (operation: EtcdOperation, call: CallInfo): Promise<Body> => {
+    if (call.bytes > settings.maxRequestBytes) throw etcdError('requestTooLarge');
+    const outcome = await backend.write(operation);
+    const body = respond(outcome, backend.header(outcome.revision));
+    // It was applied, so the error must be the one after which clients do not assume otherwise.
+    if (body.heldBytes! > smallBytes && call.isOverdrawn()) throw etcdError('timeout');
+    return body;
+  };
+  const txn = unaryBody(context, ['read', 'TxnRequest'], (request, call) => {
+    const operation = txnOf(request, settings.maxTxnOperations);
+    if (isReadOnly(operation)) return read(operation, isSerializable(request), call);
+    call.authorize('write');
+    return write(operation, call);
+  });
   return {
-    'KV/Range': unary(context, ['read', 'RangeRequest', 'RangeResponse'], async (request) =>
-      respond(await backend.read(rangeOf(request), request.serializable ? 'local' : 'linearizable')),
+    'KV/Range': unaryBody(context, ['read', 'RangeRequest'], (request, call) =>
+      read(rangeOf(request), request.serializable, call),
     ),
-    'KV/Put': paced(
-      pacer,
-      unary(context, ['write', 'PutRequest', 'PutResponse'], (request, { bytes }) => write(putOf(request), bytes)),
-    ),
+    'KV/Put': paced(unaryBody(context, ['write', 'PutRequest'], (request, call) => write(putOf(request), call))),
     'KV/DeleteRange': paced(
-      pacer,
-      unary(context, ['write', 'DeleteRangeRequest', 'DeleteRangeResponse'], (request, { bytes }) =>
-        write(deleteOf(request), bytes),
-      ),
+      unaryBody(context, ['write', 'DeleteRangeRequest'], (request, call) => write(deleteOf(request), call)),
     ),
-    'KV/Txn': paced(
-      pacer,
-      unary(context, ['read', 'TxnRequest', 'TxnResponse'], async (request, { bytes, authorize }) => {
-        const txn = txnOf(request, settings.maxTxnOperations);
-        if (isReadOnly(txn))
-          return respond(await backend.read(txn, isSerializable(request) ? 'local' : 'linearizable'));
-        authorize('write');
-        return write(txn, bytes);
-      }),
-    ),
+    'KV/Txn': paced({ ...txn, overheadOf: (request) => countTxnItems(request) * txnItemBytes }),
     'KV/Compact': unary(context, ['write', 'CompactionRequest', 'HeaderResponse'], async (request) => {
       const { revision } = await backend.write({ op: 'compact', revision: numberOf(request.revision) });
       return { header: backend.header(revision) };

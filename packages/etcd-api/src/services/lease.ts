@@ -1,7 +1,7 @@
 import { etcdError } from '../protocol/errors.js';
 import { leaseOf, numberOf } from '../protocol/messages.js';
-import { keyBytes } from '../protocol/responses.js';
-import { type Context, type Methods, unary } from './method.js';
+import { keyList, leaseList } from '../protocol/responses.js';
+import { type Context, type Methods, unary, unaryBody } from './method.js';
 
 /** In seconds, as in etcd with its default election timeout. */
 const minTtl = 2;
@@ -9,11 +9,19 @@ const maxTtl = 9_000_000_000;
 /** Clients renew all their leases on one stream; this many are renewed at once. */
 const maxPendingRenewals = 1_000;
 
+/** What a pending renewal takes on the heap, and a key or lease in a list. */
+const renewalBytes = 2_048;
+const itemBytes = 32;
+
 const seconds = (ms: number): number => Math.floor(ms / 1_000);
 
 export function leaseMethods(context: Context): Methods {
   const { backend, messages } = context;
   const [decode, encode] = [messages.decoder('LeaseRequest'), messages.encoder('LeaseResponse')];
+  const [encodeStatus, encodeLeases] = [
+    messages.encoder('LeaseTimeToLiveResponse'),
+    messages.encoder('LeaseLeasesResponse'),
+  ];
   const keepAlive = async (message: Buffer): Promise<Uint8Array> => {
     const { ID } = decode(message);
     const { ttlMs, revision } = await backend.write({ op: 'keepAlive', lease: leaseOf(ID) });
@@ -30,19 +38,23 @@ export function leaseMethods(context: Context): Methods {
     'Lease/LeaseRevoke': unary(context, ['write', 'LeaseRequest', 'HeaderResponse'], async ({ ID }) => ({
       header: backend.header((await backend.write({ op: 'revoke', lease: leaseOf(ID) })).revision),
     })),
-    'Lease/LeaseTimeToLive': unary(context, ['read', 'LeaseRequest', 'LeaseTimeToLiveResponse'], async (request) => {
+    'Lease/LeaseTimeToLive': unaryBody(context, ['read', 'LeaseRequest'], async (request, { gate }) => {
       const { ID } = request;
       const lease = leaseOf(ID);
-      // Only the log has the time.
+      // It changes nothing, but it is a command, because the cluster's time is only known at an entry of the log.
       const { status, revision } = await backend.write({ op: 'timeToLive', lease });
       const header = backend.header(revision);
-      if (status === null) return { header, ID, TTL: -1 };
-      const keys = request.keys ? (await backend.read({ op: 'leaseKeys', lease }, 'local')).keys.map(keyBytes) : [];
-      return { header, ID, TTL: seconds(status.remainingMs), grantedTTL: seconds(status.ttlMs), keys };
+      if (status === null) return { parts: [encodeStatus({ header, ID, TTL: -1 })] };
+      const { keys } = request.keys ? await backend.read({ op: 'leaseKeys', lease }, 'local', gate) : { keys: [] };
+      const head = encodeStatus({ header, ID, TTL: seconds(status.remainingMs), grantedTTL: seconds(status.ttlMs) });
+      return { parts: [head, keyList(keys)], heldBytes: keys.length * itemBytes };
     }),
-    'Lease/LeaseLeases': unary(context, ['read', 'Empty', 'LeaseLeasesResponse'], async () => {
-      const { leases, revision } = await backend.read({ op: 'leases' }, 'linearizable');
-      return { header: backend.header(revision), leases: leases.map((ID) => ({ ID })) };
+    'Lease/LeaseLeases': unaryBody(context, ['read', 'Empty'], async (_, { gate }) => {
+      const { leases, revision } = await backend.read({ op: 'leases' }, 'linearizable', gate);
+      return {
+        parts: [encodeLeases({ header: backend.header(revision) }), leaseList(leases)],
+        heldBytes: leases.length * itemBytes,
+      };
     }),
     'Lease/LeaseKeepAlive': {
       role: 'write',
@@ -52,8 +64,12 @@ export function leaseMethods(context: Context): Methods {
             let sent: Promise<unknown> = Promise.resolve();
             let count = 0;
             for await (const message of call.requests()) {
+              // Without room in the budget, the stream goes on with one renewal at a time.
+              const counted = call.account.receive(renewalBytes) ? renewalBytes : 0;
+              if (counted === 0) await sent;
+              const renewed = keepAlive(message).finally(() => call.account.answered(counted));
               // Responses keep the order of the requests.
-              sent = Promise.all([keepAlive(message), sent]).then(([response]) => call.send(response));
+              sent = Promise.all([renewed, sent]).then(([response]) => call.send({ parts: [response] }));
               sent.catch(reject);
               if (++count % maxPendingRenewals === 0) await sent;
             }

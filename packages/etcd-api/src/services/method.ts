@@ -1,16 +1,30 @@
-import type { Pacer } from '@raft/core';
+import type { ByteBudget, Gate } from '@raft/core';
 import type { Role } from '@raft/security';
 import type { Backend } from '../backend.js';
+import type { Body } from '../grpc/body.js';
 import type { Call } from '../grpc/call.js';
 import type { Settings } from '../options.js';
 import type { Messages, Requests } from '../protocol/messages.js';
 
-/** Throws unless the caller has the role. */
-export type Authorize = (role: Role) => void;
+/** What a unary method knows of its call. */
+export interface CallInfo {
+  /** The size of the request. */
+  readonly bytes: number;
+  /** Lets a query run when there is room for its answer. */
+  readonly gate: Gate;
+  /** Throws unless the caller has the role. */
+  authorize(role: Role): void;
+  /** The connection has no room for a large answer that could not wait at the gate. */
+  isOverdrawn(): boolean;
+}
 
-interface UnaryMethod {
+export interface UnaryMethod {
   readonly role: Role;
-  unary(request: Buffer, authorize: Authorize): Promise<Uint8Array>;
+  /** What the decoded request takes on the heap, besides its keys and values. */
+  overheadOf?(request: Buffer): number;
+  /** Its requests are decoded over several event-loop iterations if they come in a burst, in the order of their arrival. */
+  readonly isPaced?: boolean;
+  unary(request: Buffer, call: CallInfo): Promise<Body>;
 }
 
 /** A streaming call ends when its promise settles. */
@@ -23,21 +37,26 @@ export interface Context {
   readonly backend: Backend;
   readonly messages: Messages;
   readonly settings: Settings;
+  readonly budget: ByteBudget;
+  /** The watchers and streams of all connections. */
+  readonly watchers: { open: number };
+}
+
+/** For a method that encodes its response itself. */
+export function unaryBody<Name extends keyof Requests>(
+  { messages }: Context,
+  [role, requestType]: readonly [Role, Name],
+  handle: (request: Requests[Name], call: CallInfo) => Promise<Body>,
+): UnaryMethod {
+  const decode = messages.decoder(requestType);
+  return { role, unary: async (request, call) => handle(decode(request), call) };
 }
 
 export function unary<Name extends keyof Requests>(
-  { messages }: Context,
+  context: Context,
   [role, requestType, responseType]: readonly [Role, Name, string],
-  handle: (request: Requests[Name], call: { readonly bytes: number; readonly authorize: Authorize }) => Promise<object>,
+  handle: (request: Requests[Name]) => Promise<object>,
 ): UnaryMethod {
-  const [decode, encode] = [messages.decoder(requestType), messages.encoder(responseType)];
-  return {
-    role,
-    unary: async (request, authorize) => encode(await handle(decode(request), { bytes: request.length, authorize })),
-  };
-}
-
-/** Decodes and proposes a burst of requests over several event-loop iterations, in the order of their arrival. */
-export function paced(pacer: Pacer, method: UnaryMethod): UnaryMethod {
-  return { role: method.role, unary: (request, authorize) => pacer.start(() => method.unary(request, authorize)) };
+  const encode = context.messages.encoder(responseType);
+  return unaryBody(context, [role, requestType], async (request) => ({ parts: [encode(await handle(request))] }));
 }

@@ -1,117 +1,168 @@
-import type { Backend } from '../backend.js';
+import type { EtcdWatchSource } from '@raft/kv/etcd';
 import type { Call } from '../grpc/call.js';
 import { byteStringOf, numberOf, type Requests, type WatchCreateRequest } from '../protocol/messages.js';
+import { eventList } from '../protocol/responses.js';
 import type { Context, Methods } from '../services/method.js';
-import { Feed } from './feed.js';
-import { Watcher, type WatchOutput } from './watcher.js';
+import { Watcher } from './watcher.js';
 
 /** Addresses all watchers of a stream, or none. */
 const noWatchId = -1;
+/** A watcher keeps its keys, so one with long keys counts as one more for each of these. */
+const keyBytesPerWatcher = 1_024;
 
-export function watchMethods({ backend, messages, settings }: Context): Methods {
-  const feed = new Feed(backend);
+export function watchMethods(context: Context): Methods {
+  const { backend, messages, settings } = context;
   const [decode, encode] = [messages.decoder('WatchRequest'), messages.encoder('WatchResponse')];
   const stream = async (call: Call): Promise<void> => {
-    const watches = new WatchStream(backend, feed, call, encode);
+    const source = await backend.watchSource();
+    if (!call.isOpen) return;
+    const watches = new WatchStream(context, source, call, encode);
     const timer = setInterval(() => watches.notifyIdle(), settings.progressIntervalMs);
     const serve = async (): Promise<void> => {
-      await feed.join(watches);
-      for await (const message of call.requests()) await watches.handle(decode(message));
+      for await (const message of call.requests()) watches.handle(decode(message));
     };
-    // The watches outlast the end of the requests.
-    serve().catch((error: unknown) => watches.failed(error));
     try {
-      await watches.ended;
+      // The watches outlast the end of the requests.
+      await new Promise<void>((resolve, reject) => {
+        call.onClose(resolve);
+        serve().catch(reject);
+      });
     } finally {
       clearInterval(timer);
+      watches.close();
     }
   };
   return { 'Watch/Watch': { role: 'read', stream } };
 }
 
-class WatchStream implements WatchOutput {
-  readonly ended: Promise<void>;
-  #reject: (error: unknown) => void = () => {};
+/** Takes events from its watchers in turn, and only as fast as the client reads them, so it holds no queue of its own. */
+class WatchStream {
   readonly #watchers = new Map<string, Watcher>();
+  /** The watchers that have events to take. */
+  readonly #ready = new Set<Watcher>();
   #nextId = 0;
-  /** The revision that a progress request waits for. */
-  #progressAt: number | undefined;
-  #isClosed = false;
+  #isProgressRequested = false;
+  #isScheduled = false;
 
   constructor(
-    readonly backend: Backend,
-    readonly feed: Feed,
-    readonly call: Call,
+    private readonly context: Context,
+    private readonly source: EtcdWatchSource,
+    private readonly call: Call,
     private readonly encode: (response: object) => Uint8Array,
   ) {
-    this.ended = new Promise((resolve, reject) => {
-      this.#reject = reject;
-      call.onClose(() => {
-        this.#close();
-        resolve();
-      });
-    });
+    call.onIdle = this.#schedule;
   }
 
-  async handle({ create_request, cancel_request, progress_request }: Requests['WatchRequest']): Promise<void> {
-    const { revision } = await this.backend.position();
-    if (this.#isClosed) return;
-    if (create_request) this.#create(create_request, revision);
-    else if (cancel_request) this.#cancel(String(cancel_request.watch_id), revision);
-    else if (progress_request) {
-      this.#progressAt = revision;
-      this.advanced();
+  handle({ create_request, cancel_request, progress_request }: Requests['WatchRequest']): void {
+    if (create_request) this.#create(create_request);
+    else if (cancel_request) this.#cancel(String(cancel_request.watch_id));
+    else if (progress_request) this.#isProgressRequested = true;
+    this.#schedule();
+  }
+
+  /** Reports the revision to the watchers that have asked for it, and got nothing since the last call. */
+  notifyIdle(): void {
+    if (!this.call.isIdle) return;
+    for (const watcher of this.#watchers.values()) {
+      if (watcher.wantsProgress && watcher.isCurrent && !watcher.hasSentEvents) this.#send({ watch_id: watcher.id });
+      watcher.hasSentEvents = false;
     }
   }
 
-  send(revision: number, response: object): void {
-    this.call.send(this.encode({ header: this.backend.header(revision), ...response }));
+  close(): void {
+    for (const watcher of this.#watchers.values()) this.#remove(watcher);
   }
 
-  /** Answers a progress request as soon as it is true of every watcher. */
-  advanced(): void {
-    if (this.#progressAt === undefined || this.#progressAt > this.feed.revision) return;
+  #headed(response: object, revision: number): Uint8Array {
+    return this.encode({ header: this.context.backend.header(revision), ...response });
+  }
+
+  #send(response: object, revision = this.source.revision): void {
+    this.call.send({ parts: [this.#headed(response, revision)] });
+  }
+
+  readonly #notify = (watcher: Watcher): void => {
+    this.#ready.add(watcher);
+    this.#schedule();
+  };
+
+  /** Watchers are notified in the middle of an entry, and may take its events only after it. */
+  readonly #schedule = (): void => {
+    if (this.#isScheduled || (this.#ready.size === 0 && !this.#isProgressRequested)) return;
+    this.#isScheduled = true;
+    queueMicrotask(this.#pump);
+  };
+
+  readonly #pump = (): void => {
+    const { call } = this;
+    for (const watcher of this.#ready) {
+      if (!call.isOpen || !call.isIdle) break;
+      if (!call.account.admits()) return call.account.wait(this.#pump);
+      this.#ready.delete(watcher);
+      this.#take(watcher);
+      if (watcher.isBehind) this.#ready.add(watcher);
+    }
+    if (this.#isProgressRequested && this.#ready.size === 0) this.#answerProgress();
+    this.#isScheduled = false;
+  };
+
+  /** A response's revision is that of its last event, because some clients resume after it. */
+  #take(watcher: Watcher): void {
+    const taken = watcher.take();
+    if ('oldest' in taken) {
+      watcher.end();
+      this.#send({ watch_id: watcher.id, canceled: true, compact_revision: taken.oldest }, 0);
+      return;
+    }
+    for (const { events, bytes, isFragment } of taken) {
+      const head = this.#headed({ watch_id: watcher.id, fragment: isFragment }, events.at(-1)!.revision);
+      this.call.send({ parts: [head, eventList(events, watcher.withPrevious)], heldBytes: bytes });
+    }
+  }
+
+  /** A progress request is answered as soon as it is true of every watcher. */
+  #answerProgress(): void {
     const watchers = [...this.#watchers.values()].filter((watcher) => !watcher.hasEnded);
     if (!watchers.every((watcher) => watcher.isCurrent)) return;
-    this.#progressAt = undefined;
-    if (watchers.length > 0) this.send(this.feed.revision, { watch_id: noWatchId });
+    this.#isProgressRequested = false;
+    if (watchers.length > 0) this.#send({ watch_id: noWatchId });
   }
 
-  notifyIdle(): void {
-    if (!this.call.isCongested) for (const watcher of this.#watchers.values()) watcher.notifyIfIdle();
-  }
-
-  failed(error: unknown): void {
-    this.#close();
-    this.#reject(error);
-  }
-
-  #close(): void {
-    this.#isClosed = true;
-    for (const watcher of this.#watchers.values()) watcher.end();
-    this.feed.leave(this);
-  }
-
-  #create(request: WatchCreateRequest, revision: number): void {
+  #create(request: WatchCreateRequest): void {
+    const { watchers: count, settings } = this.context;
     const keys = { key: byteStringOf(request.key) || '\0', end: byteStringOf(request.range_end) };
     const reject = (reason: string): void =>
-      this.send(revision, { watch_id: noWatchId, created: true, canceled: true, cancel_reason: `mvcc: ${reason}` });
+      this.#send({ watch_id: noWatchId, created: true, canceled: true, cancel_reason: reason });
+    const weight = 1 + Math.floor((keys.key.length + keys.end.length) / keyBytesPerWatcher);
     let id = String(request.watch_id);
-    if (keys.end !== '' && keys.end !== '\0' && keys.key >= keys.end) return reject('watcher range is empty');
+    if (keys.end !== '' && keys.end !== '\0' && keys.key >= keys.end) return reject('mvcc: watcher range is empty');
+    if (count.open + weight > settings.maxWatchers) {
+      return reject(`etcdserver: the limit of ${settings.maxWatchers} watchers is reached: see docs/limits.md`);
+    }
     if (id === '0') {
       do id = String(this.#nextId++);
       while (this.#watchers.has(id));
-    } else if (this.#watchers.has(id)) return reject('duplicate watch ID provided on the WatchStream');
-    const from = numberOf(request.start_revision);
-    const watcher = new Watcher(this, id, keys, request, from > 0 ? from : revision + 1);
+    } else if (this.#watchers.has(id)) return reject('mvcc: duplicate watch ID provided on the WatchStream');
+    const start = numberOf(request.start_revision);
+    const from = start > 0 ? start : this.source.revision + 1;
+    const watcher = new Watcher(id, weight, this.source, { keys, request, from }, this.#notify);
+    count.open += weight;
     this.#watchers.set(id, watcher);
-    this.send(revision, { watch_id: id, created: true });
-    watcher.start();
+    this.#send({ watch_id: id, created: true });
+    this.#ready.add(watcher);
   }
 
-  #cancel(id: string, revision: number): void {
-    this.#watchers.get(id)?.end();
-    if (this.#watchers.delete(id)) this.send(revision, { watch_id: id, canceled: true });
-    this.advanced();
+  #cancel(id: string): void {
+    const watcher = this.#watchers.get(id);
+    if (watcher === undefined) return;
+    this.#remove(watcher);
+    this.#send({ watch_id: id, canceled: true });
+  }
+
+  #remove(watcher: Watcher): void {
+    watcher.end();
+    this.#ready.delete(watcher);
+    this.#watchers.delete(watcher.id);
+    this.context.watchers.open -= watcher.weight;
   }
 }

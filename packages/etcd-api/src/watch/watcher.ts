@@ -1,122 +1,77 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type EtcdEvent, type EtcdKeys, scopeOf, type WatchScope } from '@raft/kv/etcd';
-import type { Backend } from '../backend.js';
-import type { Call } from '../grpc/call.js';
+import type { EtcdCursor, EtcdEvent, EtcdKeys, EtcdWatchSource } from '@raft/kv/etcd';
 import type { WatchCreateRequest } from '../protocol/messages.js';
-import { eventOf } from '../protocol/responses.js';
-import type { Feed, FeedUser, Subscriber } from './feed.js';
 
 /** A response ends with the revision that brings it to about this size: well below the 4 MiB that clients accept by default. */
 const responseBytes = 512 * 1024;
 const Filter = { noPut: 0, noDelete: 1 } as const;
 
-/** What a watcher needs of its stream. */
-export interface WatchOutput extends FeedUser {
-  readonly backend: Backend;
-  readonly feed: Feed;
-  readonly call: Call;
-  send(revision: number, response: object): void;
+/** The events of one response. */
+export interface Portion {
+  readonly events: readonly EtcdEvent[];
+  readonly bytes: number;
+  /** The next response has more of the same revision. */
+  readonly isFragment: boolean;
 }
 
-/** One watch. It is either live, and given its events by the feed, or it reads them from the history as fast as its client does. */
-export class Watcher implements Subscriber {
-  readonly scope: WatchScope;
-  #state: 'behind' | 'live' | 'ended' = 'behind';
-  #hasSentEvents = false;
+/** One watch: a cursor into the member's history, and what its client has asked for. */
+export class Watcher {
+  readonly withPrevious: boolean;
+  readonly wantsProgress: boolean;
+  /** Since the last progress notification was due. */
+  hasSentEvents = false;
+  hasEnded = false;
+  private readonly from: number;
+  readonly #cursor: EtcdCursor;
+  readonly #omits: { readonly puts: boolean; readonly deletes: boolean };
+  readonly #allowsFragments: boolean;
 
   constructor(
-    private readonly output: WatchOutput,
-    private readonly id: string,
-    private readonly keys: EtcdKeys,
-    private readonly request: Pick<WatchCreateRequest, 'filters' | 'prev_kv' | 'fragment' | 'progress_notify'>,
-    /** No event below this revision is left to send. */
-    private next: number,
+    readonly id: string,
+    /** As how many watchers it counts. */
+    readonly weight: number,
+    private readonly source: EtcdWatchSource,
+    { keys, request, from }: { readonly keys: EtcdKeys; readonly request: WatchCreateRequest; readonly from: number },
+    notify: (watcher: Watcher) => void,
   ) {
-    this.scope = scopeOf(keys);
+    this.withPrevious = request.prev_kv;
+    this.wantsProgress = request.progress_notify;
+    this.from = from;
+    this.#allowsFragments = request.fragment;
+    this.#omits = { puts: request.filters.includes(Filter.noPut), deletes: request.filters.includes(Filter.noDelete) };
+    this.#cursor = source.open(keys, from, request.prev_kv, () => notify(this));
   }
 
-  /** Whether it has sent everything up to the feed's revision, and starts no later. */
+  /** Whether it has more to take. */
+  get isBehind(): boolean {
+    return !this.hasEnded && !this.#cursor.isCurrent;
+  }
+
+  /** Whether it has taken everything up to the member's revision, and starts no later. */
   get isCurrent(): boolean {
-    return this.#state === 'live' && this.next <= this.output.feed.revision + 1;
-  }
-
-  get hasEnded(): boolean {
-    return this.#state === 'ended';
-  }
-
-  start(): void {
-    this.#catchUp().catch((error: unknown) => this.output.failed(error));
+    return !this.hasEnded && this.#cursor.isCurrent && this.from <= this.source.revision + 1;
   }
 
   end(): void {
-    this.#leaveFeed('ended');
+    this.hasEnded = true;
+    this.#cursor.close();
   }
 
-  deliver(events: readonly EtcdEvent[]): void {
-    if (this.#state !== 'live') return;
-    this.#send(events);
-    if (this.output.call.isCongested) this.skipped(this.output.feed.revision);
-  }
-
-  skipped(revision: number): void {
-    this.next = Math.max(this.next, revision + 1);
-    this.#leaveFeed('behind');
-    this.start();
-  }
-
-  /** Reports the revision, if it was asked for and nothing was sent since the last call. */
-  notifyIfIdle(): void {
-    if (this.request.progress_notify && this.isCurrent && !this.#hasSentEvents) {
-      this.output.send(this.output.feed.revision, { watch_id: this.id });
-    }
-    this.#hasSentEvents = false;
-  }
-
-  #leaveFeed(state: 'behind' | 'ended'): void {
-    if (this.#state === 'live') this.output.feed.subscribers.delete(this);
-    this.#state = state;
-  }
-
-  async #catchUp(): Promise<void> {
-    const { backend, feed, call } = this.output;
-    for (await call.drained(); !this.hasEnded && this.next <= feed.revision; await call.drained()) {
-      const page = await backend.read({ op: 'events', ...this.keys, from: this.next }, 'local');
-      if (this.hasEnded || !call.isOpen) return;
-      if (this.next < page.oldest) {
-        this.end();
-        this.output.send(0, { watch_id: this.id, canceled: true, compact_revision: page.oldest });
-        return this.output.advanced();
-      }
-      this.#send(page.events);
-      this.next = Math.max(this.next, page.through + 1);
-      if (page.through < page.revision) await nextTurn();
-    }
-    if (this.hasEnded) return;
-    this.#state = 'live';
-    feed.subscribers.add(this);
-    this.output.advanced();
-  }
-
-  /** A response's revision is that of its last event, because some clients resume after it. */
-  #send(all: readonly EtcdEvent[]): void {
-    const { filters, prev_kv, fragment } = this.request;
-    const wanted = all.filter(
-      ({ revision, pair }) => revision >= this.next && !filters.includes(pair ? Filter.noPut : Filter.noDelete),
-    );
-    let events: object[] = [];
-    let bytes = 0;
-    for (const [i, event] of wanted.entries()) {
-      const { key, revision, pair, previous } = event;
-      events.push(eventOf(event, prev_kv));
-      bytes += 2 * key.length + (pair?.text.length ?? 0) + (prev_kv ? (previous?.text.length ?? 0) : 0) + 50;
+  /** The next events, or the oldest revision if they were compacted. */
+  take(): readonly Portion[] | { readonly oldest: number } {
+    const taken = this.#cursor.take();
+    if ('oldest' in taken) return taken;
+    const wanted = taken.events.filter(({ pair }) => !(pair === null ? this.#omits.deletes : this.#omits.puts));
+    const portions: Portion[] = [];
+    let [first, bytes] = [0, 0];
+    for (const [i, { key, revision, pair, previous }] of wanted.entries()) {
+      bytes += 2 * key.length + (pair?.text.length ?? 0) + (this.withPrevious ? (previous?.text.length ?? 0) : 0) + 50;
       const following = wanted[i + 1];
-      const continues = following?.revision === revision;
-      if (following !== undefined && (bytes < responseBytes || (continues && !fragment))) continue;
-      this.output.send(revision, { watch_id: this.id, events, fragment: continues });
-      this.#hasSentEvents = true;
-      this.next = revision + 1;
-      events = [];
-      bytes = 0;
+      const isFragment = following?.revision === revision;
+      if (following !== undefined && (bytes < responseBytes || (isFragment && !this.#allowsFragments))) continue;
+      portions.push({ events: wanted.slice(first, i + 1), bytes, isFragment });
+      [first, bytes] = [i + 1, 0];
     }
+    this.hasSentEvents ||= portions.length > 0;
+    return portions;
   }
 }

@@ -46,29 +46,34 @@ export function encodeRecords(store: Store): Generator<Uint8Array> {
 
   function* blocks(): Generator<Uint8Array> {
     yield writer.start(format);
-    for (const number of [Kind.header, ...header]) writer.number(number);
+    writeNumbers(writer, [Kind.header, ...header]);
     writer.endRecord();
     yield* section(writer, leaseView, writeLease);
     yield* section(writer, keyView, (_, key, record) => writePair(writer, key, record, format));
     const olderChanges = newestThatFit(candidates, reach);
-    const withoutValue = (change: Change): Change =>
-      change.previous ? { ...change, previous: droppedRecord } : change;
     for (const change of olderChanges) if (writeChange(writer, withoutValue(change), format)) yield writer.take();
     for (const change of changes) if (writeChange(writer, change, format)) yield writer.take();
     if (compactedNumber > 0 || urls.length > 0) {
-      for (const number of [Kind.etcd, compactedNumber, urls.length]) writer.number(number);
+      writeNumbers(writer, [Kind.etcd, compactedNumber, urls.length]);
       for (const text of urls.flat()) writeKey(writer, text);
       writer.endRecord();
     }
     if (format >= 3) {
-      for (const number of [Kind.limits, reach.read, reach.watch, reach.number, olderChanges.length])
-        writer.number(number);
+      writeNumbers(writer, [Kind.limits, reach.read, reach.watch, reach.number, olderChanges.length]);
       writer.text(settings);
       writer.endRecord();
     }
     yield* writer.finish();
   }
   return blocks();
+}
+
+function writeNumbers(writer: SnapshotWriter, numbers: readonly number[]): void {
+  for (const number of numbers) writer.number(number);
+}
+
+function withoutValue(change: Change): Change {
+  return change.previous === undefined ? change : { ...change, previous: droppedRecord };
 }
 
 /** Raises `reach` past those that do not. */

@@ -1,5 +1,5 @@
 /**
- * The messages that `@raft/client` and `@raft/admin-http` share.
+ * The messages that `@raft/client` and `@raft/client-server` share.
  * @internal
  * @module
  */
@@ -14,4 +14,4 @@ export {
   type ReadFields,
   type WatchFields,
 } from './messages.js';
-export { decodeValue, encodeBytes, encodeValue, type WireValue } from './values.js';
+export { decodeValue, encodeBytes, encodeProperty, encodeValue, type WireValue } from './values.js';

@@ -1,4 +1,4 @@
-import { type Codec, jsonCodec, RaftError } from '@raft/core';
+import { type Codec, jsonTextOf, RaftError } from '@raft/core';
 
 /** A command, query, result or list of events. The strings are base64, and `[]` is `undefined`. */
 export type WireValue = readonly [json?: unknown] | { readonly bytes: string } | { readonly encoded: string };
@@ -18,11 +18,23 @@ export function encodeBytes(encoded: Uint8Array): string {
  * @throws {RaftError} `RAFT_INVALID_COMMAND`, which calls the value `name`, if a part of it would be lost
  */
 export function encodeValue(name: string, value: unknown, codec: Codec<unknown> | undefined): string {
-  if (value === undefined) return '[]';
-  if (codec?.encodesAnyValue === true) return encodeBytes(codec.encode(value));
+  return encodeProperty(name, { value }, codec);
+}
+
+/** Like `encodeValue`. A `value` that a member has left as JSON text is not parsed for it. */
+export function encodeProperty(
+  name: string,
+  holder: { readonly value: unknown },
+  codec: Codec<unknown> | undefined,
+): string {
+  if (codec?.encodesAnyValue === true)
+    return holder.value === undefined ? '[]' : encodeBytes(codec.encode(holder.value));
+  // Only such a text is behind a getter, and it is neither of these two.
+  const { value, get } = Object.getOwnPropertyDescriptor(holder, 'value') ?? {};
+  if (value === undefined && get === undefined) return '[]';
   if (value instanceof Uint8Array) return `{"bytes":"${view(value).toString('base64')}"}`;
   try {
-    return `[${view(jsonCodec().encode(value)).toString()}]`;
+    return `[${jsonTextOf(() => holder.value)}]`;
   } catch (cause) {
     const { message, details } = RaftError.from(cause);
     const renamed = (text: unknown): string => String(text).replace('command', name);

@@ -1,5 +1,5 @@
 import type { NodeStatus } from '@raft/wire/client';
-import type { AnyNode } from '../node.js';
+import type { AnyNode } from './contracts.js';
 
 /** The status of a running node, for its clients. */
 export function statusOf(node: AnyNode, maxFrameBytes: number): NodeStatus {

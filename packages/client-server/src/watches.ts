@@ -1,17 +1,17 @@
-import { type Pacer, RaftError, type WatchBatch } from '@raft/core';
+import { type Gate, heapSizeOf, RaftError, type WatchBatch } from '@raft/core';
 import { clientWindows, type WatchFields } from '@raft/wire/client';
-import type { AnyNode } from '../node.js';
+import type { AnyNode } from './contracts.js';
 import { malformed } from './frames.js';
 
 /** The watches of all connections of a server. */
-export interface WatchBudget {
+export interface WatchCount {
   readonly limit: number;
   open: number;
-  /** After a failover thousands of watches may catch up on the history at once, which must not delay heartbeats. */
-  readonly starts: Pacer;
 }
 
 export interface WatchOutput {
+  /** Lets a watch take its next batch. */
+  readonly gate: Gate;
   /** Calls `sent` when the batch has left the outbox. */
   batch(id: number, batch: WatchBatch<unknown>, sent: () => void): void;
   error(id: number, error: unknown): void;
@@ -19,40 +19,48 @@ export interface WatchOutput {
 
 interface Watch {
   readonly batches: AsyncGenerator<WatchBatch<unknown>>;
+  /** As how many watches it counts. */
+  readonly weight: number;
   credit: number;
   /** A batch is awaited from the node, or is in the outbox. */
   isBusy: boolean;
 }
+
+/** A watch keeps its query, so one with a large query counts as one more for each of these. */
+const bytesPerWatch = 8 * 1024;
 
 /** An idle watch resumes from its last progress report, so reports are as frequent as the number of watches allows. */
 function progressIntervalOf(openWatches: number): number {
   return 250 * Math.min(20, 1 + Math.floor(openWatches / 100));
 }
 
-/** The watches of one connection. Each holds at most one batch, and asks the node for it only while it has credit. */
+/** The watches of one connection. Each asks the node for one batch at a time, while it has credit and the budget has room. */
 export class Watches {
   private readonly byId = new Map<number, Watch>();
 
   constructor(
     private readonly node: AnyNode,
-    private readonly budget: WatchBudget,
+    private readonly count: WatchCount,
     private readonly output: WatchOutput,
   ) {}
 
   open(id: number, query: unknown, { from, progressIntervalMs, credit }: WatchFields): void {
-    const { limit, open } = this.budget;
+    const { limit, open } = this.count;
+    const weight = 1 + Math.floor(heapSizeOf(query) / bytesPerWatch);
     if (this.byId.has(id)) throw malformed(`the id ${id} of an open watch`);
-    if (open >= limit) {
+    if (open + weight > limit) {
       const message = `the limit of ${limit} watches of remote clients is reached; close some, or raise maxClientWatches`;
       throw new RaftError('RAFT_OVERLOADED', message, { details: { limit, retryAfterMs: 5_000 } });
     }
+    const { gate } = this.output;
     const batches = this.node.watch(query, {
       from,
       progressIntervalMs: progressIntervalMs || progressIntervalOf(open),
+      gate,
     });
-    this.byId.set(id, { batches, credit: 0, isBusy: false });
-    this.budget.open++;
-    this.budget.starts.run(() => this.credit(id, credit));
+    this.byId.set(id, { batches, weight, credit: 0, isBusy: false });
+    this.count.open += weight;
+    this.credit(id, credit);
   }
 
   credit(id: number, batches: number): void {
@@ -66,7 +74,7 @@ export class Watches {
     const watch = this.byId.get(id);
     if (watch === undefined) return;
     this.byId.delete(id);
-    this.budget.open--;
+    this.count.open -= watch.weight;
     watch.batches.return(undefined).catch(() => {});
   }
 
@@ -82,6 +90,8 @@ export class Watches {
       (next) => {
         if (next.done === true) return;
         this.output.batch(id, next.value, () => {
+          // The generator keeps its last batch for as long as the client gives no credit.
+          Object.assign(next.value, { events: [] });
           watch.isBusy = false;
           this.pull(id, watch);
         });

@@ -1,0 +1,53 @@
+import { type ApplyResult, type ByteAccount, type Codec, RaftError, type ReadResult } from '@raft/core';
+import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
+import type { AnyNode } from './contracts.js';
+
+export type Message<T> = Extract<ClientMessage, { readonly 0: T }>;
+export type Result = ApplyResult<unknown> | ReadResult<unknown>;
+
+/** What the calls of one connection need. */
+export interface CallContext {
+  readonly node: AnyNode;
+  readonly codec: Codec<unknown>;
+  readonly account: ByteAccount;
+  readonly signal: AbortSignal;
+}
+
+export function apply(
+  { node, codec, signal }: CallContext,
+  [, id, acknowledged, term, inOrder = false]: Message<'session'>,
+  [, , sequence, timeoutMs, command, fields]: Message<'apply'>,
+): Promise<Result> {
+  const own = { session: { id, sequence, acknowledged, inOrder }, timeoutMs, signal };
+  // Most commands have no fields, and a spread is slow.
+  const options = fields === undefined ? Object.assign(own, { term }) : { term, ...fields, ...own };
+  // Only the state machine knows its commands, and it checks them.
+  return node.apply(decodeValue(command, codec) as never, options);
+}
+
+export function read(
+  { node, codec, account, signal }: CallContext,
+  [, , timeoutMs, query, fields]: Message<'read'>,
+): Promise<Result> {
+  // Only the leader has a lease, and the client may be unable to reach it.
+  const fallback = fields.consistency === 'lease' && !node.isLeader ? { consistency: 'linearizable' as const } : null;
+  return node.read(decodeValue(query, codec) as never, { ...fields, ...fallback, timeoutMs, signal, gate: account });
+}
+
+/** The JSON text of the message. Throws `RAFT_INVALID_COMMAND` if the value cannot be encoded. */
+export function resultText(id: number, result: Result, codec: Codec<unknown> | undefined): string {
+  const term = 'term' in result ? result.term : 0;
+  try {
+    return `["result",${id},${result.index},${term},${encodeProperty('result', result, codec)}]`;
+  } catch (cause) {
+    const { message, details } = RaftError.from(cause);
+    const what = term === 0 ? message : `the command was applied as entry ${result.index}, but ${message}`;
+    throw new RaftError('RAFT_INVALID_COMMAND', what, { details, indeterminate: term !== 0 });
+  }
+}
+
+export function resultDropped({ index }: Result): RaftError {
+  const what = `the command was applied as entry ${index}, but its result was dropped, because too many large results wait to be sent`;
+  const next = 'Send fewer such commands at once, or raise maxBufferedBytes';
+  return new RaftError('RAFT_OVERLOADED', `${what}. ${next}`, { details: { index }, indeterminate: true });
+}

@@ -1,0 +1,41 @@
+import type { RaftNode } from '@raft/core';
+
+/** A node with any state machine. */
+export type AnyNode = RaftNode<never, unknown, never, unknown>;
+
+/** Moves the frames of one client, reliably and in order. */
+export interface Carrier {
+  /** Calls `sent` when the frame no longer takes memory in this process, or is lost. */
+  send(frame: string, sent: () => void): void;
+  /** Stops delivering frames until `resume`. */
+  pause(): void;
+  resume(): void;
+  /** Ends the connection after the frames that were sent. */
+  close(): void;
+  /** Ends it at once. */
+  terminate(): void;
+}
+
+/** What a client may do. It is asked at every use, because credentials can be revoked while a connection is open. */
+export interface Permit {
+  /** Throws unless the client may read. */
+  checkRead(): void;
+  /** Calls `propose` if the client may write these `count` commands, and otherwise `deny`. */
+  write(count: number, propose: () => readonly Promise<unknown>[], deny: (error: unknown) => void): void;
+}
+
+export interface ConnectionOptions {
+  /** Default: the client may do everything. */
+  readonly permit?: Permit;
+  /** Whether results and events are encoded by the node's codec. Default false. */
+  readonly resultsInCodec?: boolean;
+}
+
+/** What a carrier tells the server about its client. */
+export interface ClientConnection {
+  receive(frame: string): void;
+  /** More bytes have arrived for a frame that is not complete. They count towards the budget until the next `receive`. */
+  arriving(bytes: number): void;
+  /** The connection has ended. Idempotent. */
+  ended(): void;
+}

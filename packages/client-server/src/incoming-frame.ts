@@ -1,0 +1,45 @@
+import type { ByteAccount } from '@raft/core';
+
+/** A frame up to this size needs no room of its own. Its carrier reads that much at once. */
+const freeBytes = 64 * 1024;
+const retryMs = 20;
+const maxWaitMs = 10_000;
+
+/** The frame that a connection is receiving. A large one is read on only when the budget has room for the largest that it can be. */
+export class IncomingFrame {
+  hasRoom = false;
+  private bytes = 0;
+  private timer: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly account: ByteAccount,
+    private readonly maxBytes: number,
+    private readonly on: { changed(): void; refused(): void },
+  ) {}
+
+  get waits(): boolean {
+    return this.timer !== undefined;
+  }
+
+  grow(bytes: number): void {
+    this.bytes += bytes;
+    if (this.bytes > freeBytes && !this.hasRoom && !this.waits) this.reserve(0);
+  }
+
+  /** Returns the bytes that the budget counts for it, which the caller must release. */
+  complete(): number {
+    const reserved = this.hasRoom ? this.maxBytes : 0;
+    clearTimeout(this.timer);
+    this.timer = undefined;
+    this.hasRoom = false;
+    this.bytes = 0;
+    return reserved;
+  }
+
+  private reserve(waitedMs: number): void {
+    this.hasRoom = this.account.receive(this.maxBytes);
+    this.timer = this.hasRoom ? undefined : setTimeout(() => this.reserve(waitedMs + retryMs), retryMs).unref();
+    if (!this.hasRoom && waitedMs >= maxWaitMs) this.on.refused();
+    else this.on.changed();
+  }
+}

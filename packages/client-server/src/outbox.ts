@@ -1,0 +1,77 @@
+import type { ByteAccount } from '@raft/core';
+import type { Carrier } from './contracts.js';
+
+/** A frame ends with the message that makes it longer than this. */
+const frameLength = 256 * 1024;
+
+/**
+ * Sends the messages of one event-loop callback in one frame. A message is encoded only when the budget has room for it, so until
+ * then it shares its values with the state machine and with other clients.
+ */
+export class Outbox {
+  private queue: (() => string)[] = [];
+  /** The messages before this position were sent. */
+  private head = 0;
+  private isScheduled = false;
+
+  constructor(
+    private readonly carrier: Carrier,
+    private readonly account: ByteAccount,
+    private readonly onSent: () => void,
+  ) {}
+
+  get length(): number {
+    return this.queue.length - this.head;
+  }
+
+  /** `encode` returns the JSON text of the message, and must not throw. */
+  add(encode: () => string): void {
+    this.queue.push(encode);
+    if (this.isScheduled) return;
+    this.isScheduled = true;
+    process.nextTick(this.flush);
+  }
+
+  /** Sends what there is room for, and `last` in any case. The other messages are dropped. */
+  end(last: string): void {
+    this.flush();
+    this.clear();
+    this.send(`[${last}]`);
+  }
+
+  clear(): void {
+    this.queue = [];
+    this.head = 0;
+  }
+
+  private readonly flush = (): void => {
+    const { sending } = this.account;
+    while (this.length > 0 && sending.admits()) {
+      let frame = `[${this.next()}`;
+      while (this.length > 0 && frame.length < frameLength) frame += `,${this.next()}`;
+      this.send(`${frame}]`);
+    }
+    if (this.head >= this.length) {
+      this.queue = this.queue.slice(this.head);
+      this.head = 0;
+    }
+    this.isScheduled = this.length > 0;
+    if (this.isScheduled) sending.wait(this.flush);
+  };
+
+  private next(): string {
+    const encode = this.queue[this.head]!;
+    // Releases what the function refers to.
+    this.queue[this.head++] = String;
+    return encode();
+  }
+
+  private send(frame: string): void {
+    const { length } = frame;
+    this.account.queue(length);
+    this.carrier.send(frame, () => {
+      this.account.sent(length);
+      this.onSent();
+    });
+  }
+}

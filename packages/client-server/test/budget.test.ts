@@ -1,0 +1,140 @@
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ClientServer } from '../src/index.ts';
+
+const MiB = 1024 * 1024;
+const large = 'x'.repeat(200_000);
+const times = (length, make) => Array.from({ length }, (_, i) => make(i));
+const get = (id, timeoutMs = 30_000) => ['read', id, timeoutMs, [{ type: 'get', key: 'large' }], {}];
+const settle = () => new Promise((resolve) => setTimeout(resolve, 100));
+const until = (check) => vi.waitFor(check, { timeout: 30_000, interval: 10 });
+
+async function start(options = {}) {
+  const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage() };
+  const transport = memoryTransport({ network: new MemoryNetwork(), port: 1 });
+  const node = new RaftNode({ nodeId: 'a', peers: [{ id: 'a', address: 'memory', port: 1 }], transport, ...parts });
+  await node.start();
+  onTestFinished(() => node.stop({ graceful: false }));
+  const kv = new KvClient(node);
+  await kv.txn({ then: [{ type: 'set', key: 'large', value: large }] });
+  const server = new ClientServer(node, { maxBufferedBytes: 4 * MiB, ...options });
+
+  /** A client that reads nothing until `drain`, unless it is `prompt`. */
+  function client(prompt = false) {
+    const self = { messages: [], unsent: [], unsentBytes: 0, mostUnsent: 0, isPaused: false, isTerminated: false };
+    const drain = () => {
+      prompt = true;
+      self.unsentBytes = 0;
+      for (const sent of self.unsent.splice(0)) sent();
+    };
+    const connection = server.accept({
+      send(frame, sent) {
+        for (const message of JSON.parse(frame)) self.messages.push(message[0] === 'error' ? message : message.slice(0, 2));
+        self.unsent.push(sent);
+        self.unsentBytes += frame.length;
+        self.mostUnsent = Math.max(self.mostUnsent, self.unsentBytes);
+        if (prompt) setImmediate(drain);
+      },
+      pause: () => Object.assign(self, { isPaused: true }),
+      resume: () => Object.assign(self, { isPaused: false }),
+      close: () => connection.ended(),
+      terminate() {
+        self.isTerminated = true;
+        connection.ended();
+      },
+    });
+    onTestFinished(() => connection.ended());
+    const send = (messages) => connection.receive(JSON.stringify(messages));
+    return Object.assign(self, { connection, drain, send, of: (type) => self.messages.filter(([one]) => one === type) });
+  }
+  return { node, kv, client };
+}
+
+it('answers many gets of a large value in turn, as the client reads them', async () => {
+  const slow = (await start()).client();
+  slow.send(times(100, get));
+  await until(() => expect(slow.unsentBytes).toBeGreaterThan(MiB));
+  await settle();
+  slow.drain();
+  await until(() => expect(slow.of('result')).toHaveLength(100));
+  expect(slow.mostUnsent).toBeLessThan(1.5 * MiB);
+});
+
+it('gives a large value to many watches in turn', async () => {
+  const { kv, client, node } = await start();
+  const slow = client();
+  const from = node.clusterInfo().lastApplied + 1;
+  slow.send(times(100, (id) => ['watch', id, [{ key: 'large' }], { from, progressIntervalMs: 60_000, credit: 4 }]));
+  await kv.set('large', large);
+  await until(() => expect(slow.unsentBytes).toBeGreaterThan(MiB));
+  await settle();
+  slow.drain();
+  await until(() => expect(slow.of('batch')).toHaveLength(100));
+  expect(slow.mostUnsent).toBeLessThan(1.5 * MiB);
+});
+
+it('runs no query for a client that does not read, and refuses it at its deadline', async () => {
+  const { client, node } = await start();
+  const slow = client();
+  slow.send(times(8, get));
+  await until(() => expect(slow.unsentBytes).toBeGreaterThan(MiB));
+  const query = vi.spyOn(node.options.stateMachine, 'query');
+  slow.send([get(100, 30)]);
+  await settle();
+  slow.drain();
+  await until(() => expect(slow.of('error')).toMatchObject([['error', 100, { code: 'RAFT_OVERLOADED' }]]));
+  expect(query).not.toHaveBeenCalled();
+});
+
+it('serves a client that reads beside others that do not', async () => {
+  const { client } = await start();
+  const stalled = times(40, () => client());
+  for (const one of stalled) one.send(times(10, get));
+  await settle();
+  expect(stalled.reduce((sum, { unsentBytes }) => sum + unsentBytes, 0)).toBeLessThan(4.5 * MiB);
+  for (const one of stalled.filter(({ unsentBytes }) => unsentBytes < large.length)) one.connection.ended();
+  const prompt = client(true);
+  prompt.send([get(1)]);
+  await until(() => expect(prompt.of('result')).toHaveLength(1));
+  expect([prompt.isTerminated, stalled.some(({ isTerminated }) => isTerminated)]).toEqual([false, true]);
+});
+
+it('stops reading from a client whose requests have used its share, and refuses what has arrived beyond it', async () => {
+  const eager = (await start()).client(true);
+  const waiting = (id) => ['read', id, 300, [{ type: 'count', junk: times(20_000, () => ({})) }], { minIndex: 1e9 }];
+  eager.send([waiting(1)]);
+  await until(() => expect(eager.isPaused).toBe(true));
+  eager.send([waiting(2)]);
+  await until(() => expect(eager.of('error').map(([, id, { code }]) => [id, code])).toEqual([[2, 'RAFT_OVERLOADED'], [1, 'RAFT_TIMEOUT']]));
+  await until(() => expect(eager.isPaused).toBe(false));
+});
+
+it('reads on in a large frame only when there is room for it', async () => {
+  const { client } = await start();
+  const [first, second] = [client(true), client(true)];
+  for (const { connection } of [first, second]) connection.arriving(100_000);
+  expect([first.isPaused, second.isPaused]).toEqual([false, true]);
+  first.send([['ping']]);
+  await until(() => expect(second.isPaused).toBe(false));
+});
+
+it('drops the large results of commands that it has no room for, and says that they were applied', async () => {
+  const { client, kv, node } = await start();
+  const slow = client();
+  const txn = { type: 'txn', then: [{ type: 'increment', key: 'n' }, { type: 'get', key: 'large' }] };
+  slow.send([['session', 's', 0, node.term], ...times(30, (i) => ['apply', i, i + 1, 30_000, [txn]])]);
+  await until(async () => expect((await kv.get('n'))?.value).toBe(30));
+  slow.drain();
+  await until(() => expect(slow.of('result').length + slow.of('error').length).toBe(30));
+  expect(slow.of('result').length).toBeLessThan(15);
+  expect(slow.of('error')[0][2]).toMatchObject({ code: 'RAFT_OVERLOADED', indeterminate: true });
+});
+
+it('counts a watch with a large query as several, and rejects a budget that is too small', async () => {
+  const { client, node } = await start({ maxClientWatches: 10 });
+  const prompt = client(true);
+  prompt.send([['watch', 1, [{ prefix: large }], { from: 1, progressIntervalMs: 0, credit: 1 }]]);
+  await until(() => expect(prompt.of('error')).toMatchObject([['error', 1, { code: 'RAFT_OVERLOADED' }]]));
+  expect(() => new ClientServer(node, { maxBufferedBytes: 64 })).toThrow('maxBufferedBytes must be');
+});
