@@ -104,7 +104,7 @@ it('a read has the consistency that was asked for; only a lease read on a follow
     for (const consistency of [undefined, 'linearizable', 'lease', 'bounded', 'local']) {
       send(readOf(1, { consistency, minIndex: 5, maxStalenessMs: 6 }));
       expect(await next()).toEqual([['result', 1, 7, 0, []]]);
-      const { signal: _, ...options } = read.mock.lastCall[1];
+      const { signal: _, gate: __, ...options } = read.mock.lastCall[1];
       const served = consistency === 'lease' && !isLeader ? 'linearizable' : consistency;
       expect(options).toEqual({ consistency: served, minIndex: 5, maxStalenessMs: 6, timeoutMs: 9_000 });
     }

@@ -190,7 +190,7 @@ async function firstEvent(response: Response): Promise<{ readonly id: string }> 
 it('events are streamed, and go on after a broken connection', async () => {
   const { server, node, client } = cluster.leader;
   const stop = new AbortController();
-  const writing = setInterval(() => void node.apply({ type: 'set', payload: {} }), 20);
+  const writing = setInterval(() => node.apply({ type: 'set', payload: {} }).catch(() => {}), 20);
   try {
     const { value } = await client.events(stop.signal).next();
     expect(value).toMatchObject({ nodeId: node.nodeId, data: expect.any(Object) });

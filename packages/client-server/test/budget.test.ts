@@ -45,8 +45,12 @@ async function start(options = {}) {
       },
     });
     onTestFinished(() => connection.ended());
+    const stall = () => {
+      prompt = false;
+      return self;
+    };
     const send = (messages) => connection.receive(JSON.stringify(messages));
-    return Object.assign(self, { connection, drain, send, of: (type) => self.messages.filter(([one]) => one === type) });
+    return Object.assign(self, { connection, stall, drain, send, of: (type) => self.messages.filter(([one]) => one === type) });
   }
   return { node, kv, client };
 }
@@ -89,11 +93,12 @@ it('runs no query for a client that does not read, and refuses it at its deadlin
 
 it('serves a client that reads beside others that do not', async () => {
   const { client } = await start();
-  const stalled = times(40, () => client());
-  for (const one of stalled) one.send(times(10, get));
+  const stalled = times(16, () => client(true));
+  await settle();
+  for (const one of stalled) one.stall().send(times(10, get));
+  await until(() => expect(stalled.reduce((sum, { unsentBytes }) => sum + unsentBytes, 0)).toBeGreaterThan(4 * MiB));
   await settle();
   expect(stalled.reduce((sum, { unsentBytes }) => sum + unsentBytes, 0)).toBeLessThan(4.5 * MiB);
-  for (const one of stalled.filter(({ unsentBytes }) => unsentBytes < large.length)) one.connection.ended();
   const prompt = client(true);
   prompt.send([get(1)]);
   await until(() => expect(prompt.of('result')).toHaveLength(1));

@@ -28,10 +28,13 @@ it('after a restore, revisions and lease ids go on above the lost ones, and a re
 
 it('a burst of large puts through a follower takes one entry each, and a renewal overtakes it', async () => {
   const patient = { electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 2_500, loopStallTimeoutMs: 60_000 };
-  await using cluster = await startCluster(3, {}, { ...patient, maxInflightBytes: 400_000 });
+  await using cluster = await startCluster(3, {}, { ...patient, applyTimeoutMs: 3_600_000, maxInflightBytes: 400_000 });
   await cluster.members[0].client.put('first').value('1');
   const { node, client } = cluster.members.find((member) => !member.node.isLeader);
-  const { ID } = await client.leaseClient.leaseGrant({ TTL: 60 });
+  // Until then the members have writes of their own.
+  const urlsOf = async () => (await client.cluster.memberList({})).members.flatMap(({ clientURLs }) => clientURLs);
+  await vi.waitFor(async () => expect(await urlsOf()).toHaveLength(3), { timeout: 30_000 });
+  const { ID } = await client.leaseClient.leaseGrant({ TTL: 600 });
   const renewals = await client.leaseClient.leaseKeepAlive();
   const renewed = new Promise((resolve) => renewals.on('data', resolve).on('error', () => {}));
   // The leader is given nothing until the whole burst waits, so the order does not depend on the machine's speed.
@@ -53,5 +56,6 @@ it('a burst of large puts through a follower takes one entry each, and a renewal
   for (const [to, message] of sent) original(to, message);
   const revisions = (await puts).map(revisionOf);
   expect(revisionOf(await renewed) - Math.min(...revisions)).toBeLessThan(10);
-  expect(node.clusterInfo().commitIndex - commitIndex).toBeLessThanOrEqual(101 + cluster.members.length);
+  // Besides these commands, members report their quotas, and the leader records the time.
+  expect(node.clusterInfo().commitIndex - commitIndex).toBeLessThan(125);
 });

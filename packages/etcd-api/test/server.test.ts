@@ -137,14 +137,14 @@ describe('watches', () => {
     await expect(client.kv.compact({ revision })).rejects.toThrow('has been compacted');
   });
 
-  it('a burst that outruns the history ends a watch as compacted, and later watches work', async () => {
+  it('a burst that outruns the history does not end a watch that is open', async () => {
     await kv.limitHistory({ maxChanges: 2 });
     using watch = await rawWatch(url);
     const create = { create_request: { key: bytes('burst') } };
     watch.stream.write(create);
     await eventually(() => expect(watch.responses).toHaveLength(1));
     await kv.setMany(Array.from({ length: 8 }, () => ({ key: 'burst', value: 'x'.repeat(600_000) })));
-    await eventually(() => expect(watch.responses.at(-1).canceled).toBe(true));
+    await eventually(() => expect(revisionsOf(watch.responses)).toHaveLength(8));
     const first = Number(watch.responses[0].header.revision) + 1;
     expect(revisionsOf(watch.responses)).toEqual(revisionsOf(watch.responses).map((_, i) => first + i));
     watch.stream.write(create);

@@ -52,7 +52,7 @@ const sliceMs = 5;
 const requestShare = { large: 0.5, small: 0.7, smallBytes: 8 * 1024 };
 /** Connections with unsent answers leave the rest to those that have none. */
 const backloggedShare = 0.85;
-/** If nobody could be served for this long, the connections that hold the most are not reading their answers. */
+/** If nobody could be served for this long, the connections that have not read their answers meanwhile are ended. */
 const starvedMs = 2_000;
 
 /**
@@ -127,6 +127,7 @@ export class ByteBudget {
       received: 0,
       held: 0,
       unsent: 0,
+      progressAt: 0,
       maxUnsentBytes,
       senders: new Set(),
       askers: new Set(),
@@ -157,7 +158,11 @@ export class ByteBudget {
       hold: (bytes) => count('held', bytes),
       release: (bytes) => count('held', -bytes),
       queue: (bytes) => count('unsent', bytes),
-      sent: (bytes) => count('unsent', -bytes),
+      sent: (bytes) => {
+        // The time matters only when others wait, and most answers are spared the look at the clock.
+        if (this.#waiting.size > 0) account.progressAt = performance.now();
+        count('unsent', -bytes);
+      },
       admits: () => this.#mayAsk(account) && this.#hasTime(),
       wait: (retry) => this.#wait(account, account.askers, retry),
       sending: {
@@ -243,12 +248,13 @@ export class ByteBudget {
   #evict(): void {
     this.#starvation = undefined;
     if (this.#waiting.size === 0 || this.heldBytes < this.maxBytes) return;
-    for (const account of [...this.#accounts].sort((a, b) => sumOf(b) - sumOf(a))) {
-      if (this.heldBytes < this.maxBytes * backloggedShare) return;
-      if (account.unsent === 0) continue;
+    const stalledBefore = performance.now() - starvedMs / 2;
+    for (const account of this.#accounts) {
+      if (account.unsent === 0 || account.progressAt > stalledBefore) continue;
       this.#close(account);
       account.disconnect();
     }
+    this.#schedule();
   }
 
   #close(account: Account): void {
@@ -269,6 +275,8 @@ type Counts = Record<'received' | 'held' | 'unsent', number>;
 const sumOf = ({ received, held, unsent }: Counts): number => received + held + unsent;
 
 interface Account extends Counts {
+  /** When bytes last left its socket while something waited. */
+  progressAt: number;
   readonly maxUnsentBytes: number;
   /** What waits to encode an answer, and what waits to make one. */
   readonly senders: Set<() => void>;
