@@ -582,12 +582,21 @@ importers:
         specifier: ^8.8.1
         version: 8.8.1
     devDependencies:
+      '@raft/admin-http':
+        specifier: workspace:*
+        version: link:../admin-http
+      '@raft/client':
+        specifier: workspace:*
+        version: link:../client
       '@raft/core':
         specifier: workspace:*
         version: link:../core
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
+      '@raft/transport-tcp':
+        specifier: workspace:*
+        version: link:../transport-tcp
       etcd3:
         specifier: ^1.1.2
         version: 1.1.2
