@@ -23,6 +23,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/sessions/responses.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],
   'core/src/storage/session-storage.ts': ['open()'],
+  'core/src/util/call-rules.ts': ['deleteRange'],
   'security/src/certificates/authority.ts': ['keyBits'],
   'security/src/certificates/validity.ts': ['notBefore'],
   'storage-level/src/make-database.ts': ['levelStorage'],

@@ -1,11 +1,10 @@
 import { RaftError } from '@raft/core';
-import type { Kv } from './keys.js';
 
 export function invalid(problem: string, cause?: unknown): RaftError {
   return new RaftError('RAFT_VALIDATION', problem, { cause, fatal: false });
 }
 
-export function checkKv(kv: Kv): void {
+export function checkKv(kv: { readonly txn: unknown }): void {
   if (typeof kv?.txn !== 'function') throw invalid('the first argument must be a KvClient: pass new KvClient(node)');
 }
 

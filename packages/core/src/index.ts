@@ -19,7 +19,6 @@ export type {
   RoleChangedEvent,
   SnapshotEvent,
 } from './api/aliases.js';
-export { callRules } from './api/call-rules.js';
 export { BatchOpType, MessageType, NodeChangeType, NodeRole, NodeStatus, RaftEventType } from './api/constants.js';
 export type { MembershipAction, QuorumStatus, RaftEvent, RaftEvents } from './api/events.js';
 export type {
@@ -180,6 +179,7 @@ export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restor
 export { diskSpaceAt } from './storage/disk-space.js';
 export { boundedLogger } from './util/bounded-logger.js';
 export { type ByteAccount, ByteBudget, type ByteLimits, type Gate, heapBytes, heapSizeOf } from './util/byte-budget.js';
+export { callRules } from './util/call-rules.js';
 export { defineJsonText } from './util/json-text.js';
 export { OptionRules } from './util/option-rules.js';
 export { Pacer } from './util/pacer.js';

@@ -50,7 +50,7 @@ const watch = callRules.signal.with({
   code,
   types: { key: 'string', ...keys, from: 'number', initial: 'boolean' },
   requests: [
-    { option: 'from', names: /^((start|from|since|after)?(rev|revision|index|version)|since|after)$/ },
+    { option: 'from', names: /^((start|from|since|after|min)?(rev|revision|index|version)|since|after)$/ },
     { option: 'initial', names: /^((include|with|send)?(initial\w*|existing|current|snapshot))$/ },
     { option: 'signal', names: /^timeout$/ },
     { names: /^(progress\w*|type|event|no(put|delete)|on(change|event|error))$/ },

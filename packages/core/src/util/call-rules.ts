@@ -1,4 +1,4 @@
-import { OptionRules } from '../util/option-rules.js';
+import { OptionRules } from './option-rules.js';
 
 /** What callers ask for by the names of a neighbouring call, or by those of Redis, etcd and common queues. */
 const requests = [
