@@ -1,3 +1,4 @@
+import { heapBytes } from '@raft/core';
 import { z } from 'zod';
 import { type GroupConfig, group, key, optionalKey, requiredKey, secretFileKey } from '../schema/key.js';
 import {
@@ -14,6 +15,7 @@ import {
   text,
   word,
 } from '../schema/value-type.js';
+import { bufferKeys } from './buffers.js';
 
 const tokensMust = 'a list of tokens, each with token and role';
 
@@ -65,7 +67,14 @@ export const adminApi = group('The HTTP interface for operators.', {
   max_body_size: key('The largest request body.', size({ min: 1 }), 2 * 1024 * 1024),
   max_event_streams: key('The maximum number of open `/events` streams.', count({ min: 1 }), 1_024),
   max_client_connections: key('The maximum number of connections of `@raft/client`.', count({ min: 1 }), 4_096),
-  max_client_watches: key('The maximum number of watches on all those connections.', count({ min: 1 }), 100_000),
+  max_client_watches: key(
+    'The maximum number of watches on all those connections.',
+    count({ min: 1 }),
+    Math.min(100_000, Math.floor(heapBytes() / 32_768)),
+    { otherwise: 'one per 32 KiB of heap, at most 100,000' },
+  ),
+  max_connections: key('The maximum number of other HTTP connections.', count({ min: 1 }), 4_096),
+  ...bufferKeys(),
   headers_timeout: key('The time in which a client must send the headers of a request.', duration({ min: 1 }), 10_000),
   request_timeout: key('The time in which a client must send a whole request.', duration({ min: 1 }), 60_000),
 });

@@ -1,5 +1,8 @@
 import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
 import { address, choice, count, duration, flag, listeningPort, path, size, word } from '../schema/value-type.js';
+import { bufferKeys } from './buffers.js';
+
+const positive = () => count({ min: 1, max: 2 ** 31 - 1 });
 
 export const etcdApi = group("etcd's v3 protocol, for a node whose state machine is the map of `@raft/kv`.", {
   enabled: key("Serve etcd's protocol.", flag(), false),
@@ -21,7 +24,7 @@ export const etcdApi = group("etcd's v3 protocol, for a node whose state machine
   ),
   allow_unauthenticated: key('Required to listen on a non-loopback address without `tls.ca_file`.', flag(), false),
   max_request_size: key(
-    'The largest write. `raft.max_command_bytes` limits it too.',
+    'The largest write. If `raft.max_command_bytes` differs from its default, that limits it too.',
     size({ min: 1, max: 256 * 1024 * 1024 }),
     1_536 * 1024,
   ),
@@ -35,6 +38,12 @@ export const etcdApi = group("etcd's v3 protocol, for a node whose state machine
     duration({ min: 1 }),
     600_000,
   ),
+  max_connections: key('The maximum number of connections.', positive(), 4_096),
+  max_streams: key('The most concurrent calls of one connection; its client queues the others.', positive(), 10_000),
+  max_watchers: optionalKey('The most watchers of all connections. A streaming call counts as four.', positive(), {
+    otherwise: 'one per 16 KiB of heap',
+  }),
+  ...bufferKeys(),
 });
 
 export type EtcdAPIConfig = GroupConfig<typeof etcdApi>;

@@ -6,6 +6,7 @@ import { isLoopback, isWildcard } from '../values/address.js';
 import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
 import { load } from './packages.js';
+import { adminLimitsOf } from './server-limits.js';
 import { credentialsOf } from './tls.js';
 import { advertised } from './transport.js';
 
@@ -34,10 +35,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         corsOrigins: cors_origins,
         allowUnauthenticated: allow_unauthenticated,
         dashboard,
-        maxBodyBytes: config.admin_api.max_body_size,
-        maxEventStreams: config.admin_api.max_event_streams,
-        maxClientConnections: config.admin_api.max_client_connections,
-        maxClientWatches: config.admin_api.max_client_watches,
+        ...adminLimitsOf(config),
         headersTimeoutMs: config.admin_api.headers_timeout,
         requestTimeoutMs: config.admin_api.request_timeout,
         reword: forOperators,

@@ -4,6 +4,7 @@ import type { ResolvedConfig } from '../schema/config.js';
 import { isWildcard } from '../values/address.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
+import { etcdLimitsOf } from './server-limits.js';
 import { credentialsOf } from './tls.js';
 import { advertised } from './transport.js';
 
@@ -30,8 +31,7 @@ export async function etcdApiOf(
         host: api.bind_addr,
         port: api.bind_port,
         allowUnauthenticated: api.allow_unauthenticated,
-        maxRequestBytes: api.max_request_size,
-        maxTxnOperations: api.max_txn_ops,
+        ...etcdLimitsOf(config),
         progressIntervalMs: api.progress_notify_interval,
         logger,
         ...(advertiseUrl !== undefined && { advertiseUrl }),

@@ -37,6 +37,8 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['maxEventStreams', 'admin_api.max_event_streams'],
   ['maxClientConnections', 'admin_api.max_client_connections'],
   ['maxClientWatches', 'admin_api.max_client_watches'],
+  ['maxBufferedBytes', 'max_buffered_bytes'],
+  ['maxConnectionBufferedBytes', 'max_connection_buffered_bytes'],
   ['corsOrigins', 'admin_api.cors_origins'],
   ['previousKeys', 'security.previous_encryption_keys'],
 ]);
@@ -49,6 +51,12 @@ const phrases: readonly (readonly [string, string])[] = [
   ['make a new RaftNode', 'restart its process'],
   ['encryptedStorage(storage, { key }), or ', ''],
   ['raise maxStalenessMs', 'allow more staleness'],
+  // The peer transport has an option of the same name.
+  [
+    'HTTP connections is reached; close some, or raise maxConnections',
+    'HTTP connections is reached; close some, or raise admin_api.max_connections',
+  ],
+  ['protocol was refused: see maxConnections', 'protocol was refused: see etcd_api.max_connections'],
   ['the option access', 'admin_api.enable_auth'],
 ];
 

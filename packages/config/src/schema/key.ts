@@ -41,14 +41,16 @@ export function optionalKey<S extends z.ZodType>(
   return noted(type.schema.optional(), { about, type, default: null, otherwise: otherwise ?? null, live });
 }
 
-/** A key with a default, given in resolved form: milliseconds or bytes. */
+/** A key with a default, given in resolved form: milliseconds or bytes. `otherwise` describes one that differs between machines. */
 export function key<S extends z.ZodType>(
   about: string,
   type: ValueType<S>,
   value: z.util.NoUndefined<z.output<S>>,
-  { live = false }: Facts = {},
+  { live = false, otherwise }: Facts = {},
 ): z.ZodDefault<S> {
-  return noted(type.schema.default(value), { about, type, default: type.format(value), otherwise: null, live });
+  const shown =
+    otherwise === undefined ? { default: type.format(value), otherwise: null } : { default: null, otherwise };
+  return noted(type.schema.default(value), { about, type, ...shown, live });
 }
 
 /** The key `NAME_file` for the secret `NAME`. The loader reads the file, and sets the secret. */

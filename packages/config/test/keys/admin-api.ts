@@ -7,7 +7,7 @@ import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js
 import { authorityCertificate, certificateFiles, operatorCertificate } from '../support/certificates.js';
 import { outcomeOf } from '../support/outcome.js';
 import { problemsOf } from '../support/problems.js';
-import { type Observation, type Observations, readsSecret } from './observation.js';
+import { type Observation, type Observations, reachesServer, readsSecret } from './observation.js';
 
 const withoutToken = 401;
 
@@ -134,6 +134,17 @@ export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
       expect(second).toMatchObject({ reason: { message: expect.stringContaining('admin_api.max_client_watches') } });
     },
   ],
+  max_connections: [
+    'a further connection is rejected',
+    async () => {
+      const { url } = await serving({ max_connections: 1 });
+      const first = await fetch(`${url}/events`);
+      expect(await (await fetch(`${url}/status`)).text()).toContain('raise admin_api.max_connections');
+      await first.body?.cancel();
+    },
+  ],
+  max_buffered_bytes: reachesServer,
+  max_connection_buffered_bytes: reachesServer,
   headers_timeout: timesOut('headers_timeout'),
   request_timeout: timesOut('request_timeout'),
   cors_origins: [

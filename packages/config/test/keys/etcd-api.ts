@@ -1,4 +1,4 @@
-import { shownBy } from './observation.js';
+import { reachesServer, shownBy } from './observation.js';
 
 const file = 'config/test/etcd-api.test.ts';
 const served = shownBy([file, 'is served only when enabled, at the configured address and with the configured limits']);
@@ -14,6 +14,11 @@ export const etcdApi = {
   max_request_size: served,
   max_txn_ops: served,
   progress_notify_interval: served,
+  max_connections: reachesServer,
+  max_streams: reachesServer,
+  max_watchers: reachesServer,
+  max_buffered_bytes: reachesServer,
+  max_connection_buffered_bytes: reachesServer,
 };
 
 export const etcdTls = { cert_file: secured, key_file: secured, ca_file: secured };

@@ -53,3 +53,6 @@ export function handedOn(
 
 /** For every `…_file` key of a secret. */
 export const readsSecret = shownBy(['config/test/secret-files.test.ts', 'is read from its file, trimmed']);
+
+/** For the limits of the servers, whose own tests show what their options do. */
+export const reachesServer = shownBy(['config/test/server-limits.test.ts', 'the limits of the servers reach them']);
