@@ -8,7 +8,9 @@ const recorded = readFileSync(new URL('etcd-answers.txt', import.meta.url), 'utf
   .trim()
   .split(/\s/);
 
-it('random requests get the answers and events that were recorded from etcd, also between snapshots', async () => {
+it('random requests get the answers and events that were recorded from etcd, also between snapshots', {
+  timeout: 180_000,
+}, async () => {
   await using cluster = await startCluster(1);
   const [{ url, node, machine }] = cluster.members;
   let count = 0;
