@@ -9,7 +9,7 @@ describe.each(pinnedReleases())('what release %s stored', (release) => {
   const { pathOf, expectedOf } = goldenStores(release);
 
   for (const kind of storeKinds.filter(({ engine }) => engine !== 'postgres')) {
-    test.concurrent(`opens complete and takes writes: ${kind.name}`, () =>
+    test(`opens complete and takes writes: ${kind.name}`, () =>
       expectComplete(() => storageOf(load, kind, pathOf(kind.name)), expectedOf(kind.name)));
   }
 
