@@ -82,17 +82,3 @@ export class Program {
     return new Error(`${this.name.trim()} ended ${how}:\n${this.output.slice(-4_000)}`);
   }
 }
-
-/**
- * Runs a Node program that prints its result as JSON, whatever its exit code is. Its progress goes to this standard error.
- * @param {string[]} args
- */
-export async function jsonOf(args) {
-  const program = new Program(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  const { code, signal: endedBy } = await program.exited;
-  try {
-    return JSON.parse(program.stdout);
-  } catch {
-    throw new Error(`${args.join(' ')} ended with ${endedBy ?? `code ${code}`} and no result: ${program.stdout}`);
-  }
-}

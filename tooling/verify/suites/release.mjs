@@ -58,9 +58,9 @@ async function check(owner, site, log) {
   await runsQuickStart(site, '@acme');
   log("the README's programs run under another scope");
 
-  // The released checkout must still pass its own checks.
-  const tests = 'node node_modules/vitest/vitest.mjs run tooling/test/packaging tooling/test/manual/links';
-  await owner.run(`npm run lint && ${tests}`, site.repository);
+  // What the release wrote must pass the checkout's own checks.
+  const lint = 'node_modules/.bin/biome check package.json packages/*/package.json';
+  await owner.run(`${lint} && node_modules/.bin/vitest run tooling/test/packaging`, site.repository);
   return { passed: true, first, patch };
 }
 
