@@ -16,6 +16,7 @@ const reads = {
   revision: (kv, options) => kv.revision(options),
   leases: (kv, options) => all(kv.leases(options)),
   history: (kv, options) => kv.history(options),
+  usage: (kv, options) => kv.usage(options),
 };
 
 /** The third argument is a lease that exists. */
@@ -38,6 +39,7 @@ const writes = {
   "a lease's keepAlive": (_, options, lease) => lease.keepAlive(options),
   "a lease's revoke": (_, options, lease) => lease.revoke(options),
   limitHistory: (kv, options) => kv.limitHistory({ maxChanges: 9 }, options),
+  setLimits: (kv, options) => kv.setLimits({ quotaBytes: 9 }, options),
   compact: (kv, options) => kv.compact(0, options),
 };
 

@@ -155,6 +155,45 @@ describe.each([
     expect((await kv.history()).oldestRevision).toBe((await kv.revision()) - 1);
   });
 
+  it("keeps each limit of the cluster, and the members' quotas, until it is reset", async () => {
+    const map = new Member();
+    const limitsOf = async () => (await map.kv.usage()).limits;
+    const defaults = await limitsOf();
+    const chosen = Object.fromEntries(Object.keys(defaults).map((name, i) => [name, 70_000 + i]));
+    await map.apply({ type: 'memberQuota', member: 'a', quotaBytes: 9_000, members: ['a', 'b'] });
+    await map.apply({ type: 'memberQuota', member: 'b', quotaBytes: 9_001, members: ['a', 'b'] });
+    for (const [name, value] of Object.entries(chosen)) await map.kv.setLimits({ [name]: value });
+    expect(await limitsOf()).toEqual(chosen);
+    await map.kv.setLimits(Object.fromEntries(Object.keys(chosen).map((name) => [name, null])));
+    expect(await limitsOf()).toEqual({ ...defaults, quotaBytes: 9_000 });
+  });
+
+  it('fills its quota to the last byte, with leases and recipes, and then takes only what does not grow', async () => {
+    const { kv } = new Member();
+    await kv.set('_coordination/lock/it/1', 1, { ttlMs: 100 });
+    await kv.set('k', 'xx');
+    await kv.setLimits({ quotaBytes: (await kv.usage()).bytes + 1 });
+    await kv.set('k', 'xxx');
+    await kv.set('k', 'yyy');
+    for (const write of [
+      () => kv.set('k', 'xxxx'),
+      () => kv.set('k', 'xxx', { ttlMs: 5 }),
+      () => kv.set('_coordination/rate/it/1', 1),
+    ]) {
+      await expect(write()).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
+    }
+    expect(await kv.usage()).toMatchObject({ keys: 2, leases: 1 });
+  });
+
+  it('lets a command visit exactly maxKeysVisited keys', async () => {
+    const { kv } = new Member();
+    await kv.setLimits({ maxKeysVisited: 100 });
+    const write = (count) => kv.txn({ then: times(count, (i) => set(`k${i}`)) });
+    await expect(write(101)).rejects.toMatchObject({ code: 'RAFT_LIMIT_EXCEEDED' });
+    await write(100);
+    expect(await kv.count()).toBe(100);
+  });
+
   it('records nothing for a write that changes nothing', async () => {
     const map = new Member();
     const digest = map.machine.digest();
