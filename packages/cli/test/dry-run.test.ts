@@ -114,10 +114,18 @@ async function everything() {
     const path = join(cluster.folder, name);
     return [name, statSync(path).isFile() && readFileSync(path, 'base64')];
   });
-  const { stats } = (await get('/status')) as { stats: { term: number; lastLogIndex: number } };
+  // The log grows by itself while a lease runs, so commands and configurations are counted. The read brings the node up to date.
+  expect(await run('read {"type":"count"}')).toMatchObject({ code: 0 });
+  const { stats, cluster: members } = await get('/status');
   const stored = (await run('log inspect -o json -c @/stopped.json')).out;
   expect(stored).not.toBe('');
-  const node = [await get('/snapshots'), await get('/config'), stats.term, stats.lastLogIndex];
+  const node = [
+    await get('/snapshots'),
+    await get('/config'),
+    stats.term,
+    stats.appliedOps,
+    members.configurationIndex,
+  ];
   return { files, stored, node };
 }
 
