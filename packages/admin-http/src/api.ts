@@ -38,7 +38,7 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     streams: options.maxEventStreams ?? 1_024,
   });
   const collector = new Collector(node, options.reword ?? ((text) => text));
-  const services = { node, options, events, collector, pacer: new Pacer() };
+  const services = { node, options, events, collector, pacer: new Pacer(), bodies: new Pacer() };
   const app = new Hono<{ Bindings: Caller }>();
   if (corsOrigins.length > 0) app.use(cors({ origin: [...corsOrigins], exposeHeaders: ['Retry-After'] }));
   app.use(async ({ req }, next) => {
@@ -154,18 +154,24 @@ async function callOf(
   const { timeout, ...others } = Object.fromEntries(new URL(request.url).searchParams);
   const { timeout: timeoutMs } = validated(timeoutQuery, { timeout }, 'the query') as z.output<typeof timeoutQuery>;
   const query = validated(route.query ?? z.strictObject({}), others, 'the query');
-  const body = await bodyOf(route, request, services.options);
+  const body = await bodyOf(route, request, services);
   const limits = { signal: request.signal, ...(timeoutMs !== undefined && { timeoutMs }) };
   // The route's schemas have checked the types that its handler declares.
   return { ...services, request, caller, params, query: query as never, body: body as never, limits };
 }
 
-async function bodyOf({ body, shorthand }: Route, request: Request, options: AdminApiOptions): Promise<unknown> {
+async function bodyOf({ body, shorthand }: Route, request: Request, { options, bodies }: Services): Promise<unknown> {
   if (body === undefined) return {};
   const { maxBodyBytes: maxBytes = defaultBodyBytes } = options;
-  exchanges.get(request)?.expectBody(request, maxBytes);
-  const json = await readJson(request, { maxBytes });
-  exchanges.get(request)?.parsed(json);
+  const exchange = exchanges.get(request);
+  exchange?.expectBody(request, maxBytes);
+  const schedule = (parse: () => unknown): Promise<unknown> =>
+    bodies.start(async () => {
+      const parsed = parse();
+      exchange?.parsed(parsed);
+      return parsed;
+    });
+  const json = await readJson(request, { maxBytes, schedule });
   if (json === undefined) return validated(body, {}, 'the body');
   if (shorthand === undefined) return validated(body, json, 'the body');
   // A bare null is more likely a client's mistake than a command, so it has to be sent in the field.

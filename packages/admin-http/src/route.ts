@@ -15,6 +15,8 @@ export interface Services {
   readonly collector: Collector;
   /** Hands commands to the node. */
   readonly pacer: Pacer;
+  /** Parses the bodies of requests. */
+  readonly bodies: Pacer;
 }
 
 export interface Call<Q, B> extends Services {

@@ -1,13 +1,13 @@
-import { type ApplyResult, type ByteAccount, type Codec, RaftError, type ReadResult } from '@raft/core';
+import { type ApplyResult, type ByteAccount, type Codec, RaftError, type RaftNode, type ReadResult } from '@raft/core';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
-import type { AnyNode } from './contracts.js';
 
 export type Message<T> = Extract<ClientMessage, { readonly 0: T }>;
 export type Result = ApplyResult<unknown> | ReadResult<unknown>;
 
 /** What the calls of one connection need. */
 export interface CallContext {
-  readonly node: AnyNode;
+  /** Only the state machine knows its commands and queries, and it checks them. */
+  readonly node: Pick<RaftNode, 'apply' | 'read' | 'isLeader'>;
   readonly codec: Codec<unknown>;
   readonly account: ByteAccount;
   readonly signal: AbortSignal;
@@ -21,8 +21,7 @@ export function apply(
   const own = { session: { id, sequence, acknowledged, inOrder }, timeoutMs, signal };
   // Most commands have no fields, and a spread is slow.
   const options = fields === undefined ? Object.assign(own, { term }) : { term, ...fields, ...own };
-  // Only the state machine knows its commands, and it checks them.
-  return node.apply(decodeValue(command, codec) as never, options);
+  return node.apply(decodeValue(command, codec), options);
 }
 
 export function read(
@@ -31,7 +30,7 @@ export function read(
 ): Promise<Result> {
   // Only the leader has a lease, and the client may be unable to reach it.
   const fallback = fields.consistency === 'lease' && !node.isLeader ? { consistency: 'linearizable' as const } : null;
-  return node.read(decodeValue(query, codec) as never, { ...fields, ...fallback, timeoutMs, signal, gate: account });
+  return node.read(decodeValue(query, codec), { ...fields, ...fallback, timeoutMs, signal, gate: account });
 }
 
 /** The JSON text of the message. Throws `RAFT_INVALID_COMMAND` if the value cannot be encoded. */

@@ -54,6 +54,20 @@ export type Version3Command =
 
 export type MapCommand = KvCommand | Version2Command | Version3Command;
 
+/** The result of each command that only `KvClient` sends. */
+export interface CommandResults {
+  readonly txn: TxnOutcome;
+  /** It depends on the request: see `EtcdResults`. */
+  readonly etcd: object;
+  readonly grant: { readonly ok: true; readonly id: string };
+  readonly keepAlive: { readonly ok: boolean };
+  readonly revoke: { readonly ok: true; readonly existed: boolean; readonly deleted: number };
+  readonly compact: { readonly ok: true };
+  readonly limitHistory: { readonly ok: true };
+  readonly limit: { readonly ok: true };
+  readonly memberQuota: { readonly ok: true };
+}
+
 /** The size of the map, and the limits that hold on the member that answers. */
 export interface KvUsage {
   readonly keys: number;

@@ -108,6 +108,14 @@ describe('the meter', () => {
     await expect(map.kv.txn(costly)).rejects.toMatchObject(exceeded('maxBytesTouched'));
   });
 
+  it('counts a value with many items as more than its bytes', async () => {
+    const { kv } = await smallMap();
+    await kv.set('text', 'x'.repeat(14_000));
+    const twice = (key, value) => ({ if: times(2, () => ({ key, op: '!=', value })) });
+    expect((await kv.txn(twice('text', ''))).ok).toBe(true);
+    await expect(kv.txn(twice('doc', {}))).rejects.toMatchObject(exceeded('maxBytesTouched'));
+  });
+
   it('parses no value for a condition with another type', async () => {
     const { kv } = await smallMap();
     const parse = vi.spyOn(JSON, 'parse');

@@ -4,6 +4,8 @@ import { findLoss } from './json-losses.js';
 export interface ReadJsonOptions {
   /** The maximum size of the body. Default 2 MiB. */
   readonly maxBytes?: number;
+  /** @internal Decides when the body is parsed, for the admin API. */
+  readonly schedule?: (parse: () => unknown) => unknown;
 }
 
 type Body = Pick<Request, 'body' | 'headers'>;
@@ -45,8 +47,13 @@ function textOf(bytes: Buffer): string {
  * @throws {RaftError} `RAFT_COMMAND_TOO_LARGE` above `maxBytes`; `RAFT_VALIDATION` with `details.reason` set to `encoding`,
  * `syntax`, `number` (it would be rounded), `duplicate-key` or `depth` (more than 1,000 levels)
  */
-export async function readJson(request: Body, { maxBytes = 2 * 1024 * 1024 }: ReadJsonOptions = {}): Promise<unknown> {
-  const text = textOf(await bytesOf(request, maxBytes));
+export async function readJson(request: Body, options: ReadJsonOptions = {}): Promise<unknown> {
+  const { maxBytes = 2 * 1024 * 1024, schedule = (parse) => parse() } = options;
+  const bytes = await bytesOf(request, maxBytes);
+  return schedule(() => parsed(textOf(bytes)));
+}
+
+function parsed(text: string): unknown {
   if (text.trim() === '') return undefined;
   let value: unknown;
   try {

@@ -35,7 +35,7 @@ class DevCluster extends ProcessCluster {
         storage: { type: 'level', path: files.folder },
         ...(this.etcdBase !== undefined && {
           etcd_api: { enabled: true, bind_port: this.etcdBase + this.#options.members.indexOf(member) },
-          // etcd's largest request, in base64.
+          // Room for etcd's largest request, even if it consists of keys that JSON has to escape.
           raft: { max_command_bytes: '3MiB' },
         }),
       },

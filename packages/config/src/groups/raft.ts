@@ -82,7 +82,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     defaults.maxUncommittedBytes,
   ),
   max_command_bytes: key(
-    'A larger command is rejected with `RAFT_COMMAND_TOO_LARGE`.',
+    "A larger command is rejected with `RAFT_COMMAND_TOO_LARGE`. While it has its default, a write through etcd's protocol may have twice as much.",
     size({ min: 1 }),
     defaults.maxCommandBytes,
   ),

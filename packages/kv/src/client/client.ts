@@ -10,7 +10,7 @@ import {
   type WatchBatch,
 } from '@raft/core';
 import type { JsonFields, JsonValue, KvInput, KvStepInput } from '../json.js';
-import type { KvLimitChanges, KvUsage, TxnOutcome } from '../protocol.js';
+import type { KvLimitChanges, KvUsage } from '../protocol.js';
 import type { KvCondition, KvExpiry, KvLeaseStatus, KvOperation, KvTxn, KvTxnResult } from '../txn-types.js';
 import type {
   KvCommand,
@@ -174,7 +174,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async txn(given: object, options?: ApplyOptions): Promise<unknown> {
     const call = rules.txn.check(options, arguments[2]);
     const txn = plainTxn<V>(rules.transaction.required(given));
-    const { value, index } = await applyOnce<TxnOutcome>(this.#node, txnToWire(txn), call);
+    const { value, index } = await applyOnce(this.#node, txnToWire(txn), call);
     return { ok: value.ok, results: resultsFromWire(value.results, value.ok ? txn.then : txn.else), index };
   }
 
@@ -226,7 +226,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async grant(options: KvGrantOptions): Promise<KvLease> {
     const { ttlMs, renew, ...call } = rules.grant.required(options, arguments[1]);
     const sentAt = this.clock.now();
-    const { id } = (await applyOnce<{ readonly id: string }>(this.#node, { type: 'grant', ttlMs }, call)).value;
+    const { id } = (await applyOnce(this.#node, { type: 'grant', ttlMs }, call)).value;
     const revoke = async (...rest: [ApplyOptions?]): Promise<void> => {
       await this.revoke(id, ...rest);
     };
@@ -244,7 +244,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async keepAlive(lease: string, options?: ApplyOptions): Promise<void> {
     const call = rules.keepAlive.check(options, arguments[2]);
     const command = { type: 'keepAlive', lease } as const;
-    const { value } = await applyOnce<{ readonly ok: boolean }>(this.#node, command, { urgent: true, ...call });
+    const { value } = await applyOnce(this.#node, command, { urgent: true, ...call });
     if (!value.ok) throw leaseExpired(lease);
   }
 
@@ -255,8 +255,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   ): Promise<{ readonly existed: boolean; readonly deleted: number }> {
     const call = rules.revoke.check(options, arguments[2]);
     const command = { type: 'revoke', lease } as const;
-    const { existed, deleted } = (await applyOnce<{ existed: boolean; deleted: number }>(this.#node, command, call))
-      .value;
+    const { existed, deleted } = (await applyOnce(this.#node, command, call)).value;
     return { existed, deleted };
   }
 

@@ -8,7 +8,7 @@ import {
 } from '@raft/core';
 import { commandProblem } from '../checks/commands.js';
 import { isObject } from '../checks/fields.js';
-import type { MapQuery, Version2Command, Version3Command } from '../protocol.js';
+import type { CommandResults, MapCommand, MapQuery, Version2Command, Version3Command } from '../protocol.js';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '../types.js';
 import { SharedSession } from './session.js';
 
@@ -16,6 +16,9 @@ type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
 /** What the client needs of a `RaftNode` whose state machine is a `KvStateMachine`, or of a connection from `@raft/client`. */
 export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> & Partial<Pick<Member, 'watch' | 'session'>>;
+
+/** The same node with the whole protocol. `KvNode` names only the commands and queries that programs send themselves. */
+type ProtocolNode = Pick<RaftNode<MapCommand, unknown, MapQuery, unknown>, 'apply' | 'read'>;
 
 /** One session per node, however many clients use it: each open session costs every member memory. */
 const sessions = new WeakMap<KvNode, SharedSession>();
@@ -31,19 +34,16 @@ export function notProposed(problem: string): RaftError {
 }
 
 /** Applies a command once, also across a change of leader. A node without `session` does that by itself. */
-export async function applyOnce<R>(
+export async function applyOnce<C extends Version2Command | Version3Command>(
   node: KvNode,
-  command: Version2Command | Version3Command,
+  command: C,
   options: ApplyOptions | undefined,
-): Promise<ApplyResult<R>> {
-  // The node's types name only the commands that users send themselves.
-  const sent = checked<unknown>(command) as KvCommand;
+): Promise<ApplyResult<CommandResults[C['type']]>> {
+  checked(command);
   try {
     const isOurs = node.session !== undefined && options?.session === undefined;
-    const result: ApplyResult<unknown> = await (isOurs
-      ? sessionOf(node).apply(sent, options)
-      : node.apply(sent, options));
-    return result as ApplyResult<R>;
+    const target: Pick<ProtocolNode, 'apply'> = isOurs ? sessionOf(node) : node;
+    return (await target.apply(command, options)) as ApplyResult<CommandResults[C['type']]>;
   } catch (error) {
     throw typedError(error);
   }
@@ -76,10 +76,8 @@ export async function query<A>(node: KvNode, asked: MapQuery, options?: ReadOpti
   const revision = 'revision' in asked ? asked.revision : undefined;
   const mayBeStale = options?.consistency === 'local' || options?.consistency === 'bounded';
   const waits = revision !== undefined && mayBeStale && revision > (options.minIndex ?? 0);
-  const result: ReadResult<unknown> = await node.read(
-    asked as KvQuery,
-    waits ? { ...options, minIndex: revision } : options,
-  );
+  const target: ProtocolNode = node;
+  const result = await target.read(asked, waits ? { ...options, minIndex: revision } : options);
   if (revision === undefined || revision <= result.index) return result as ReadResult<A>;
   throw new RaftError('RAFT_INVALID_COMMAND', `revision ${revision} is in the future: the latest is ${result.index}`);
 }

@@ -20,7 +20,7 @@ export class SharedSession {
     return this.#inFlight > 0 || this.#waiting !== null;
   }
 
-  apply(command: KvCommand, options: ApplyOptions | undefined): Promise<Result> {
+  apply(command: KvCommand, options?: ApplyOptions): Promise<Result> {
     const place = this.#calls++;
     return new Promise((resolve, reject) => {
       const start = (mayRepeat: boolean): void => {

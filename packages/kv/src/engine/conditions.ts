@@ -37,10 +37,24 @@ function valueHolds(
   // Values of different types are neither equal nor ordered, which the first character shows without parsing.
   if (record.text.charCodeAt(0) <= 0x20 && !isBytes(record.text)) meter.touch(record.bytes);
   if (typeOfText(record.text) !== typeof operand.json) return is === '!=';
-  meter.touch(record.bytes);
+  meter.touch(record.bytes + (meter.limits === null ? 0 : itemBytes * itemsOf(record.text)));
   const value = JSON.parse(record.text) as JsonValue;
   if (is === '=' || is === '!=') return jsonEqual(value, operand.json) === (is === '=');
   return compare(value as number | string, is, operand.json as number | string);
+}
+
+/** Parsing an item of an array or object takes about as long as parsing this many bytes of a string. */
+const itemBytes = 40;
+
+/** At least the number of arrays, objects and their items. */
+function itemsOf(text: string): number {
+  if (text.charCodeAt(0) === 0x22) return 0;
+  let items = 0;
+  for (let at = 0; at < text.length; at++) {
+    const unit = text.charCodeAt(at);
+    if (unit === 0x2c || unit === 0x5b || unit === 0x7b) items++;
+  }
+  return items;
 }
 
 const typesByFirst: Readonly<Record<string, string>> = {

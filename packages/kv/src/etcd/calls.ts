@@ -9,7 +9,7 @@ export async function writeEtcd<W extends EtcdWrite>(
   request: W,
   options?: ApplyOptions,
 ): Promise<EtcdResult<W['op']> | EtcdFailed> {
-  return (await applyOnce<EtcdResult<W['op']> | EtcdFailed>(node, { type: 'etcd', request }, options)).value;
+  return (await applyOnce(node, { type: 'etcd', request }, options)).value as EtcdResult<W['op']> | EtcdFailed;
 }
 
 export function readEtcd<R extends EtcdRead>(
@@ -22,7 +22,9 @@ export function readEtcd<R extends EtcdRead>(
 
 /** Whether a state machine is the map, or wraps it and passes on its versions and watches. */
 export function isMap(machine: Pick<StateMachine<never>, 'versionOf' | 'openWatch'>): boolean {
-  const versionOf = (type: string): number | undefined => machine.versionOf?.({ type } as never);
+  // Another state machine may throw at these commands.
+  const probed: Pick<StateMachine, 'versionOf'> = machine;
+  const versionOf = (type: string): number | undefined => probed.versionOf?.({ type });
   try {
     return machine.openWatch !== undefined && versionOf('set') === 1 && (versionOf('etcd') ?? 0) >= 2;
   } catch {

@@ -4,7 +4,7 @@ import type { Meter } from '../engine/meter.js';
 import { atOnce, type Outcome, type Program } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import { commandMeter, runCommand } from '../engine/writing.js';
-import type { MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
+import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
 import type { Moment } from '../store/lease-times.js';
 import type { Store } from '../store/store.js';
 import type { KvCommand, KvResult } from '../types.js';
@@ -14,9 +14,10 @@ import { answerOf } from './queries.js';
 import { attachmentOf, entryOf } from './values.js';
 
 export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' }>;
+type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etcd'>];
 
 /** The effects and results of these commands must never change, since old logs replay through them. Throws `CommandRejected`. */
-export function applyNative(store: Store, command: NativeCommand, moment: Moment): object {
+export function applyNative(store: Store, command: NativeCommand, moment: Moment): NativeResult {
   try {
     return resultOf(store, command, moment);
   } catch (error) {
@@ -24,7 +25,7 @@ export function applyNative(store: Store, command: NativeCommand, moment: Moment
   }
 }
 
-function resultOf(store: Store, command: NativeCommand, moment: Moment): object {
+function resultOf(store: Store, command: NativeCommand, moment: Moment): NativeResult {
   switch (command.type) {
     case 'set':
     case 'cas':

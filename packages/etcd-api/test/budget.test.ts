@@ -1,0 +1,111 @@
+import { once } from 'node:events';
+import { connect } from 'node:http2';
+import { describe, expect, it, vi } from 'vitest';
+import { Messages } from '../src/protocol/messages.ts';
+import { bytes, rawWatch, startCluster } from './cluster.ts';
+
+const MiB = 1024 * 1024;
+const times = (length, make) => Array.from({ length }, (_, i) => make(i));
+const eventually = (check) => vi.waitFor(check, { timeout: 30_000 });
+const messages = new Messages();
+
+/** A call whose response is not read. */
+function stalledCall(session, method, type, request) {
+  const message = messages.encoder(type)(request);
+  const stream = session.request({
+    ':method': 'POST',
+    ':path': `/etcdserverpb.${method}`,
+    'content-type': 'application/grpc',
+  });
+  stream
+    .on('error', () => {})
+    .end(Buffer.concat([Buffer.from(`00${message.length.toString(16).padStart(8, '0')}`, 'hex'), message]));
+  return stream;
+}
+
+describe('a long response', () => {
+  it('is streamed as the client reads it, and arrives whole', async () => {
+    await using cluster = await startCluster(1);
+    const [{ client, kv }] = cluster.members;
+    const { ID } = await client.leaseClient.leaseGrant({ TTL: 600, ID: '-5' });
+    const values = [Buffer.of(), Buffer.from('"größe"'), Buffer.alloc(20_000, 0xfe), Buffer.alloc(1.4 * MiB, 0xfd)];
+    for (const [i, value] of values.entries()) await client.kv.put({ key: bytes(`k\xff${i}`), value, lease: ID });
+    for (let i = 0; i < 6; i++)
+      await kv.txn({ then: times(1_000, (j) => ({ type: 'set', key: `k${i}${j + 1_000}`, value: j })) });
+    const all = { request_range: { key: bytes('k'), range_end: bytes('l') } };
+    const { responses } = await client.kv.txn({ success: [{ request_txn: { success: [all] } }] });
+    const { kvs, count } = responses[0].response_txn.responses[0].response_range;
+    expect([count, kvs.length, String(kvs[5_999].value)]).toEqual(['6004', 6_004, '999']);
+    expect(kvs.slice(-4).map(({ value, lease }, i) => value.equals(values[i]) && lease)).toEqual(Array(4).fill('-5'));
+  });
+
+  it('that is not read takes a bounded part of the budget, and holds up no other client', async () => {
+    await using cluster = await startCluster(1, { maxBufferedBytes: 8 * MiB });
+    const [{ client, url, node }] = cluster.members;
+    await client.put('large').value(Buffer.alloc(MiB, 0xfe));
+    const session = connect(url).on('error', () => {});
+    const query = vi.spyOn(node.options.stateMachine, 'query');
+    const get = () => stalledCall(session, 'KV/Range', 'RangeRequest', { key: bytes('large'), serializable: true });
+    for (let i = 0; i < 2; i++) await once(get(), 'response');
+    times(50, get);
+    await new Promise((resolve) => session.ping(resolve));
+    expect((await client.get('large').buffer()).length).toBe(MiB);
+    expect(query.mock.calls.length).toBeLessThan(6);
+    session.destroy();
+  });
+});
+
+it('refuses requests beyond the budget, and takes them again afterwards', async () => {
+  await using cluster = await startCluster(1, { maxBufferedBytes: 2 * MiB });
+  const [{ client, node }] = cluster.members;
+  await client.put('first').value('1');
+  const { storage } = node.options;
+  const batch = storage.batch.bind(storage);
+  const { promise, resolve } = withResolvers();
+  vi.spyOn(storage, 'batch').mockImplementation((...args) => promise.then(() => batch(...args)));
+  const put = () => client.kv.put({ key: bytes('k'), value: Buffer.alloc(300_000, 0xfe) });
+  const first = put();
+  await eventually(() => expect(storage.batch).toHaveBeenCalled());
+  await expect(put()).rejects.toThrow('too many requests');
+  resolve();
+  await first;
+  await put();
+});
+
+function withResolvers() {
+  const parts = {};
+  parts.promise = new Promise((resolve) => Object.assign(parts, { resolve }));
+  return parts;
+}
+
+it('limits watchers, streams and connections', async () => {
+  await using cluster = await startCluster(1, { maxWatchers: 6, maxStreams: 7, maxConnections: 2 });
+  const [{ url }] = cluster.members;
+  using watch = await rawWatch(url);
+  for (const key of 'abc') watch.stream.write({ create_request: { key: bytes(key) } });
+  await eventually(() => expect(watch.responses.map(({ canceled }) => canceled)).toEqual([false, false, true]));
+  expect(watch.responses[2].cancel_reason).toContain('limit of 6 watchers');
+  watch.stream.write({ cancel_request: { watch_id: 0 } });
+  watch.stream.write({ create_request: { key: bytes('c') } });
+  await eventually(() => expect(watch.responses[4]).toMatchObject({ created: true, canceled: false }));
+
+  const session = connect(url);
+  expect((await once(session, 'remoteSettings'))[0].maxConcurrentStreams).toBe(7);
+  expect((await once(stalledCall(session, 'Watch/Watch', 'Empty', {}), 'response'))[0]['grpc-status']).toBe('8');
+  const third = connect(url).on('error', () => {});
+  await new Promise((resolve) => third.once('close', resolve));
+  session.destroy();
+});
+
+it("answers a write beyond the quota or the meter with etcd's kind of error", async () => {
+  await using cluster = await startCluster(1);
+  const [{ client, kv }] = cluster.members;
+  await kv.txn({ then: times(200, (i) => ({ type: 'set', key: `k${i}`, value: i })) });
+  await kv.setLimits({ quotaBytes: 1_000, maxKeysVisited: 100 });
+  await expect(client.put('new').value('1').exec()).rejects.toThrow(
+    'RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded',
+  );
+  await expect(client.delete().prefix('k').exec()).rejects.toThrow(
+    'RESOURCE_EXHAUSTED: etcdserver: the request would visit',
+  );
+});
