@@ -60,7 +60,7 @@ export interface AdminServerOptions extends AdminApiOptions {
   /** The maximum number of other HTTP connections. Default 4,096. */
   readonly maxConnections?: number;
   /**
-   * The most bytes of requests, answers and events that the server holds for all connections. Default: a quarter of the heap, from 32
+   * The most bytes of requests, answers and events that the server holds for all connections. Default: an eighth of the heap, from 32
    * to 512 MiB.
    */
   readonly maxBufferedBytes?: number;

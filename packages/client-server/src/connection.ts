@@ -202,7 +202,6 @@ export class Connection {
     // The calls of a frame are taken or refused together, so that the one which crosses the limit does not cut the rest off.
     const hasRoom = this.account.receive(sizes.reduce((sum, size) => sum + size, 0));
     const commands: Command[] = [];
-    const urgent: Command[] = [];
     let session: Message<'session'> | undefined;
     for (const [i, message] of messages.entries()) {
       if (message[0] === 'session') session = message;
@@ -211,12 +210,18 @@ export class Connection {
       else {
         const call = this.admit(message[1], hasRoom ? sizes[i]! : null);
         if (call === null) continue;
-        if (message[0] === 'read') this.start(call, () => read(this.context, message));
-        else (message[5]?.urgent === true ? urgent : commands).push({ call, session: session!, message });
+        if (message[0] === 'read') void this.start(call, () => read(this.context, message));
+        else commands.push({ call, session: session!, message });
       }
     }
-    if (urgent.length > 0) this.applyAll(urgent);
-    if (commands.length > 0) this.host.commands.run(() => this.applyAll(commands));
+    if (commands.length > 0) this.applyInTurn(commands);
+  }
+
+  private applyInTurn(commands: readonly Command[]): void {
+    const isUrgent = ({ message }: Command): boolean => message[5]?.urgent === true;
+    const others = commands.some(isUrgent) ? commands.filter((command) => !isUrgent(command)) : commands;
+    if (others !== commands) this.applyAll(commands.filter(isUrgent));
+    if (others.length > 0) this.host.commands.run(() => this.applyAll(others));
   }
 
   /** Null if the call is refused. `bytes` is null if the budget had no room for it. */
@@ -292,9 +297,11 @@ export class Connection {
     const { length } = text;
     if (length > smallLength && this.account.isOverdrawn) return this.fail(call, resultDropped(result));
     this.account.hold(length);
+    // One that has to wait does so outside the heap.
+    const kept = length > smallLength && this.outbox.length > 0 ? Buffer.from(text) : text;
     this.respond(call, () => {
       this.account.release(length);
-      return text;
+      return kept.toString();
     });
   }
 

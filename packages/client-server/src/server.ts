@@ -10,7 +10,7 @@ export interface ClientServerOptions {
   readonly maxClientConnections?: number | undefined;
   /** On all connections together. Default: one per 32 KiB of heap, at most 100,000. */
   readonly maxClientWatches?: number | undefined;
-  /** The most bytes of requests, answers and events that the server holds. Default: a quarter of the heap, from 32 to 512 MiB. */
+  /** The most bytes of requests, answers and events that the server holds. Default: an eighth of the heap, from 32 to 512 MiB. */
   readonly maxBufferedBytes?: number | undefined;
   /** The same for one connection. Default: half of that. */
   readonly maxConnectionBufferedBytes?: number | undefined;

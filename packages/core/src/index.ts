@@ -104,6 +104,7 @@ export {
   StaleTermError,
   TimeoutError,
 } from './contracts/errors.js';
+export type { Gate } from './contracts/gate.js';
 export { type Logger, type LoggerLike, type LogMethod, silentLogger, toLogger } from './contracts/logger.js';
 export type {
   AppendRequest,
@@ -178,7 +179,7 @@ export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export { diskSpaceAt } from './storage/disk-space.js';
 export { boundedLogger } from './util/bounded-logger.js';
-export { type ByteAccount, ByteBudget, type ByteLimits, type Gate, heapBytes, heapSizeOf } from './util/byte-budget.js';
+export { type ByteAccount, ByteBudget, type ByteLimits, heapBytes, heapSizeOf } from './util/byte-budget.js';
 export { callRules } from './util/call-rules.js';
 export { defineJsonText } from './util/json-text.js';
 export { OptionRules } from './util/option-rules.js';

@@ -22,7 +22,7 @@ export interface EtcdServerOptions {
   /** How often an idle watch with `progress_notify` is told the revision, in milliseconds. Default 600,000. */
   readonly progressIntervalMs?: number;
   /**
-   * The most bytes of requests, answers and events that the server holds for all connections. Default: a quarter of the heap, from 32
+   * The most bytes of requests, answers and events that the server holds for all connections. Default: an eighth of the heap, from 32
    * to 512 MiB.
    */
   readonly maxBufferedBytes?: number;

@@ -9,7 +9,7 @@ export function bufferKeys() {
     max_buffered_bytes: optionalKey(
       'The most bytes of requests, answers and events that the server holds for all connections.',
       size({ min: leastBytes }),
-      { otherwise: 'a quarter of the heap, from 32 to 512 MiB' },
+      { otherwise: 'an eighth of the heap, from 32 to 512 MiB' },
     ),
     max_connection_buffered_bytes: optionalKey('The same for one connection.', size({ min: leastBytes }), {
       otherwise: 'half of `max_buffered_bytes`',

@@ -1,6 +1,6 @@
 import type { Member, Role } from '../contracts/configuration.js';
+import type { Gate } from '../contracts/gate.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
-import type { Gate } from '../util/byte-budget.js';
 
 /**
  * - `created`: not started yet.

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
-import { type Outcome, Session } from './session.js';
+import { lengthOf, type Outcome, Session } from './session.js';
 import { Tombstones } from './tombstones.js';
 
 /**
@@ -226,14 +226,24 @@ export class SessionTable {
 
 /** Few enough to serialize in a few milliseconds. */
 const sessionsPerPiece = 1_000;
+const maxPieceLength = 4 * 1024 * 1024;
 
 function* piecesOf({ ended, keptUntil, sessions }: TableImage): Generator<string> {
   for (const [i, generation] of ended.entries()) yield `${i === 0 ? '{"ended":[' : ','}${JSON.stringify(generation)}`;
   yield `]${keptUntil === undefined ? '' : `,"keptUntil":${JSON.stringify(keptUntil)}`},"sessions":[`;
   for (let from = 0; from < sessions.length; from += sessionsPerPiece) {
-    const piece = JSON.stringify(sessions.slice(from, from + sessionsPerPiece)).slice(1, -1);
-    yield from === 0 ? piece : `,${piece}`;
+    const some = sessions.slice(from, from + sessionsPerPiece);
+    const length = some.reduce((sum, { outcomes }) => outcomes.reduce((own, [, one]) => own + lengthOf(one), sum), 0);
+    if (length <= maxPieceLength) yield `${from === 0 ? '' : ','}${JSON.stringify(some).slice(1, -1)}`;
+    else for (const [i, session] of some.entries()) yield* largePiecesOf(session, from + i === 0 ? '' : ',');
   }
+  yield ']}';
+}
+
+/** The same text, with a piece for each response. */
+function* largePiecesOf(session: SessionImage, separator: string): Generator<string> {
+  yield separator + JSON.stringify({ ...session, outcomes: [] }).slice(0, -']}'.length);
+  for (const [i, outcome] of session.outcomes.entries()) yield `${i === 0 ? '' : ','}${JSON.stringify(outcome)}`;
   yield ']}';
 }
 

@@ -20,6 +20,29 @@ export interface Outcome {
   readonly data: string;
 }
 
+/** A longer result is kept outside the heap, where all cached results together can take 64 MiB. */
+const maxHeapLength = 16 * 1024;
+
+/** The lengths of the results that are outside the heap. Reading `data` would copy one back. */
+const lengths = new WeakMap<Outcome, number>();
+
+export const lengthOf = (outcome: Outcome): number => lengths.get(outcome) ?? outcome.data.length;
+
+function offHeap({ index, term, holder, fingerprint, kind }: Outcome, bytes: Buffer): Outcome {
+  const outcome = {
+    index,
+    term,
+    holder,
+    fingerprint,
+    kind,
+    get data() {
+      return bytes.toString('latin1');
+    },
+  };
+  lengths.set(outcome, bytes.length);
+  return outcome;
+}
+
 /** Approximate memory of a session and of a cached response, without their strings. */
 const sessionBytes = 300;
 const outcomeBytes = 150;
@@ -72,7 +95,9 @@ export class Session {
   }
 
   keep(sequence: number, outcome: Outcome): void {
-    this.outcomes.set(sequence, outcome);
+    // The error of a rejection is not Latin-1.
+    const isLong = outcome.kind === 'value' && outcome.data.length > maxHeapLength;
+    this.outcomes.set(sequence, isLong ? offHeap(outcome, Buffer.from(outcome.data, 'latin1')) : outcome);
     this.highest = Math.max(this.highest, sequence);
     this.bytes += outcomeBytes;
     this.responseBytes += outcome.data.length;
@@ -91,8 +116,9 @@ export class Session {
   /** Drops the cached results, but remembers that the commands were applied. */
   dropResults(): void {
     for (const [sequence, outcome] of this.outcomes) {
+      const { index, term, holder, fingerprint } = outcome;
       const kind = outcome.kind === 'rejected' ? 'rejected' : 'lost';
-      if (outcome.data !== '') this.outcomes.set(sequence, { ...outcome, kind, data: '' });
+      if (lengthOf(outcome) > 0) this.outcomes.set(sequence, { index, term, holder, fingerprint, kind, data: '' });
     }
     this.responseBytes = 0;
   }
@@ -104,6 +130,6 @@ export class Session {
     if (outcome === undefined) return;
     this.outcomes.delete(sequence);
     this.bytes -= outcomeBytes;
-    this.responseBytes -= outcome.data.length;
+    this.responseBytes -= lengthOf(outcome);
   }
 }

@@ -1,20 +1,10 @@
 import { getHeapStatistics } from 'node:v8';
 import { RaftError } from '../contracts/errors.js';
-
-/**
- * Lets a server put off a query, or the next batch of a watch, until it has room for the answer. What waits holds no answer.
- *
- * @internal For the servers of other `@raft` packages.
- */
-export interface Gate {
-  admits(): boolean;
-  /** Calls `retry` when `admits` may be true: once, even if it is passed again meanwhile. */
-  wait(retry: () => void): void;
-}
+import type { Gate } from '../contracts/gate.js';
 
 /** @internal */
 export interface ByteLimits {
-  /** For all connections together. Default: a quarter of the heap, from 32 to 512 MiB. */
+  /** For all connections together. Default: an eighth of the heap, from 32 to 512 MiB. */
   readonly maxBufferedBytes?: number | undefined;
   /** Default: half of `maxBufferedBytes`. */
   readonly maxConnectionBufferedBytes?: number | undefined;
@@ -106,7 +96,7 @@ export class ByteBudget {
 
   /** @throws {RaftError} `RAFT_INVALID_CONFIG` */
   constructor(limits: ByteLimits = {}) {
-    const { maxBufferedBytes = Math.floor(Math.min(512 * MiB, Math.max(32 * MiB, heapBytes() / 4))) } = limits;
+    const { maxBufferedBytes = Math.floor(Math.min(512 * MiB, Math.max(32 * MiB, heapBytes() / 8))) } = limits;
     const { maxConnectionBufferedBytes = Math.max(MiB, Math.floor(maxBufferedBytes / 2)) } = limits;
     for (const [name, value] of Object.entries({ maxBufferedBytes, maxConnectionBufferedBytes })) {
       if (Number.isSafeInteger(value) && value >= MiB) continue;

@@ -225,3 +225,26 @@ describe('the table', () => {
     expect(table.bytes).toBe(fresh.table.bytes);
   });
 });
+
+it('large results are kept, counted and serialized like small ones, in pieces of one each', () => {
+  const table = new SessionTable(() => {});
+  const data = '"\xfe'.repeat(1_000_000);
+  const requestOf = (id, sequence, acknowledged = 0) => ({
+    id,
+    sequence,
+    holder: 0,
+    acknowledged,
+    ttlMs,
+    command: Buffer.of(1),
+  });
+  for (const request of [requestOf('a', 1), requestOf('a', 2), requestOf('b', 1)]) {
+    table.decide(request, 0);
+    table.record(request, { index: 1, term: 1, holder: 0, fingerprint: crc32(request.command), kind: 'value', data });
+  }
+  const text = table.serialize();
+  expect(JSON.stringify(JSON.parse(text)) === text).toBe(true);
+  expect(Math.max(...Array.from(table.pieces(), ({ length }) => length))).toBeLessThan(2 * data.length);
+  const restored = new SessionTable(() => {}, text);
+  expect(restored.decide(requestOf('a', 2, 1), 0).outcome.data === data).toBe(true);
+  expect(Math.round((table.bytes - restored.bytes) / data.length)).toBe(1);
+});

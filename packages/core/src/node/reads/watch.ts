@@ -1,9 +1,9 @@
 import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
+import type { Gate } from '../../contracts/gate.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { restoredIndexAt } from '../../log/origin.js';
-import type { Gate } from '../../util/byte-budget.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { invalidCall } from '../loop/error-factories.js';
 import { Call, type Calls } from '../loop/pending-calls.js';

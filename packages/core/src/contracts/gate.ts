@@ -1,0 +1,10 @@
+/**
+ * Lets a server put off a query, or the next batch of a watch, until it has room for the answer. What waits holds no answer.
+ *
+ * @internal For the servers of other `@raft` packages.
+ */
+export interface Gate {
+  admits(): boolean;
+  /** Calls `retry` when `admits` may be true: once, even if it is passed again meanwhile. */
+  wait(retry: () => void): void;
+}
