@@ -128,7 +128,7 @@ async function serve(
   const { access, openMetrics = false } = services.options;
   const role = route.path === '/metrics' && openMetrics ? null : route.role;
   const perform = async (call: Call<never, never>): Promise<Response> =>
-    toResponse(route, request, await route.handle(call));
+    toResponse(route, request, await route.handle(call), services.bodies);
   if (access === undefined || role === null) return perform(await callOf(route, request, params, caller, services));
   const action = `${route.method} ${route.path}`;
   const asked = { action, role, ...credentialsOf(request.headers, caller) };
@@ -184,13 +184,15 @@ async function bodyOf({ body, shorthand }: Route, request: Request, { options, b
   );
 }
 
-async function toResponse(route: Route, request: Request, result: unknown): Promise<Response> {
+async function toResponse(route: Route, request: Request, result: unknown, pacer: Pacer): Promise<Response> {
   if (result instanceof Response) return result;
   const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
   const exchange = exchanges.get(request);
-  // Probes and changes are answered at once.
-  const body = route.role === 'read' ? await exchange?.inTurn(() => textOf(result)) : exchange?.atOnce(textOf(result));
-  return new Response(body ?? textOf(result), { status: route.status ?? 200, headers });
+  const atOnce = async (): Promise<Buffer | string> => exchange?.atOnce(textOf(result)) ?? textOf(result);
+  // Probes and changes do not wait for room in the budget. The results of many commands can be large and arrive together.
+  const encoded = route.role === 'read' ? exchange?.inTurn(() => textOf(result)) : undefined;
+  const body = await (encoded ?? (route.role === 'write' ? pacer.start(atOnce) : atOnce()));
+  return new Response(body, { status: route.status ?? 200, headers });
 }
 
 function textOf(result: unknown): string {

@@ -15,7 +15,7 @@ export interface Services {
   readonly collector: Collector;
   /** Hands commands to the node. */
   readonly pacer: Pacer;
-  /** Parses the bodies of requests. */
+  /** Parses the bodies of requests, and encodes the results of commands. */
   readonly bodies: Pacer;
 }
 

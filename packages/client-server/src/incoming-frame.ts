@@ -37,7 +37,7 @@ export class IncomingFrame {
   }
 
   private reserve(waitedMs: number): void {
-    this.hasRoom = this.account.receive(this.maxBytes);
+    this.hasRoom = !this.account.isFull && this.account.receive(this.maxBytes);
     this.timer = this.hasRoom ? undefined : setTimeout(() => this.reserve(waitedMs + retryMs), retryMs).unref();
     if (!this.hasRoom && waitedMs >= maxWaitMs) this.on.refused();
     else this.on.changed();

@@ -30,7 +30,8 @@ async function start(options = {}) {
     };
     const connection = server.accept({
       send(frame, sent) {
-        for (const message of JSON.parse(frame)) self.messages.push(message[0] === 'error' ? message : message.slice(0, 2));
+        for (const message of JSON.parse(frame))
+          self.messages.push(message[0] === 'error' ? message : message.slice(0, 2));
         self.unsent.push(sent);
         self.unsentBytes += frame.length;
         self.mostUnsent = Math.max(self.mostUnsent, self.unsentBytes);
@@ -50,7 +51,13 @@ async function start(options = {}) {
       return self;
     };
     const send = (messages) => connection.receive(JSON.stringify(messages));
-    return Object.assign(self, { connection, stall, drain, send, of: (type) => self.messages.filter(([one]) => one === type) });
+    return Object.assign(self, {
+      connection,
+      stall,
+      drain,
+      send,
+      of: (type) => self.messages.filter(([one]) => one === type),
+    });
   }
   return { node, kv, client };
 }
@@ -107,11 +114,16 @@ it('serves a client that reads beside others that do not', async () => {
 
 it('stops reading from a client whose requests have used its share, and refuses what has arrived beyond it', async () => {
   const eager = (await start()).client(true);
-  const waiting = (id) => ['read', id, 300, [{ type: 'count', junk: times(20_000, () => ({})) }], { minIndex: 1e9 }];
+  const waiting = (id) => ['read', id, 300, [{ type: 'count', junk: times(26_000, () => ({})) }], { minIndex: 1e9 }];
   eager.send([waiting(1)]);
   await until(() => expect(eager.isPaused).toBe(true));
   eager.send([waiting(2)]);
-  await until(() => expect(eager.of('error').map(([, id, { code }]) => [id, code])).toEqual([[2, 'RAFT_OVERLOADED'], [1, 'RAFT_TIMEOUT']]));
+  await until(() =>
+    expect(eager.of('error').map(([, id, { code }]) => [id, code])).toEqual([
+      [2, 'RAFT_OVERLOADED'],
+      [1, 'RAFT_TIMEOUT'],
+    ]),
+  );
   await until(() => expect(eager.isPaused).toBe(false));
 });
 
@@ -127,7 +139,13 @@ it('reads on in a large frame only when there is room for it', async () => {
 it('drops the large results of commands that it has no room for, and says that they were applied', async () => {
   const { client, kv, node } = await start();
   const slow = client();
-  const txn = { type: 'txn', then: [{ type: 'increment', key: 'n' }, { type: 'get', key: 'large' }] };
+  const txn = {
+    type: 'txn',
+    then: [
+      { type: 'increment', key: 'n' },
+      { type: 'get', key: 'large' },
+    ],
+  };
   slow.send([['session', 's', 0, node.term], ...times(30, (i) => ['apply', i, i + 1, 30_000, [txn]])]);
   await until(async () => expect((await kv.get('n'))?.value).toBe(30));
   slow.drain();

@@ -63,7 +63,7 @@ it('refuses requests beyond the budget, and takes them again afterwards', async 
   const batch = storage.batch.bind(storage);
   const { promise, resolve } = withResolvers();
   vi.spyOn(storage, 'batch').mockImplementation((...args) => promise.then(() => batch(...args)));
-  const put = () => client.kv.put({ key: bytes('k'), value: Buffer.alloc(300_000, 0xfe) });
+  const put = () => client.kv.put({ key: bytes('k'), value: Buffer.alloc(400_000, 0xfe) });
   const first = put();
   await eventually(() => expect(storage.batch).toHaveBeenCalled());
   await expect(put()).rejects.toThrow('too many requests');

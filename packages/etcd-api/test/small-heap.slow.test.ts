@@ -26,6 +26,7 @@ const shuffled = () =>
 const names = times(Math.ceil(rounds / 14), shuffled).flat();
 const plans = times(rounds, (i) => ({
   kinds: names.slice(2 * i, 2 * i + 2),
+  name: `round ${i + 1}`,
   share: 0.5 + random() / 2,
   reads: random() < 0.6,
   member: Number(random() < 0.5),
@@ -56,7 +57,7 @@ beforeAll(async () => {
 afterAll(() => cluster?.stop());
 
 it.each(plans)(
-  'a member with a heap of 256 MB answers or refuses $kinds, and stays a member',
+  'a member with a heap of 256 MB answers or refuses $name, and stays a member',
   { timeout: 300_000 },
   async (plan) => {
     const results = await Promise.all(

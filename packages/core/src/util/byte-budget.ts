@@ -40,6 +40,8 @@ const MiB = 1024 * 1024;
 const sliceMs = 5;
 /** Requests leave the rest to answers, without which they would never end. Small ones, such as renewals, get a reserve. */
 const requestShare = { large: 0.5, small: 0.7, smallBytes: 8 * 1024 };
+/** A connection is full before it is refused, by this much: what has arrived when it stops reading is still taken. */
+const afterPauseShare = 0.25;
 /** Connections with unsent answers leave the rest to those that have none. */
 const backloggedShare = 0.85;
 /** If nobody could be served for this long, the connections that have not read their answers meanwhile are ended. */
@@ -173,7 +175,9 @@ export class ByteBudget {
   /** The request that crosses a limit is still taken, so that a limit below its size does not shut it out for good. */
   #hasRoomForRequest({ received }: Account, bytes: number): boolean {
     const share = bytes <= requestShare.smallBytes ? requestShare.small : requestShare.large;
-    return this.#total.received < this.maxBytes * share && received < this.maxConnectionBytes * share;
+    return (
+      this.#total.received < this.maxBytes * share && received < this.maxConnectionBytes * (share + afterPauseShare)
+    );
   }
 
   #mayAsk(account: Account): boolean {

@@ -8,6 +8,16 @@ import { count, type State, scan } from './scan.js';
 
 export function* holds(state: State, condition: Condition, meter: Meter): Sliced<boolean> {
   const { is } = condition;
+  if ((condition.on === 'count' || condition.on === 'version') && condition.keys.kind === 'one') {
+    // The usual conditions are spared the generators.
+    const record = state.view.get(condition.keys.key);
+    meter.visit();
+    return compare(
+      condition.on === 'count' ? Number(record !== undefined) : (record?.version ?? 0),
+      is,
+      condition.operand,
+    );
+  }
   if (condition.on === 'count') return compare(yield* count(state, condition.keys, meter), is, condition.operand);
   if (condition.on === 'value') {
     meter.visit();

@@ -35,7 +35,9 @@ export class Reading {
   }
 
   *query(program: Program<Read>): Sliced<Outcome> {
-    const chosen = yield* this.choose(program.root);
+    const { root } = program;
+    if (isPlainGet(root)) return this.#get(root, program);
+    const chosen = yield* this.choose(root);
     return yield* this.perform(chosen, (step) => this.read(step, program));
   }
 
@@ -91,6 +93,17 @@ export class Reading {
       if (this.meter.pauses()) yield;
     }
     return this.outcome({ held: chosen.held, outcomes });
+  }
+
+  /** What `read` does for the current value of one key, without the cost of its generators. */
+  #get(step: PlainGet, { checkResult }: Pick<Program, 'checkResult'>): Outcome {
+    const { key } = step.keys;
+    const record = this.view.get(key);
+    const pairs: readonly Pair[] = record === undefined ? none : [[key, record]];
+    this.meter.visit(step.counts === true ? 2 : 1);
+    this.meter.produce(record?.bytes ?? 0);
+    checkResult?.(pairs, step);
+    return this.outcome({ pairs, count: step.counts === true ? pairs.length : 0 });
   }
 
   protected *read(step: Read, { checkResult }: Pick<Program, 'checkResult'>): Sliced<Outcome> {
@@ -159,6 +172,13 @@ export class Reading {
     pairs = yield* sortedPairs(pairs, sort, meter);
     return pairs.length > limit ? { pairs: pairs.slice(0, limit), more: true } : { pairs, more };
   }
+}
+
+type PlainGet = Read & { readonly keys: { readonly kind: 'one'; readonly key: string } };
+
+function isPlainGet(step: Step<Read>): step is PlainGet {
+  if (step.op !== 'read' || step.keys.kind !== 'one' || step.at !== undefined) return false;
+  return step.limit > 0 && step.omitsValues !== true && (step.within?.length ?? 0) === 0;
 }
 
 function isBranch<Leaf extends Read | Write>(step: Step<Leaf>): step is Branch<Leaf> {

@@ -25,6 +25,9 @@ type Of<Op> = Extract<Write, { readonly op: Op }>;
 /** The share of the quota that recipes and leases may take above it: see `KeySizes`. */
 const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
 
+/** What deleting a key costs more if it has a lease, which may end with it. */
+const visitsPerLease = 4;
+
 export function commandMeter(store: Store): Meter {
   return new Meter(store.level >= 3 ? store.workLimits : null);
 }
@@ -163,16 +166,13 @@ class Writing extends Reading {
   *#delete(step: Of<'delete'>): Sliced<Outcome> {
     const { meter, view } = this;
     // Counting takes no time, so a range that is too large is refused before any work is done.
-    if (
-      step.keys.kind !== 'one' &&
-      (yield* count({ view }, step.keys, meter)) > (meter.limits?.maxKeysVisited ?? Infinity)
-    ) {
-      throw meter.exceeded('maxKeysVisited');
-    }
+    const least = step.keys.kind === 'one' ? 0 : 2 * (yield* count({ view }, step.keys, meter));
+    if (least > (meter.limits?.maxKeysVisited ?? Infinity)) throw meter.exceeded('maxKeysVisited');
     const pairs: Pair[] = [];
     yield* scan({ view }, step.keys, meter, (pair) => {
       // Every watcher is sent the key.
       meter.produce(pair[0].length);
+      meter.visit(pair[1].lease === '' ? 1 : 1 + visitsPerLease);
       return pairs.push(pair) > 0;
     });
     for (const [key] of pairs) this.store.delete(key, this.moment.index);

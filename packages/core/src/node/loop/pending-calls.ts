@@ -33,8 +33,8 @@ export abstract class Call<T> {
   }
 
   constructor(
-    readonly resolve: (value: T) => void,
-    readonly reject: (error: unknown) => void,
+    public resolve: (value: T) => void,
+    public reject: (error: unknown) => void,
   ) {}
 
   /** Called when it settles, to release its memory. */
@@ -53,6 +53,8 @@ export abstract class Call<T> {
     return why;
   }
 }
+
+const ignore = (): void => {};
 
 type AnyCall = Call<never>;
 
@@ -118,7 +120,10 @@ export class Calls {
   }
 
   resolve<T>(call: Call<T>, value: T): void {
-    if (this.settle(call)) call.resolve(value);
+    if (!this.settle(call)) return;
+    call.resolve(value);
+    // They lead to the promise, and so to its value, which a list that still has the call must not keep in memory.
+    call.resolve = call.reject = ignore;
   }
 
   reject<T>(call: Call<T>, error: unknown): void {
