@@ -21,7 +21,8 @@ async function start(options = {}) {
   const server = new ClientServer(node, { maxBufferedBytes: 4 * MiB, ...options });
 
   /** A client that reads nothing until `drain`, unless it is `prompt`. */
-  function client(prompt = false) {
+  function client(isPrompt = false) {
+    let prompt = isPrompt;
     const self = { messages: [], unsent: [], unsentBytes: 0, mostUnsent: 0, isPaused: false, isTerminated: false };
     const drain = () => {
       prompt = true;
