@@ -37,7 +37,7 @@ function byIsolation() {
         .filter((name) => name.endsWith('.test.ts'))
         .map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
     );
-  const changesWorker = /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|@opentelemetry\/sdk/;
+  const changesWorker = /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk/;
   const isIsolated = (file: string) =>
     file.endsWith('.slow.test.ts') || changesWorker.test(readFileSync(join(root, file), 'utf8'));
   return [true, false].map((isolate) => {

@@ -13,7 +13,7 @@ const quietTurns = 3;
  * load.
  */
 class VirtualClock implements Clock {
-  private time = 0;
+  time = 0;
   private quiet = 0;
   timers: Armed[] = [];
   private turning = false;
@@ -72,6 +72,8 @@ export const clock: Clock = virtual;
 
 export function dropTimers(): void {
   virtual.timers = [];
+  // Differences of whole numbers are exact.
+  virtual.time = Math.ceil(virtual.time);
 }
 
 export interface UntilOptions {

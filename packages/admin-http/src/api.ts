@@ -185,7 +185,7 @@ async function bodyOf({ body, shorthand }: Route, request: Request, { options, b
 }
 
 async function toResponse(route: Route, request: Request, result: unknown, pacer: Pacer): Promise<Response> {
-  if (result instanceof Response) return result;
+  if (isResponse(result)) return result;
   const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
   const exchange = exchanges.get(request);
   const atOnce = async (): Promise<Buffer | string> => exchange?.atOnce(textOf(result)) ?? textOf(result);
@@ -193,6 +193,11 @@ async function toResponse(route: Route, request: Request, result: unknown, pacer
   const encoded = route.role === 'read' ? exchange?.inTurn(() => textOf(result)) : undefined;
   const body = await (encoded ?? (route.role === 'write' ? pacer.start(atOnce) : atOnce()));
   return new Response(body, { status: route.status ?? 200, headers });
+}
+
+/** `@hono/node-server` replaces the global class in an application's process, and its `Response.json` still makes the original. */
+function isResponse(result: unknown): result is Response {
+  return result instanceof Response || Object.prototype.toString.call(result) === '[object Response]';
 }
 
 function textOf(result: unknown): string {

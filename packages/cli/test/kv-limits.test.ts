@@ -13,6 +13,8 @@ const run = (line: string) => raft(line.split(' '), { RAFT_ENDPOINT: cluster.lea
 const data = async (line: string) => JSON.parse((await run(`${line} -o json`)).out).data;
 
 it('sets every limit, and returns it to its default', async () => {
+  // It waits for the application version that has the limits.
+  await run('kv limits --quota default');
   const before = await data('kv limits');
   const flags =
     '--quota 2MiB --max-keys-visited 500 --max-bytes-touched 100000 --history-max-changes 9 --history-max-bytes 1MB --history-max-age 1m';

@@ -55,28 +55,33 @@ describe('a long response', () => {
   });
 });
 
+/** The gRPC status and message of a call, on a connection without a client's retries and circuit breaker. */
+async function statusOf(session, method, type, request) {
+  const stream = stalledCall(session, method, type, request).resume();
+  const [headers] = await once(stream, 'response');
+  const [trailers] = 'grpc-status' in headers ? [headers] : await once(stream, 'trailers');
+  return `${trailers['grpc-status']} ${trailers['grpc-message'] ?? 'OK'}`;
+}
+
 it('refuses requests beyond the budget, and takes them again afterwards', async () => {
   await using cluster = await startCluster(1, { maxBufferedBytes: 2 * MiB });
-  const [{ client, node }] = cluster.members;
+  const [{ client, node, url }] = cluster.members;
   await client.put('first').value('1');
-  const { storage } = node.options;
-  const batch = storage.batch.bind(storage);
-  const { promise, resolve } = withResolvers();
-  vi.spyOn(storage, 'batch').mockImplementation((...args) => promise.then(() => batch(...args)));
-  const put = () => client.kv.put({ key: bytes('k'), value: Buffer.alloc(400_000, 0xfe) });
-  const first = put();
-  await eventually(() => expect(storage.batch).toHaveBeenCalled());
-  await expect(put()).rejects.toThrow('too many requests');
-  resolve();
-  await first;
-  await put();
+  const session = connect(url);
+  const put = () => statusOf(session, 'KV/Put', 'PutRequest', { key: bytes('k'), value: Buffer.alloc(400_000, 0xfe) });
+  // The node is given the first command only when the second has been refused.
+  const refusals = [];
+  const { sessionCalls } = node;
+  const apply = sessionCalls.apply.bind(sessionCalls);
+  const held = vi.spyOn(sessionCalls, 'apply').mockImplementation(async (command, ...rest) => {
+    if (command.request.op === 'put' && refusals.length === 0) refusals.push(await put());
+    return apply(command, ...rest);
+  });
+  expect([await put(), refusals]).toEqual(['0 OK', ['8 etcdserver: too many requests']]);
+  held.mockRestore();
+  expect(await put()).toBe('0 OK');
+  session.destroy();
 });
-
-function withResolvers() {
-  const parts = {};
-  parts.promise = new Promise((resolve) => Object.assign(parts, { resolve }));
-  return parts;
-}
 
 it('limits watchers, streams and connections', async () => {
   await using cluster = await startCluster(1, { maxWatchers: 6, maxStreams: 7, maxConnections: 2 });
@@ -99,13 +104,16 @@ it('limits watchers, streams and connections', async () => {
 
 it("answers a write beyond the quota or the meter with etcd's kind of error", async () => {
   await using cluster = await startCluster(1);
-  const [{ client, kv }] = cluster.members;
+  const [{ url, kv }] = cluster.members;
   await kv.txn({ then: times(200, (i) => ({ type: 'set', key: `k${i}`, value: i })) });
   await kv.setLimits({ quotaBytes: 1_000, maxKeysVisited: 100 });
-  await expect(client.put('new').value('1').exec()).rejects.toThrow(
-    'RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded',
+  const session = connect(url);
+  expect(await statusOf(session, 'KV/Put', 'PutRequest', { key: bytes('new') })).toBe(
+    '8 etcdserver: mvcc: database space exceeded',
   );
-  await expect(client.delete().prefix('k').exec()).rejects.toThrow(
-    'RESOURCE_EXHAUSTED: etcdserver: the request would visit',
+  const all = { key: bytes('k'), range_end: bytes('l') };
+  expect(await statusOf(session, 'KV/DeleteRange', 'DeleteRangeRequest', all)).toContain(
+    '8 etcdserver: the request would visit',
   );
+  session.destroy();
 });

@@ -201,7 +201,8 @@ describe('a lease that renews itself', () => {
       1_250,
     ]),
   ])('%s', async (_, respond, sent, lostAt) => {
-    expect(await renewing(respond)).toEqual({ sent, lostAt });
+    const near = (ms) => (typeof ms === 'number' ? expect.closeTo(ms) : ms);
+    expect(await renewing(respond)).toEqual({ sent: sent.map(near), lostAt: near(lostAt) });
   });
 
   it('is the only kind that sends anything, and stops when it is revoked', async () => {

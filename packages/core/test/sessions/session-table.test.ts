@@ -246,5 +246,6 @@ it('large results are kept, counted and serialized like small ones, in pieces of
   expect(Math.max(...Array.from(table.pieces(), ({ length }) => length))).toBeLessThan(2 * data.length);
   const restored = new SessionTable(() => {}, text);
   expect(restored.decide(requestOf('a', 2, 1), 0).outcome.data === data).toBe(true);
+  restored.decide(requestOf('a', 3, 1), 0);
   expect(Math.round((table.bytes - restored.bytes) / data.length)).toBe(1);
 });

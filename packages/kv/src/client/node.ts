@@ -55,8 +55,11 @@ export function typedError(error: unknown): unknown {
   if (!isObject(given)) return error;
   const { code, problem, ...details } = given;
   if (code === 'LEASE_EXPIRED') return leaseExpired(String(details.lease), error);
-  if (code !== 'LIMIT_EXCEEDED' && code !== 'QUOTA_EXCEEDED') return error;
-  return new RaftError(`RAFT_${code}`, String(problem), { cause: error, details });
+  if (code === 'LIMIT_EXCEEDED')
+    return new RaftError('RAFT_LIMIT_EXCEEDED', String(problem), { cause: error, details });
+  if (code === 'QUOTA_EXCEEDED')
+    return new RaftError('RAFT_QUOTA_EXCEEDED', String(problem), { cause: error, details });
+  return error;
 }
 
 function sessionOf(node: KvNode): SharedSession {

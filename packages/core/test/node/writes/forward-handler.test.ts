@@ -20,7 +20,7 @@ it.each([
     replica: { leadership: {}, term: 3, propose },
     driver: { input: (act: () => void) => act(), time: () => ({ now: 0, wall: 0 }) },
     transport: { send: (_to: string, answer: ProposeResponse) => answers.push(answer) },
-    options: { heartbeatIntervalMs: 10, maxCommandBytes: 8 },
+    options: { heartbeatIntervalMs: 10, maxLargeCommandBytes: 8 },
     memory: { admits: (bytes: number) => bytes <= 10 },
   } as unknown as ForwardedProposalsParts);
   const commands = sizes.map((bytes) => ({ data: Buffer.alloc(bytes), trace: '', session: false }));

@@ -18,7 +18,7 @@ const limits = {
   replicationBatchSize: 10,
   maxBatchDelayMs: 0,
   maxUncommittedBytes: 1_000,
-  maxCommandBytes: 1024,
+  maxLargeCommandBytes: 1024,
   maxPendingProposals: 100,
   maxAppendBytes: 1_000,
   maxInflightBytes: 4_000,
