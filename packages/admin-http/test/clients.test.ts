@@ -30,6 +30,12 @@ it('rejects foreign pages, foreign names, other versions, and connections above 
   expect(await open(url)).toBe(429);
 });
 
+it('finds its subprotocol in a list with spaces, as browsers send it', async () => {
+  await using cluster = await Cluster.start(['a']);
+  const finishRequest = (sent) => sent.setHeader('sec-websocket-protocol', 'other, raft-client.v1').end();
+  expect(await open(cluster.leader.server.url, { finishRequest })).toHaveProperty('ws');
+});
+
 it('serves an ordinary request that offers an upgrade to HTTP/2', async () => {
   await using cluster = await Cluster.start(['a']);
   const headers = { connection: 'Upgrade', upgrade: 'h2c' };

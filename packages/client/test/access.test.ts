@@ -72,6 +72,18 @@ it('uses TLS and client certificates until they expire, and never follows a plai
   await until(() => expect(connection!.destroyed).toBe(true));
 });
 
+it('keeps serving a client with a token after the certificate that it also showed has expired', async () => {
+  const authority = await createAuthority({ keyBits: 2048 });
+  const credentials = await issueCertificate({ authority, nodeId: 'n1', hosts: ['127.0.0.1'] });
+  const { cert, key } = await issueClientCertificate({ authority, name: 'app', role: 'read' });
+  const access = accessControl({ authenticator: tokenAuthenticator({ tokens }) });
+  await using cluster = await Cluster.start(1, { tls: { credentials }, access });
+  const remote = await cluster.connect({ token: 'write-token', tls: { ca: authority.cert, cert, key } });
+  using _ = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 1e12);
+  await remote.apply('late');
+  expect((await remote.read('count')).value).toBe(1);
+});
+
 it('notices a node of another cluster, among the endpoints or in place of a member', async () => {
   await using ours = await Cluster.start(1);
   await using theirs = await Cluster.start(1);

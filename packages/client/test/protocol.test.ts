@@ -238,6 +238,19 @@ describe('a pending call', () => {
     ]);
   });
 
+  it('that was sent ends as a timeout, also if there is no leader by then', async () => {
+    const { node, remote, sent } = await start();
+    const outcome = outcomeOf(remote.apply('x', { timeoutMs: 600_000 }));
+    await sent('apply', 1);
+    node.tell({ term: 2, leader: null });
+    await until(() => expect(remote.read(0, { timeoutMs: 1 })).rejects.toThrow('had no leader'));
+    // Its deadline makes the client check all others.
+    void outcomeOf(remote.read(0, { timeoutMs: 1 }));
+    const now = performance.now.bind(performance);
+    vi.spyOn(performance, 'now').mockImplementation(() => now() + 600_000);
+    expect(await outcome).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
+  });
+
   it('keeps the process alive, as does a waiting watch, and listens to its signal only meanwhile', async () => {
     const intervals = vi.spyOn(globalThis, 'setInterval');
     const { node, remote, sent } = await start();

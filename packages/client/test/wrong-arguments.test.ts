@@ -53,3 +53,12 @@ it("the map's own options do not reach the connection, and a harmless one gets o
   expect(await kv.get('k', { revision: index })).toMatchObject({ value: 2 });
   expect(warnings).toEqual(['connect has no option "name"', 'set has no option "user"']);
 });
+
+it('tls takes PEM text, rejects a setting that it would ignore, and only warns of a harmless name', async () => {
+  const warnings = collectWarnings();
+  // The options are checked first, and this endpoint is then rejected before it is dialled.
+  const withTls = (tls) => connect({ endpoints: 'http://127.0.0.1', tls });
+  await expect(withTls({ ciphers: 'HIGH' })).rejects.toThrow("no option 'ciphers'");
+  await expect(withTls({ ca: '-----BEGIN', crlOwner: 'ops' })).rejects.toThrow('no endpoint uses it');
+  expect(warnings).toEqual(['tls has no option "crlOwner"']);
+});

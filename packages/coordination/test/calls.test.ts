@@ -207,6 +207,17 @@ describe('a call that waits', () => {
     await held.release();
   });
 
+  it('ends with a lasting error of its watch, and with an error that is not one of the cluster', async () => {
+    await using cluster = await alone();
+    const [kv, forbidden, foreign] = [cluster.kv(), failure('RAFT_FORBIDDEN'), { code: 'RAFT_TIMEOUT' }];
+    await using _ = await lock(kv, 'it');
+    for (const error of [forbidden, foreign]) {
+      const failing = { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(error) }) };
+      vi.spyOn(kv, 'watchBatches').mockReturnValueOnce(failing);
+      expect(await outcomeOf(lock(kv, 'it', { timeoutMs: 1_000 }))).toBe(error);
+    }
+  });
+
   it('reads nothing while nothing that concerns it happens', async () => {
     await using cluster = await alone();
     const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'it')];

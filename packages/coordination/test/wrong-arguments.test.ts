@@ -62,6 +62,7 @@ it('every method does, and what it belongs to goes on', async () => {
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { tz: 'UTC' }), "did you mean 'timeZone'?");
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { onError: 'log' }), 'must be a function');
   await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, cost: 2 }), "no option 'cost'");
+  await expectRejected(kv, () => jobs.size({ state: 'due' }), "no option 'state'");
   expect(await job.ack()).toBe(true);
 
   await using held = await lock(kv, 'l');
@@ -82,6 +83,15 @@ it('a harmless property gets one warning, from the call that was given it', asyn
     await (await lock(kv, 'l', { user: 'ann' })).release('SIGTERM', 15);
   }
   expect(warnings).toEqual(['push has no option "user"', 'lock has no option "user"']);
+});
+
+it('a name that only starts or ends like a missing feature is harmless', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  const [warnings, kv] = [collectWarnings(), cluster.kv()];
+  await queue(kv, 'q').push(1, { account: 1, country: 1 });
+  await counter(kv, 'c').reset({ topic: 1 });
+  await rateLimit(kv, 'r', { limit: 1, windowMs: 1, keyboard: 1 });
+  expect(warnings).toHaveLength(4);
 });
 
 it('jobs and candidates take plain data, and name what is not', async () => {

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
+import protobuf from 'protobufjs';
 import { describe, expect, it, vi } from 'vitest';
 import { Messages } from '../src/protocol/messages.ts';
 import { bytes, rawWatch, startCluster } from './cluster.ts';
@@ -11,7 +12,7 @@ const messages = new Messages();
 
 /** A call whose response is not read. */
 function stalledCall(session, method, type, request) {
-  const message = messages.encoder(type)(request);
+  const message = Buffer.isBuffer(request) ? request : messages.encoder(type)(request);
   const stream = session.request({
     ':method': 'POST',
     ':path': `/etcdserverpb.${method}`,
@@ -80,6 +81,36 @@ it('refuses requests beyond the budget, and takes them again afterwards', async 
   expect([await put(), refusals]).toEqual(['0 OK', ['8 etcdserver: too many requests']]);
   held.mockRestore();
   expect(await put()).toBe('0 OK');
+  session.destroy();
+});
+
+it('drops only the large response to a write whose connection has no room, and says that it timed out', async () => {
+  await using cluster = await startCluster(1, { maxBufferedBytes: 2 * MiB });
+  const [{ client, kv, url }] = cluster.members;
+  await client.put('large').value(Buffer.alloc(1.2 * MiB, 0xfe));
+  await client.put('medium').value(Buffer.alloc(20_000, 0xfe));
+  const session = connect(url).on('error', () => {});
+  const unread = stalledCall(session, 'KV/Range', 'RangeRequest', { key: bytes('large') });
+  await once(unread, 'response');
+  const [small, large] = ['small', 'medium'].map((key) =>
+    statusOf(session, 'KV/Put', 'PutRequest', { key: bytes(key), value: bytes('1'), prev_kv: true }),
+  );
+  expect(await large).toBe('14 etcdserver: request timed out');
+  unread.resume();
+  expect([await small, (await kv.get('medium')).value]).toEqual(['0 OK', 1]);
+  session.destroy();
+});
+
+it('refuses a nested transaction with too many items before it is decoded', async () => {
+  await using cluster = await startCluster(1);
+  const session = connect(cluster.members[0].url);
+  const field = (tag, content) => Buffer.from(protobuf.Writer.create().uint32(tag).bytes(content).finish());
+  // An operation whose transaction has 30,001 empty comparisons. The decoder would fail at the last byte.
+  const nested = field(0x22, Buffer.from(`${'0a00'.repeat(30_001)}0f`, 'hex'));
+  for (const branch of [0x12, 0x1a]) {
+    const status = await statusOf(session, 'KV/Txn', 'TxnRequest', field(branch, nested));
+    expect(status).toBe('3 etcdserver: too many operations in txn request');
+  }
   session.destroy();
 });
 

@@ -82,6 +82,8 @@ it('each method needs its role, and a call that is denied writes nothing', async
     }
     expect(machine.digest() === digest).toBe(defaultRole !== 'write');
   }
+  const withoutClientCertificates = await serve(node, { tls: { cert: tls.cert, key: tls.key } }, { ca: tls.ca });
+  expect(await withoutClientCertificates('KV/Put', key)).toBe('ok');
   expect(() => etcdServer(node, { tls, defaultRole: 'owner' })).toThrow('defaultRole must be one of');
 });
 
@@ -312,6 +314,14 @@ describe('on one member', async () => {
     await client.get('after the server has read its URL');
     vi.spyOn(node, 'read').mockRejectedValueOnce(new RaftError(code, 'no'));
     expect(await call('KV/Range', key)).toBe(expected);
+  });
+
+  it('only the renewal of a lease goes ahead of other writes', async () => {
+    const call = await serve(node, { advertiseUrl: cluster.members[0].url });
+    const apply = vi.spyOn(Object.getPrototypeOf(node.session()), 'apply');
+    for (const method of ['Lease/LeaseKeepAlive', 'Lease/LeaseRevoke']) await call(method, [8, 7]);
+    const urgent = apply.mock.calls.flatMap(([{ request }, options]) => (options?.urgent ? request.op : []));
+    expect(urgent).toEqual(['keepAlive']);
   });
 
   it('a read gives up after five seconds', async () => {
