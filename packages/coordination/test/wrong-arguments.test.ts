@@ -63,6 +63,7 @@ it('every method does, and what it belongs to goes on', async () => {
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { onError: 'log' }), 'must be a function');
   await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, cost: 2 }), "no option 'cost'");
   await expectRejected(kv, () => jobs.size({ state: 'due' }), "no option 'state'");
+  await expectRejected(kv, () => queue(kv, 'q', { deadLetterQueue: 'd' }), "no option 'deadLetterQueue'");
   expect(await job.ack()).toBe(true);
 
   await using held = await lock(kv, 'l');

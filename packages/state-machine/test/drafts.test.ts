@@ -1,0 +1,53 @@
+/** What a handler sees of its own changes, and how much one call may add. */
+import { expect, it } from 'vitest';
+import { defineStateMachine } from '../src/index.ts';
+import { machineOf } from './support/machine.ts';
+
+const sparse = (length) => Object.assign([], { length });
+
+it('a handler can take back a change, append by index, and find a member that is an object', () => {
+  const machine = machineOf({ n: 1, list: [], members: new Set([{}, new Date(0)]) });
+  const seen = machine.apply((state) => {
+    state.n = 2;
+    state.n = 1;
+    state.list[0] = 'first';
+    const found = [...state.members].map((member) => state.members.has(member));
+    return [state.list.length, Reflect.deleteProperty(state.list, 'length'), found];
+  });
+  expect([seen, machine.state()]).toMatchObject([[1, false, [true, true]], { n: 1, list: ['first'] }]);
+});
+
+it('a call may add a million holes and repeated values, whatever earlier calls have added', () => {
+  const machine = machineOf({});
+  const add = (name, repeats) => {
+    // Each repetition of the set counts its member twice: as a key, and as the value of that.
+    const value = [sparse(999_990), ...Array(1 + repeats).fill(new Set([{}]))];
+    machine.apply((state) => void Object.assign(state, { [name]: value }));
+  };
+  expect(() => add('a', 6)).toThrow('is too large');
+  for (const name of 'ab') add(name, 5);
+  expect(machine.query(({ a, b }) => a.length + b.length)).toBe(14);
+  machine.apply(({ a, b }) => a[0].push(1) + b[0].push(1));
+});
+
+it('a result keeps an object that it has twice as one', () => {
+  const [first, second] = machineOf({}).query(() => Array(2).fill({}));
+  expect(first).toBe(second);
+});
+
+it('a remote client rejects a payload that cannot be stored', () => {
+  const { codec } = defineStateMachine({ initial: {}, commands: {} }).create();
+  const invalid = expect.objectContaining({ code: 'RAFT_INVALID_COMMAND' });
+  expect(() => codec.remote.encode({ type: 'a', payload: () => {} })).toThrow(invalid);
+});
+
+it('a Map with a property called length is rejected, because a snapshot would lose that', () => {
+  const map = Object.assign(new Map(), { length: 1 });
+  expect(() => machineOf({}).apply((state) => void Object.assign(state, { map }))).toThrow("extra property 'length'");
+});
+
+it('the error for a definition lists its problems', async () => {
+  const define = async () => defineStateMachine({ initial: 0, version: 1.5, commands: {} });
+  const problems = ['initial must be', 'version must be'].map((text) => expect.stringContaining(text));
+  await expect(define()).rejects.toHaveProperty('details.problems', problems);
+});
