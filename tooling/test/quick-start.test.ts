@@ -3,7 +3,7 @@ import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { outputOf } from '../processes/command.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
-import { readSource } from './support/sources.js';
+import { readSource } from '../vitest/sources.js';
 
 it('the quick start of the README has at most 30 lines, and prints what it says', async () => {
   const source = /<!-- quick-start -->\n```ts\n([\s\S]*?)```/.exec(readSource('README.md').text)![1]!;

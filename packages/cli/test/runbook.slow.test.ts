@@ -66,6 +66,7 @@ function printed(command, id) {
     if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1]).port}`;
     if (word === 'n1.yaml') return join(folder, `${id}.yaml`);
     if (word === 'n1' && words[0] === 'certs') return id;
+    if (word === 'SIZE') return '64MiB';
     if (word === '10.0.0.1') return '127.0.0.1';
     return word === 'cluster.backup' || word.startsWith('certs/') ? join(folder, word) : word;
   });
@@ -183,6 +184,9 @@ it('the procedures of the runbook work as they are printed', async () => {
   await run('raft certs renew n1');
   await expectCluster(...three);
 
+  await run('raft kv limits');
+  await run('raft kv del PREFIX --prefix');
+  await run('raft kv limits --quota SIZE');
   await run('raft snapshot');
   await run('raft backup cluster.backup');
   await run('raft backup verify cluster.backup');

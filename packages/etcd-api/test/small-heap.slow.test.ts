@@ -10,7 +10,7 @@ const rounds = Number(process.env.HEAP_ROUNDS ?? 14);
 
 /** A request is answered, or refused with an error that says why. The client of a watch ends it with its own timeout, code 23. */
 const expected =
-  /^(answered|disconnected|23|gRPC (3|8|11|14)|RAFT_(OVERLOADED|TIMEOUT|LIMIT_EXCEEDED|QUOTA_EXCEEDED|COMPACTED|COMMAND_REJECTED|SESSION_EXPIRED))$/;
+  /^(answered|disconnected|23|gRPC (3|8|11|14)|RAFT_(OVERLOADED|(ELECTION_)?TIMEOUT|NO_LEADER|LEADERSHIP_LOST|LIMIT_EXCEEDED|QUOTA_EXCEEDED|COMPACTED|COMMAND_REJECTED|SESSION_EXPIRED))$/;
 
 let state = seed;
 function random(): number {

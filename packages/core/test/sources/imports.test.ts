@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { root } from '../scripts/lib/workspace.mjs';
+import { root } from '../../../../tooling/scripts/lib/workspace.mjs';
 
 /** The layers of core, lowest first. A folder imports only from earlier rows; folders of one row do not import each other. */
 const layers = [

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { root } from '../../scripts/lib/workspace.mjs';
+import { root } from '../scripts/lib/workspace.mjs';
 
 export interface Source {
   /** From the root of the workspace. */

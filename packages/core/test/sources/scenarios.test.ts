@@ -1,6 +1,6 @@
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { readSource, tableRows, visit } from './support/sources.js';
+import { readSource, tableRows, visit } from '../../../../tooling/vitest/sources.js';
 
 const rows = tableRows('docs/internals/scenarios.md').map(([file = '', names = '']) => ({
   file: file.replaceAll('`', ''),

@@ -1,7 +1,7 @@
-import { RaftError, type RaftErrorCode, raftErrorCodes } from '@raft/core';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
-import { sourcesIn, tableRows, visit } from './support/sources.js';
+import { sourcesIn, tableRows, visit } from '../../../../tooling/vitest/sources.js';
+import { RaftError, type RaftErrorCode, raftErrorCodes } from '../../src/index.js';
 
 const documented = tableRows('docs/errors.md').map(([code = '', flag = '', status = '']) => {
   return { code: code.replaceAll('`', ''), flag, status: Number(status) };

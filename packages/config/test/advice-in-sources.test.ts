@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { forOperators, loadConfig } from '@raft/config';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
+import { forOperators, loadConfig } from '../src/index.js';
 
-const packages = fileURLToPath(new URL('../../packages', import.meta.url));
+const packages = fileURLToPath(new URL('../..', import.meta.url));
 const scanned = /^(core|wire|admin-http|security|storage-.*|transport-.*|discovery-.*)$/;
 
 /** A call, a camelCase option, or a class. */

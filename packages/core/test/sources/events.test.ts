@@ -1,7 +1,7 @@
-import { RaftEventType } from '@raft/core';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
-import { readSource, type Source, sourcesIn, tableRows, visit } from './support/sources.js';
+import { readSource, type Source, sourcesIn, tableRows, visit } from '../../../../tooling/vitest/sources.js';
+import { RaftEventType } from '../../src/index.js';
 
 const documented = new Map(
   tableRows('docs/events.md').map(([type = '', data = '']) => [unquoted(type)[0]!, unquoted(data)]),
