@@ -1,131 +1,110 @@
-/** Mutation testing of the packages that users call, by Stryker. See docs/internals/testing.md. */
-import { createHash } from 'node:crypto';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
-import { runInherited } from '../../processes/command.mjs';
+/** Mutation testing of the packages that users call, with Stryker's mutants. See docs/internals/testing.md. */
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { createVitest } from 'vitest/node';
 import { checkArguments, forms, readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
+import { append, notesIn, verdictsIn } from '../mutation/journal.mjs';
+import { instrument } from '../mutation/mutants.mjs';
 
-/** The sources of each target, by their path in `packages/`, and the packages whose tests judge them. */
+/** The sources of each target and the tests that judge them, by their path in `packages/`. */
 const targets = {
-  kv: { sources: /^kv\/src\//, tests: ['kv', 'etcd-api'] },
-  'etcd-api': { sources: /^etcd-api\/src\//, tests: ['etcd-api'] },
+  kv: { sources: /^kv\//, tests: /^(kv\/|etcd-api\/test\/(methods|recorded))/ },
+  'etcd-api': { sources: /^etcd-api\//, tests: /^etcd-api\// },
   'client-server': {
-    sources: /^(client-server\/src|admin-http\/src\/clients)\//,
-    tests: ['client-server', 'admin-http', 'client'],
+    sources: /^(client-server|admin-http\/src\/clients)\//,
+    tests: /^(client-server\/|admin-http\/test\/client[s-]|client\/test\/(access|calls|watch|guarantees|order))/,
   },
-  client: { sources: /^client\/src\//, tests: ['client'] },
-  coordination: { sources: /^coordination\/src\//, tests: ['coordination'] },
-  'state-machine': { sources: /^state-machine\/src\//, tests: ['state-machine'] },
+  client: { sources: /^client\//, tests: /^client\// },
+  coordination: { sources: /^coordination\//, tests: /^coordination\// },
+  'state-machine': { sources: /^state-machine\//, tests: /^state-machine\// },
 };
-const usage = `npm run verify -- mutation [${Object.keys(targets).join(' | ')}] [--sample LINES] [--seed S]`;
-/** The last version that runs on Node 20. */
-const stryker = ['core', 'vitest-runner'].map((name) => `@stryker-mutator/${name}@9.6.1`);
-
-/** Stryker loads this: a text with a space is a message, whose wording is no result. */
-export const strykerPlugins = [{ kind: 'Ignore', name: 'messages', factory: () => ({ shouldIgnore: isMessage }) }];
-
-/** @param {{ type: string, toString(): string }} node */
-function isMessage(node) {
-  return /^(String|Template)Literal$/.test(node.type) && String(node).includes(' ') ? 'a message' : undefined;
-}
+const usage = `npm run verify -- mutation [${Object.keys(targets).join('|')}] [--sample N] [--seed S] [--seconds S]
+  [--mutant-ms MS] [--sources REGEXP] [--tests REGEXP] [--resume]`;
+const [text, flag] = /** @type {const} */ ([{ type: 'string' }, { type: 'boolean' }]);
+const options = {
+  sample: text,
+  seed: text,
+  seconds: text,
+  'mutant-ms': text,
+  sources: text,
+  tests: text,
+  resume: flag,
+};
 
 /** @param {{ root: string, args: string[], log: (line: string) => void }} ctx */
 export async function run({ root, args, log }) {
-  const options = /** @type {const} */ ({ sample: { type: 'string' }, seed: { type: 'string', default: '1' } });
   const { values, positionals } = readArguments(usage, { args, options, allowPositionals: true });
-  checkArguments(values, forms.count, usage);
+  const { resume, sources = '', tests = '', ...numbers } = values;
+  checkArguments(numbers, forms.count, usage);
   for (const name of positionals) if (!Object.hasOwn(targets, name)) rejectArguments(`unknown package ${name}`, usage);
-  const tools = join(root, '.cache/stryker/node_modules/@stryker-mutator');
-  const install = ['install', '--prefix', '.cache/stryker', '--legacy-peer-deps', '--ignore-scripts', ...stryker];
-  if (!existsSync(tools) && (await runInherited({ file: 'npm', args: install })) !== 0) return { passed: false };
-
-  // Stryker's own sandbox would link the packages to the unchanged sources of each other.
-  const copy = mkdtempSync(join(tmpdir(), 'raft-mutation-'));
-  process.once('exit', () => rmSync(copy, { recursive: true, force: true }));
-  const filter = (/** @type {string} */ path) => basename(path) !== 'dist';
-  for (const path of ['package.json', 'apps', 'packages', 'tooling']) {
-    cpSync(join(root, path), join(copy, path), { recursive: true, verbatimSymlinks: true, filter });
-  }
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
-
+  const [cache, packages] = [join(root, '.cache/mutation'), join(root, 'packages')];
+  const paths = readdirSync(packages)
+    .flatMap((name) => [`${name}/src`, `${name}/test`].filter((folder) => existsSync(join(packages, folder))))
+    .flatMap((folder) => readdirSync(join(packages, folder), { recursive: true }).map((path) => `${folder}/${path}`));
+  const matching = (/** @type {(RegExp | string)[]} */ ...patterns) =>
+    paths.filter((path) => patterns.every((one) => path.match(one))).map((path) => join(packages, path));
   /** @type {Record<string, string>} */
   const scores = {};
-  for (const [name, { sources, tests }] of Object.entries(targets)) {
+  for (const [name, target] of Object.entries(targets)) {
     if (positionals.length > 0 && !positionals.includes(name)) continue;
-    const test = JSON.stringify({
-      include: tests.map((one) => `packages/${one}/test/**/*.test.ts`),
-      exclude: ['**/*.slow.test.ts'],
-    });
-    const preset = "import preset from './tooling/vitest/shared-workers.ts';";
-    writeFileSync(
-      join(copy, 'vitest.config.ts'),
-      `${preset} export default { ...preset, test: { ...preset.test, ...${test} } };`,
-    );
-    const config = {
-      mutate: placesOf(copy, sources, values),
-      plugins: [join(tools, 'vitest-runner/dist/src/index.js'), join(root, 'tooling/verify/suites/mutation.mjs')],
-      testRunner: 'vitest',
-      vitest: { related: false },
-      ignorers: ['messages'],
-      reporters: ['progress-append-only', 'json'],
-      inPlace: true,
-      disableTypeChecks: false,
-      concurrency: 1,
-      dryRunTimeoutMinutes: 20,
-    };
-    writeFileSync(join(copy, 'stryker.config.json'), JSON.stringify(config));
-    const command = { file: process.execPath, args: [join(tools, 'core/bin/stryker.js'), 'run'], cwd: copy };
-    if ((await runInherited(command)) !== 0) return { passed: false, ...scores, [name]: 'Stryker failed' };
-    scores[name] = scoreOf(join(copy, 'reports/mutation/mutation.json'), log);
+    const inputs = matching(/\/src\/.*\.ts$/, target.sources, sources);
+    const files = matching(/(?<!\.slow)\.test\.ts$/, target.tests, tests);
+    if (inputs.length === 0 || files.length === 0) rejectArguments(`no source or no test of ${name} matches`, usage);
+    const { code, mutants } = await instrument(inputs, cache, numbers.seed ?? '1');
+    const sample = mutants.slice(0, Number(numbers.sample ?? Infinity));
+    const journal = join(cache, `${name}.jsonl`);
+    const kept = resume ? [...verdictsIn(journal)].filter(([, status]) => status === 'killed') : [];
+    writeFileSync(journal, '');
+    for (const [key] of kept) append(journal, { key, status: 'killed' });
+
+    const [endsAt, mutantMs] = [
+      Date.now() + 1_000 * Number(numbers.seconds ?? 1e9),
+      Number(numbers['mutant-ms'] ?? 60_000),
+    ];
+    await judgeAll(root, code, { mutants: sample, files, journal, endsAt, mutantMs });
+    scores[name] = `${scoreOf(sample, journal, log)}, out of ${mutants.length} mutants`;
   }
   return { passed: true, ...scores };
 }
 
 /**
- * The source files, or a seeded sample of their lines of code.
- * @param {string} root @param {RegExp} sources @param {{ sample?: string | undefined, seed: string }} options
+ * Starts one worker after another until each mutant has a verdict, or the time is over.
+ * @param {string} root @param {Map<string, string>} code @param {import('../mutation/journal.mjs').Plan} plan
  */
-function placesOf(root, sources, { sample, seed }) {
-  const folders = readdirSync(join(root, 'packages')).map((name) => `${name}/src`);
-  const files = folders
-    .flatMap((folder) =>
-      readdirSync(join(root, 'packages', folder), { recursive: true }).map((path) => `${folder}/${path}`),
-    )
-    .flatMap((path) => (sources.test(path) && path.endsWith('.ts') ? `packages/${path}` : []));
-  if (sample === undefined) return files;
-  const lines = files.flatMap((file) =>
-    readFileSync(join(root, file), 'utf8')
-      .split('\n')
-      .flatMap((line, i) => (/^\s*(\/[/*]|\*|import |readonly |\W*$)/.test(line) ? [] : `${file}:${i + 1}-${i + 1}`)),
-  );
-  const ranked = lines.map((place) => `${createHash('sha256').update(`${seed} ${place}`).digest('hex')}${place}`);
-  return ranked
-    .sort()
-    .slice(0, Number(sample))
-    .map((one) => one.slice(64));
+async function judgeAll(root, code, plan) {
+  const plugin = { name: 'mutants', enforce: /** @type {const} */ ('pre'), load: code.get.bind(code) };
+  const config = { root, config: 'tooling/vitest/preset.ts', runner: 'tooling/verify/mutation/worker.mjs' };
+  const quiet = {
+    watch: false,
+    silent: true,
+    reporters: [{}],
+    execArgv: ['--no-warnings', '--max-old-space-size=1024'],
+  };
+  const vitest = await createVitest('test', { ...config, ...quiet }, { plugins: [plugin] });
+  await vitest.standalone();
+  const open = (known = verdictsIn(plan.journal)) => plan.mutants.filter(({ key }) => !known.get(key));
+  let isStuck = false;
+  while (open().length > 0 && Date.now() < plan.endsAt && !isStuck) {
+    const before = notesIn(plan.journal).length;
+    vitest.provide(/** @type {never} */ ('mutation'), /** @type {never} */ ({ ...plan, mutants: open() }));
+    await vitest.runTestSpecifications([vitest.getRootProject().createSpecification(String(plan.files[0]))]);
+    isStuck = notesIn(plan.journal).length === before && Date.now() < plan.endsAt;
+  }
+  await vitest.close();
+  if (isStuck) throw new AggregateError(vitest.state.getUnhandledErrors(), 'the worker does not start');
 }
 
-/** Lists the survivors of a report. @param {string} report @param {(line: string) => void} log */
-function scoreOf(report, log) {
-  let [killed, survived] = [0, 0];
-  for (const [file, { mutants }] of Object.entries(JSON.parse(readFileSync(report, 'utf8')).files)) {
-    for (const { status, location, replacement } of mutants) {
-      if (status === 'Killed' || status === 'Timeout') killed++;
-      if (status !== 'Survived' && status !== 'NoCoverage') continue;
-      survived++;
-      log(`${status}: ${file}:${location.start.line}:${location.start.column} → ${replacement.replace(/\s+/g, ' ')}`);
-    }
-  }
-  if (killed + survived === 0) return 'no mutants: take a larger sample';
-  return `${((100 * killed) / (killed + survived)).toFixed(1)}%: ${killed} of ${killed + survived} mutants killed`;
+/**
+ * Lists the survivors.
+ * @param {import('../mutation/mutants.mjs').Mutant[]} sample @param {string} journal @param {(line: string) => void} log
+ */
+function scoreOf(sample, journal, log) {
+  const known = verdictsIn(journal);
+  const judged = sample.filter(({ key }) => known.get(key));
+  if (judged.length === 0) rejectArguments('no mutant was tried: raise --seconds, or take other sources', usage);
+  const survivors = judged.filter(({ key }) => known.get(key) !== 'killed');
+  for (const { key, file, what } of survivors) log(`${known.get(key)}: ${relative('.', file)}:${what}`);
+  for (const { fails } of notesIn(journal)) if (fails) log(`not used, because it fails without a mutant: ${fails}`);
+  const killed = judged.length - survivors.length;
+  return `${((100 * killed) / judged.length).toFixed(1)}%: ${killed} of ${judged.length} killed`;
 }
