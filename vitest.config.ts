@@ -27,7 +27,8 @@ function byPackage() {
 
 /**
  * Vitest starts new workers for each project, and each imports and optimizes the engine again. So the files of all packages
- * share their workers, except for the slow ones and those that replace modules or register something globally.
+ * share their workers, except for the slow ones and those that replace modules, register something globally or count
+ * the handles of the process.
  */
 function byIsolation() {
   const files = folders
@@ -37,7 +38,8 @@ function byIsolation() {
         .filter((name) => name.endsWith('.test.ts'))
         .map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
     );
-  const changesWorker = /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk/;
+  const changesWorker =
+    /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk|getActiveResourcesInfo/;
   const isIsolated = (file: string) =>
     file.endsWith('.slow.test.ts') || changesWorker.test(readFileSync(join(root, file), 'utf8'));
   return [true, false].map((isolate) => {
