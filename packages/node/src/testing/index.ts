@@ -1,0 +1,1 @@
+export type { TestClusterOptions } from './options.js';
