@@ -53,10 +53,10 @@ export class Dispatcher implements Channel, RouterListener {
     else process.nextTick(this.send);
   }
 
-  close(): void {
+  close(reason = closedError()): void {
     this.router.close();
-    this.watches.close();
-    this.pending.rejectAll(closedError());
+    this.watches.close(reason);
+    this.pending.rejectAll(reason);
     this.keepAlive.close();
   }
 

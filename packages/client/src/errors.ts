@@ -6,7 +6,7 @@ export function invalid(code: 'RAFT_INVALID_CONFIG' | 'RAFT_VALIDATION', message
 }
 
 export function closedError(): RaftError {
-  return new RaftError('RAFT_STOPPED', 'the client is closed; call connect() for a new one');
+  return new RaftError('RAFT_STOPPED', 'the client is closed; connect or join again for a new one');
 }
 
 export function checkIndex(name: string, index: number | undefined): void {

@@ -2,9 +2,11 @@ import {
   type ApplyOptions,
   type ApplyResult,
   type Codec,
+  Holdings,
   RaftError,
   type ReadOptions,
   type ReadResult,
+  systemClock,
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
@@ -37,10 +39,17 @@ export interface RemoteNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   /** Like `RaftNode.watch`. It continues on another node, without a gap or a repeat. */
   watch<E>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>>;
   /**
-   * Rejects new calls, waits up to `timeoutMs` (default 5,000) for the pending ones, and disconnects. Watches and the
-   * remaining calls end with `RAFT_STOPPED`. Idempotent.
+   * Hands over the locks, leases and jobs of this connection. Then it rejects new calls, waits for the pending ones, and
+   * disconnects. Watches and the remaining calls end with `RAFT_STOPPED`. Idempotent.
    */
-  close(options?: { readonly timeoutMs?: number }): Promise<void>;
+  close(options?: CloseOptions): Promise<void>;
+}
+
+export interface CloseOptions {
+  /** The longest wait for handlers of locks, jobs and cron, and then for pending calls. Default 5,000. */
+  readonly timeoutMs?: number;
+  /** How long the holder of a lock, lease or job has to give it back, once its signal has aborted. Default 500. */
+  readonly releaseAfterMs?: number;
 }
 
 /** A larger command is not urgent, as on a node. */
@@ -76,6 +85,7 @@ function fieldsText({ term, forward, trace, requestId, urgent }: ApplyOptions): 
 
 export class Client implements RemoteNode {
   readonly #dispatcher: Dispatcher;
+  readonly holdings = new Holdings();
   #closing: Promise<void> | undefined;
 
   constructor(dispatcher: Dispatcher) {
@@ -142,27 +152,43 @@ export class Client implements RemoteNode {
     return watch as AsyncGenerator<WatchBatch<E>>;
   }
 
-  async close(options?: { readonly timeoutMs?: number }, surplus?: unknown): Promise<void> {
-    const timeoutMs = Math.min(rules.close.check(options, surplus)?.timeoutMs ?? 5_000, longestTimerMs);
-    const dispatcher = this.#dispatcher;
-    this.#closing ??= new Promise<void>((resolve) => {
-      dispatcher.watches.close();
-      if (dispatcher.pending.size === 0) return resolve();
-      const timer = setTimeout(resolve, timeoutMs);
-      dispatcher.pending.onIdle = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    }).then(() => dispatcher.close());
+  async close(options?: CloseOptions, surplus?: unknown): Promise<void> {
+    const { timeoutMs, releaseAfterMs } = rules.close.check(options, surplus) ?? {};
+    this.#closing ??= this.#close(Math.min(timeoutMs ?? 5_000, longestTimerMs), releaseAfterMs);
     return this.#closing;
+  }
+
+  /** Ends everything with this error, at once. */
+  fail(error: RaftError): void {
+    this.#closing ??= Promise.resolve();
+    this.holdings.fail(error);
+    this.#dispatcher.close(error);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
+  async #close(timeoutMs: number, releaseAfterMs: number | undefined): Promise<void> {
+    const dispatcher = this.#dispatcher;
+    const handOver = this.holdings.windDown(closedError(), systemClock, { timeoutMs, releaseAfterMs });
+    if (handOver !== undefined) await handOver;
+    this.holdings.end(closedError());
+    dispatcher.watches.close(closedError());
+    if (dispatcher.pending.size > 0) {
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(resolve, timeoutMs);
+        dispatcher.pending.onIdle = () => {
+          clearTimeout(timer);
+          resolve();
+        };
+      });
+    }
+    dispatcher.close();
+  }
+
   #open(): Dispatcher {
-    if (this.#closing !== undefined) throw closedError();
+    if (this.holdings.hasEnded) throw this.holdings.stopping.reason;
     return this.#dispatcher;
   }
 

@@ -40,6 +40,10 @@ function checkTls(value: unknown): string | undefined {
   return undefined;
 }
 
+function duration(value: unknown): string | undefined {
+  return typeof value === 'number' && !Number.isNaN(value) ? undefined : 'a number';
+}
+
 const { apply, read, signal } = callRules;
 
 /** The rules for the options of each function and method. */
@@ -91,7 +95,7 @@ export const rules = {
   }),
   close: callRules.none.with({
     call: 'close',
-    types: { timeoutMs: (value) => (typeof value === 'number' && !Number.isNaN(value) ? undefined : 'a number') },
+    types: { timeoutMs: duration, releaseAfterMs: duration },
     requests: [{ option: 'timeoutMs', names: /^(force|grace(ful)?|drain|immediate(ly)?)$/ }],
   }),
 };

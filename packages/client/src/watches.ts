@@ -1,7 +1,7 @@
 import type { RaftError, WatchOptions } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
 import type { Channel } from './channel.js';
-import { closedError, tooLarge } from './errors.js';
+import { tooLarge } from './errors.js';
 import type { KeepAlive } from './keep-alive.js';
 import { frameOverhead, type Link } from './link.js';
 import { SignalGroups } from './signals.js';
@@ -26,7 +26,7 @@ export class Watches implements WatchOwner {
   private unasked: Start[] = [];
   /** By the id of their `index` message. */
   private readonly asked = new Map<number, readonly Start[]>();
-  private isClosed = false;
+  private closedBy: RaftError | undefined;
 
   constructor(private readonly channel: Channel) {
     this.keepAlive = channel.keepAlive;
@@ -44,7 +44,7 @@ export class Watches implements WatchOwner {
   }
 
   changed(watch: Watch): void {
-    if (this.isClosed) return watch.fail(closedError());
+    if (this.closedBy !== undefined) return watch.fail(this.closedBy);
     if (watch.signal !== undefined) this.signals.add(watch, watch.signal);
     this.active.add(watch);
     this.due.add(watch);
@@ -109,9 +109,9 @@ export class Watches implements WatchOwner {
     for (const watch of this.active) watch.fail(error);
   }
 
-  close(): void {
-    this.isClosed = true;
-    this.failAll(closedError());
+  close(reason: RaftError): void {
+    this.closedBy ??= reason;
+    this.failAll(reason);
   }
 
   private open(watch: Watch, text: string, link: Link, maxFrameBytes: number): void {

@@ -8,7 +8,7 @@ import type { Held, Place } from './line.js';
 import { acquire, type LockOptions, lineOf } from './lock.js';
 import { checkKv, invalid } from './options.js';
 import { rules } from './rules.js';
-import { nextEvent, persist, withSignal } from './waiting.js';
+import { nextEvent, persist, unlessStopped, withSignal } from './waiting.js';
 
 export interface ElectOptions<T = never> extends LockOptions {
   /** What others read about this candidate when it is the leader, such as its URL. Default: its host name and process id. */
@@ -26,7 +26,29 @@ const maxValueLength = 64 * 1024;
 /** Waits until this caller is the leader of `name`. Candidates succeed each other in the order of arrival. */
 export async function elect<T = never>(kv: Kv, name: string, options: ElectOptions<T> = {}): Promise<Held> {
   checkKv(kv);
-  const call = rules.elect.check(options, arguments[3]) ?? {};
+  return becomeLeader(kv, name, rules.elect.check(options, arguments[3]) ?? {});
+}
+
+/**
+ * Yields each time that this caller becomes the leader of `name`. The leadership is released when the body of the loop has
+ * finished, and the caller then becomes a candidate again. The loop ends when the node is stopped gracefully.
+ */
+export async function* campaign<T = never>(
+  kv: Kv,
+  name: string,
+  options: Omit<ElectOptions<T>, 'timeoutMs'> = {},
+): AsyncGenerator<Held, void> {
+  checkKv(kv);
+  const call = rules.campaign.check(options, arguments[3]) ?? {};
+  for (;;) {
+    await using held = await unlessStopped(kv, becomeLeader(kv, name, call));
+    if (held === null) return;
+    using _running = held.inUse();
+    yield held;
+  }
+}
+
+async function becomeLeader<T>(kv: Kv, name: string, call: ElectOptions<T>): Promise<Held> {
   const line = lineOf(prefixOf('election', name), call);
   const value = call.value === undefined ? line.value : (plainValue(call.value, 'value') as JsonValue);
   if (isUint8Array(value)) throw invalid('the value of a candidate must be JSON, not bytes');
@@ -42,7 +64,7 @@ export async function leaderOf(kv: Kv, name: string, options?: ReadOptions): Pro
   return leaderFrom((await kv.range({ prefix: prefixOf('election', name), limit: 1 }, call)).entries[0]);
 }
 
-/** Yields the current leader, and each later one. A slow reader skips to the latest. */
+/** Yields the current leader, and each later one. A slow reader skips to the latest. It ends when the node is stopped gracefully. */
 export async function* watchLeader(
   kv: Kv,
   name: string,
@@ -53,15 +75,17 @@ export async function* watchLeader(
   const call = withSignal(rules.watchLeader.check(options, arguments[3])?.signal);
   /** Undefined before the first. */
   let token: number | null | undefined;
-  const nextLeader = async (): Promise<Leader | null> => {
-    for (let revision = await kv.revision(call); ; ) {
-      const leader = await leaderOf(kv, name, { ...call, consistency: 'local', minIndex: revision });
-      if ((leader?.token ?? null) !== token) return leader;
-      revision = await nextEvent(kv, { prefix, from: revision + 1, ...call });
+  const nextLeader = async (signal: AbortSignal): Promise<{ readonly leader: Leader | null }> => {
+    for (let revision = await kv.revision({ signal }); ; ) {
+      const leader = await leaderOf(kv, name, { signal, consistency: 'local', minIndex: revision });
+      if ((leader?.token ?? null) !== token) return { leader };
+      revision = await nextEvent(kv, { prefix, from: revision + 1, signal });
     }
   };
   for (;;) {
-    const leader = await persist(kv.clock, call, 'the leader did not change', nextLeader);
+    const change = await unlessStopped(kv, persist(kv, call, 'the leader did not change', nextLeader));
+    if (change === null) return;
+    const { leader } = change;
     token = leader?.token ?? null;
     yield leader;
   }

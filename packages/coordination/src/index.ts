@@ -1,9 +1,9 @@
 export { type Counter, counter } from './counter.js';
 export { cron } from './cron/cron.js';
 export type { CronContext, CronJob, CronOptions, CronRun } from './cron/types.js';
-export { type ElectOptions, elect, type Leader, leaderOf, watchLeader } from './election.js';
+export { campaign, type ElectOptions, elect, type Leader, leaderOf, watchLeader } from './election.js';
 export type { Held } from './line.js';
-export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock } from './lock.js';
+export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock, withLock } from './lock.js';
 export { type NodeCronCoordinator, nodeCronCoordinator } from './node-cron.js';
 export { type Job, type Queue, type QueueOptions, queue } from './queue.js';
 export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit.js';

@@ -13,12 +13,16 @@ import { isTransient, nextEvent, Scope, withSignal } from './waiting.js';
 export interface Held extends AsyncDisposable {
   /** The fencing token: greater than that of every contender that came earlier. */
   readonly token: number;
-  /** Aborts with `RAFT_LEASE_EXPIRED` when it is released or may be lost. A process that is paused sees that late. */
+  /** Aborts with `RAFT_LEASE_EXPIRED` when it is released or may be lost, and when the node begins to stop. */
   readonly signal: AbortSignal;
+  /** Whether it is still held. A process that was paused sees `signal` abort late, but this is right at once. */
+  isHeld(): boolean;
   /** A condition for `kv.txn` that is true only while it is held. */
   readonly guard: KvCondition<never>;
-  /** Can be called again. If the cluster cannot be reached, it resolves nevertheless, and the lease ends by itself. */
+  /** Can be called again. If the cluster cannot be reached, it resolves by the time that the lease ends by itself. */
   release(): Promise<void>;
+  /** @internal See `KvRenewedLease.inUse`. */
+  inUse(): Disposable;
 }
 
 export interface Line {
@@ -114,7 +118,6 @@ function hold(
   const lost = new Scope(lease.signal);
   const { signal } = lost;
   const watch = (): void => {
-    if (signal.aborted) return;
     nextEvent(kv, { key: guard.key, from: index + 1, signal }).then(
       () => lost.abort(removed(guard.key)),
       // Renewals still notice the end of the lease.
@@ -125,11 +128,12 @@ function hold(
   let released: Promise<void> | undefined;
   const release = async (argument?: unknown): Promise<void> => {
     checkCallback(rules.release, argument);
-    timer.cancel();
     released ??= revokeQuietly(lease);
     return released;
   };
-  return { token, signal, guard, release, [Symbol.asyncDispose]: release };
+  signal.addEventListener('abort', () => timer.cancel());
+  const isHeld = (): boolean => lease.isHeld() && !signal.aborted;
+  return { token, signal, guard, isHeld, inUse: lease.inUse, release, [Symbol.asyncDispose]: release };
 }
 
 /** A lease that cannot be revoked now is no longer renewed, and ends by itself. */

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import { type Kv, prefixOf, thisProcess } from './keys.js';
 import { enter, type Held, type Line } from './line.js';
-import { checkInteger, checkKv, checkTtl, defaultTtlMs } from './options.js';
+import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from './options.js';
 import { rules } from './rules.js';
 import { persist, type WaitOptions } from './waiting.js';
 
@@ -25,6 +25,29 @@ export async function lock(kv: Kv, name: string, options: LockOptions = {}): Pro
   return acquire(kv, lineOf(prefixOf('lock', name), call), call, `the lock '${name}' was not acquired`);
 }
 
+/**
+ * Runs `fn` under a lock, and releases the lock when it has returned or thrown. A stop of the node aborts `held.signal` and waits
+ * for `fn`. The result is that of `fn`, even if the lock was lost meanwhile: `fn` must follow the signal, or use the guard.
+ */
+export async function withLock<T>(
+  kv: Kv,
+  name: string,
+  fn: (held: Held) => T | PromiseLike<T>,
+  options: LockOptions = {},
+): Promise<T> {
+  checkKv(kv);
+  if (typeof fn !== 'function') throw invalid('the third argument must be a function: withLock(kv, name, fn, options)');
+  const call = rules.withLock.check(options, arguments[4]) ?? {};
+  const held = await acquire(kv, lineOf(prefixOf('lock', name), call), call, `the lock '${name}' was not acquired`);
+  try {
+    using _running = held.inUse();
+    return await fn(held);
+  } finally {
+    // The work is done, and a lock that cannot be released expires.
+    await held.release().catch(() => {});
+  }
+}
+
 /** Takes a lock if nobody holds it or waits for it; otherwise returns null. */
 export async function tryLock(
   kv: Kv,
@@ -33,7 +56,12 @@ export async function tryLock(
 ): Promise<Held | null> {
   checkKv(kv);
   const call = rules.tryLock.check(options, arguments[3]) ?? {};
-  return enter(kv, lineOf(prefixOf('lock', name), call), false, call.signal ?? undefined);
+  try {
+    return await enter(kv, lineOf(prefixOf('lock', name), call), false, call.signal ?? undefined);
+  } catch (error) {
+    kv.holdings.stopping.throwIfAborted();
+    throw error;
+  }
 }
 
 /** Waits for one of `permits`, in the order of arrival. */
@@ -53,5 +81,5 @@ export function lineOf(prefix: string, { ttlMs = defaultTtlMs }: LockOptions): L
 
 /** A contender that loses its lease while it waits goes to the end of the line. */
 export function acquire(kv: Kv, line: Line, options: WaitOptions, failure: string): Promise<Held> {
-  return persist(kv.clock, options, failure, async (signal) => (await enter(kv, line, true, signal))!);
+  return persist(kv, options, failure, async (signal) => (await enter(kv, line, true, signal))!);
 }

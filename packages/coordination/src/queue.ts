@@ -1,10 +1,10 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { ApplyOptions, Holding, ReadOptions } from '@raft/core';
 import { type JsonValue, type KvEntry, type KvInput, type KvOperation, plainValue } from '@raft/kv';
 import { type Kv, prefixOf, thisProcess } from './keys.js';
 import { checkInteger, checkKv } from './options.js';
 import { rules } from './rules.js';
-import { nextEvent, persist, type WaitOptions, withSignal } from './waiting.js';
+import { nextEvent, persist, unlessStopped, type WaitOptions, withSignal } from './waiting.js';
 
 export interface QueueOptions {
   /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
@@ -31,7 +31,7 @@ export interface Queue<T> {
   push<Given = T>(value: KvInput<T, Given>, options?: ApplyOptions): Promise<string>;
   /** Waits for the oldest job that nobody is working on. */
   take(options?: WaitOptions): Promise<Job<T>>;
-  /** Takes one job after another. */
+  /** Takes one job after another, until the node is stopped gracefully. That stop waits for the body of the loop. */
   jobs(options?: Pick<WaitOptions, 'signal'>): AsyncGenerator<Job<T>, void>;
   /** The number of jobs that are not acknowledged, including those being worked on. */
   size(options?: ReadOptions): Promise<number>;
@@ -55,6 +55,7 @@ class WorkQueue<T> implements Queue<T> {
   readonly #claims: string;
   /** The claims that this process is sending, so that its concurrent takers try different jobs. */
   readonly #claiming = new Map<string, Promise<unknown>>();
+  readonly #holdings = new WeakMap<Job<T>, Holding>();
 
   constructor(
     private readonly kv: Kv,
@@ -75,12 +76,17 @@ class WorkQueue<T> implements Queue<T> {
 
   async take(options: WaitOptions = {}): Promise<Job<T>> {
     const call = rules.take.check(options, arguments[1]) ?? {};
-    return persist(this.kv.clock, call, `no job came from the queue '${this.name}'`, (signal) => this.#take(signal));
+    return persist(this.kv, call, `no job came from the queue '${this.name}'`, (signal) => this.#take(signal));
   }
 
   async *jobs(options: Pick<WaitOptions, 'signal'> = {}): AsyncGenerator<Job<T>, void> {
     const call = rules.jobs.check(options, arguments[1]);
-    for (;;) yield await this.take(call);
+    for (;;) {
+      const job = await unlessStopped(this.kv, this.take(call));
+      if (job === null) return;
+      using _running = this.kv.holdings.task(this.#holdings.get(job));
+      yield job;
+    }
   }
 
   async size(options?: ReadOptions): Promise<number> {
@@ -127,6 +133,7 @@ class WorkQueue<T> implements Queue<T> {
   /** A claim that was sent is not aborted: its job would be hidden until the claim ends. */
   async #claim({ key, value }: KvEntry<unknown>, signal: AbortSignal | undefined): Promise<Job<T> | null> {
     signal?.throwIfAborted();
+    using _claiming = this.kv.holdings.task();
     const id = key.slice(this.#jobs.length);
     const [claim, attempts] = [this.#claims + id, `${this.#prefix}attempts/${id}`];
     const sent = this.kv.txn({
@@ -161,10 +168,19 @@ class WorkQueue<T> implements Queue<T> {
     const run = async (then: readonly KvOperation[], options: ApplyOptions | undefined): Promise<boolean> =>
       (await this.kv.txn({ if: isCurrent, then }, options)).ok;
     const remove = (key: string): KvOperation => ({ type: 'delete', key });
-    return {
+    const { holdings } = this.kv;
+    const finish = (then: readonly KvOperation[], options: ApplyOptions | undefined): Promise<boolean> =>
+      run(then, options).finally(forget);
+    const holding: Holding = {
+      interrupt() {},
+      release: (timeoutMs) => finish([remove(claim)], { timeoutMs }),
+      abandon() {},
+    };
+    const forget = holdings.add(holding);
+    const delivery: Job<T> = {
       ...job,
       ack: async (options, surplus?: unknown) =>
-        run(Object.values(keys).map(remove), rules.ack.check(options, surplus)),
+        finish(Object.values(keys).map(remove), rules.ack.check(options, surplus)),
       extend: async (options, surplus?: unknown) =>
         run(
           [{ type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs }],
@@ -173,11 +189,13 @@ class WorkQueue<T> implements Queue<T> {
       async nack(given, surplus?: unknown) {
         const { delayMs = 0, ...options } = rules.nack.check(given, surplus) ?? {};
         checkInteger('delayMs', delayMs, 0);
-        return run(
+        return finish(
           [delayMs === 0 ? remove(claim) : { type: 'set', key: claim, value: delayed, ttlMs: delayMs }],
           options,
         );
       },
     };
+    this.#holdings.set(delivery, holding);
+    return delivery;
   }
 }

@@ -29,9 +29,15 @@ const onJob = apply.with({ requests: ofQueue });
 /** The rules for the options of each function and method. */
 export const rules = {
   lock: waiting.with({ call: 'lock' }),
+  withLock: waiting.with({ call: 'withLock' }),
   tryLock: holding.with({ call: 'tryLock', requests: [{ names: /^timeout$/, advice: 'it does not wait; use lock' }] }),
   semaphore: waiting.with({ call: 'semaphore', types: { permits: 'unknown' } }),
   elect: waiting.with({ call: 'elect', types: { value: 'unknown' } }),
+  campaign: holding.with({
+    call: 'campaign',
+    types: { value: 'unknown' },
+    requests: [{ names: /^timeout$/, advice: 'end the loop with a signal, or use elect' }],
+  }),
   release: none.with({ call: 'release' }),
   leaderOf: read.with({ call: 'leaderOf' }),
   watchLeader: signal.with({ call: 'watchLeader', requests: [{ names: /^(from|initial|consistency|minindex)$/ }] }),

@@ -52,30 +52,40 @@ export interface WaitOptions {
   readonly timeoutMs?: number;
 }
 
-/** Repeats `attempt` after transient errors, within the limits of `options`. */
+/** Repeats `attempt` after transient errors, within the limits of `options`. Throws `RAFT_STOPPED` once the node begins to stop. */
 export async function persist<T>(
-  clock: Clock,
+  { clock, holdings }: Kv,
   { signal, timeoutMs }: WaitOptions,
   what: string,
-  attempt: (signal: AbortSignal | undefined) => Promise<T>,
+  attempt: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   if (timeoutMs !== undefined) checkInteger('timeoutMs', timeoutMs, 1);
-  using scope = timeoutMs === undefined ? undefined : new Scope(signal);
+  using scope = new Scope(signal, holdings.stopping);
   let cause: unknown;
-  scope?.abortAfter(clock, timeoutMs!, () => {
-    return new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, { cause, retryable: true });
-  });
-  const limit = scope?.signal ?? signal;
+  const late = (): RaftError =>
+    new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, { cause, retryable: true });
+  if (timeoutMs !== undefined) scope.abortAfter(clock, timeoutMs, late);
+  const limit = scope.signal;
   for (;;) {
     try {
-      limit?.throwIfAborted();
+      limit.throwIfAborted();
       return await attempt(limit);
     } catch (error) {
-      limit?.throwIfAborted();
+      limit.throwIfAborted();
       if (!isTransient(error)) throw error;
       cause = error;
     }
     await sleep(clock, retryAfterMs, limit);
+  }
+}
+
+/** For the step of a loop that ends without an error when the node is stopped gracefully: null stands for that stop. */
+export async function unlessStopped<T>({ holdings }: Kv, step: Promise<T>): Promise<T | null> {
+  try {
+    return await step;
+  } catch (error) {
+    if (holdings.isGraceful && error instanceof RaftError && error.code === 'RAFT_STOPPED') return null;
+    throw error;
   }
 }
 

@@ -164,6 +164,7 @@ export { isHotOption } from './node/config/live-options.js';
 export { defaultTuning, type RaftNodeOptions } from './node/config/options.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
+export { type Holding, Holdings } from './node/holdings.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';
 export type { TransferResult } from './node/leadership/transfer.js';
 export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership/changer.js';

@@ -47,7 +47,7 @@ interface State {
 }
 
 class Runner implements CronJob {
-  readonly #stopping = new AbortController();
+  readonly #stopping: Scope;
   readonly #done: Promise<void>;
   /** The last problem with the cluster that was reported, so that a lasting one is reported once. */
   #reported = '';
@@ -59,7 +59,8 @@ class Runner implements CronJob {
     private readonly job: (context: CronContext) => unknown,
     private readonly options: Required<Omit<CronOptions, 'timeZone'>>,
   ) {
-    this.#done = this.#loop(this.#stopping.signal);
+    this.#stopping = new Scope(kv.holdings.stopping);
+    this.#done = this.#loop(this.#stopping.signal).finally(() => this.#stopping[Symbol.dispose]());
   }
 
   async lastRun(options?: ReadOptions): Promise<CronRun | null> {
@@ -150,6 +151,7 @@ class Runner implements CronJob {
     const { kv, prefix } = this;
     const lease = await kv.grant({ ttlMs: this.options.ttlMs, renew: true, signal });
     try {
+      using _running = lease.inUse();
       signal.throwIfAborted();
       const run: CronRun = {
         tick: iso(tick),
@@ -170,7 +172,8 @@ class Runner implements CronJob {
         ],
       });
       if (!ok) return;
-      lease.signal.throwIfAborted();
+      // A stop of the node aborts the lease's signal too, but keeps the lease for the run.
+      if (!kv.holdings.isGraceful || kv.holdings.hasEnded) lease.signal.throwIfAborted();
       const value = { ...run, ...(await this.#run(tick, lease, signal)), finishedAt: iso(kv.clock.wallNow()) };
       await kv.txn({
         if: [{ key: `${prefix}last`, version: index }],

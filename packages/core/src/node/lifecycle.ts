@@ -7,6 +7,7 @@ import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
 import type { HealthMonitor } from './health/monitor.js';
 import { why } from './health/why.js';
+import { Holdings } from './holdings.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
@@ -20,6 +21,7 @@ const closeTimeoutMs = 30_000;
 /** Starts and stops a node: opens and closes its parts, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
   readonly ending = new NodeEnd();
+  readonly holdings = new Holdings();
   /** Called once the runtime is assembled, before it receives messages. */
   onLoaded: ((runtime: Runtime<C, R, Q, A>) => void) | null = null;
   private current: NodeState = 'created';
@@ -99,9 +101,9 @@ export class Lifecycle<C, R, Q, A> {
     return this.starting;
   }
 
-  stop({ graceful = true, timeoutMs = stopTimeoutMs }: StopOptions = {}): Promise<void> {
+  stop({ graceful = true, timeoutMs = stopTimeoutMs, releaseAfterMs }: StopOptions = {}): Promise<void> {
     const stop = (): Promise<void> => {
-      this.closing ??= this.close(graceful ? timeoutMs : 0);
+      this.closing ??= this.close(graceful ? timeoutMs : 0, releaseAfterMs);
       return this.closing;
     };
     return this.live?.leaderService.tasks.exemptCaller(stop) ?? stop();
@@ -160,6 +162,7 @@ export class Lifecycle<C, R, Q, A> {
       this.failureReason ??= RaftError.from(error);
       const why = this.failureReason;
       this.current = 'failed';
+      this.holdings.fail(this.stoppedError());
       await this.loaded?.stop(why).catch(() => {});
       if (isOpen) await storage.close().catch(() => {});
       this.emitter.close();
@@ -188,22 +191,24 @@ export class Lifecycle<C, R, Q, A> {
     });
   }
 
-  private async close(drainMs: number): Promise<void> {
+  private async close(drainMs: number, releaseAfterMs: number | undefined): Promise<void> {
     await this.starting?.catch(() => {});
     if (this.current === 'created') {
       this.current = 'stopped';
+      this.holdings.end(this.stoppedError());
       this.emitter.close();
       this.ending.reached(null);
     }
     if (this.current !== 'running') return;
     const runtime = this.loaded;
-    if (drainMs > 0) await this.windDown(drainMs);
+    if (drainMs > 0) await this.windDown(drainMs, releaseAfterMs);
     if (this.current !== 'running') {
       // It failed meanwhile: wait for that shutdown instead.
       await this.shuttingDown;
       return;
     }
     this.current = 'stopping';
+    this.holdings.end(this.stoppedError());
     this.health.stop();
     try {
       await this.unlessItHangs(this.end(runtime!));
@@ -214,9 +219,13 @@ export class Lifecycle<C, R, Q, A> {
     }
   }
 
-  /** The graceful part of a stop: leader tasks, then leadership, then pending requests. */
-  private async windDown(timeoutMs: number): Promise<void> {
+  /** The graceful part of a stop: what clients hold, then leader tasks, then leadership, then pending requests. */
+  private async windDown(timeoutMs: number, releaseAfterMs: number | undefined): Promise<void> {
     const { clock } = this.options;
+    const reason = new RaftError('RAFT_STOPPED', `node ${this.nodeId} is stopping`);
+    const handOver = this.holdings.windDown(reason, clock, { timeoutMs, releaseAfterMs });
+    if (handOver !== undefined) await handOver;
+    if (this.current !== 'running') return;
     const deadline = clock.now() + timeoutMs;
     // It rejects only if the node fails meanwhile, which `close` handles.
     await this.loaded!.leaderService.taskDrain.beforeStop(timeoutMs).catch(() => {});
@@ -259,6 +268,7 @@ export class Lifecycle<C, R, Q, A> {
     this.options.logger.error({ err: error }, 'the node has failed and is stopping');
     if (this.current === 'starting') return;
     this.current = 'failed';
+    this.holdings.fail(this.stoppedError());
     this.health.stop();
     const isReported =
       this.options.logger !== silentLogger || this.emitter.hasListener('node.failed') || this.ending.isAwaited;

@@ -26,6 +26,7 @@ import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../off
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
 import { sharesMemory } from './config/codecs.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
+import type { Holdings } from './holdings.js';
 import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { TransferResult } from './leadership/transfer.js';
@@ -129,6 +130,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       knowsLeader: this.knowsLeader,
       hasOwner: (id) => this.state === 'running' && this.lifecycle.running().sessions.hasOwner(id),
     });
+  }
+
+  /** @internal */
+  get holdings(): Holdings {
+    return this.lifecycle.holdings;
   }
 
   /** The codec of commands. */

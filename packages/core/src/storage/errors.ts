@@ -57,7 +57,8 @@ export class StoreErrors {
   }
 
   inUse(cause?: unknown): RaftError {
-    return this.unavailable('in use by another store or process. Stop that one, or choose another place', cause);
+    const message = 'in use by another store or process. Stop that one, or choose another place';
+    return this.make('RAFT_STORAGE_UNAVAILABLE', message, { cause, details: { inUse: true } });
   }
 
   full(cause: unknown): RaftError {

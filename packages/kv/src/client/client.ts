@@ -4,6 +4,7 @@ import {
   type ApplyOptions,
   type ApplyResult,
   type Clock,
+  Holdings,
   RaftError,
   type ReadOptions,
   systemClock,
@@ -28,6 +29,7 @@ import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
 import { applyOnce, checked, inOrder, type KvNode, leaseExpired, notProposed, query, typedError } from './node.js';
 import { plainTxn, plainValue } from './plain-value.js';
+import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
 /** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
@@ -75,11 +77,14 @@ export interface KvHistory {
 export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue> {
   /** Times the renewal of leases, and the recipes of `@raft/coordination`. Replace it to test in virtual time. */
   readonly clock: Clock;
+  /** @internal What this process holds through the node, which hands it over when it stops. */
+  readonly holdings: Holdings;
   readonly #node: KvNode;
 
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
+    this.holdings = node.holdings ?? new Holdings();
     this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
   }
 
@@ -209,7 +214,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /**
    * Yields the changes of a key or prefix in order, without gaps or repeats. Throws `RAFT_COMPACTED` if the history no longer has
-   * the next one, and the reason of `signal` when that aborts.
+   * the next one, and the reason of `signal` when that aborts. It ends without an error when the node is stopped gracefully.
    */
   watch(options: KvWatchOptions): AsyncGenerator<KvEvent<V>, void> {
     return watchEvents(this.#node, rules.watch.required(options, arguments[1]));
@@ -225,19 +230,22 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   grant(options: KvGrantOptions): Promise<KvLease>;
   async grant(options: KvGrantOptions): Promise<KvLease> {
     const { ttlMs, renew, ...call } = rules.grant.required(options, arguments[1]);
-    const sentAt = this.clock.now();
-    const { id } = (await applyOnce(this.#node, { type: 'grant', ttlMs }, call)).value;
-    const revoke = async (...rest: [ApplyOptions?]): Promise<void> => {
-      await this.revoke(id, ...rest);
-    };
-    const keepAlive = (...rest: [ApplyOptions?]): Promise<void> => this.keepAlive(id, ...rest);
-    const lease: KvLease = { id, ttlMs, keepAlive, revoke, [Symbol.asyncDispose]: () => revoke() };
-    if (renew !== true) return lease;
+    if (renew !== true) return this.#grant(ttlMs, call);
+    const { clock, holdings } = this;
+    const { renewer } = this.#node;
+    holdings.stopping.throwIfAborted();
+    using _granting = holdings.task();
+    if (renewer !== undefined) await renewer.prepare(call);
+    let sentAt = clock.now();
+    const lease = await this.#grant(ttlMs, call);
     // After a slow grant, as during an election, little of the time could be trusted.
-    const now = this.clock.now();
-    if (now - sentAt < ttlMs / 2) return renewed(lease, sentAt, this.clock);
-    await keepAlive(call.signal && { signal: call.signal });
-    return renewed(lease, now, this.clock);
+    if (clock.now() - sentAt >= ttlMs / 2) {
+      sentAt = clock.now();
+      await lease.keepAlive(call.signal && { signal: call.signal });
+    }
+    const start = (order: RenewalOrder): Renewal =>
+      renewer?.start(order) ?? renewLease(order, { clock, keepAlive: lease.keepAlive });
+    return renewed(lease, clock.now() - sentAt, holdings, start);
   }
 
   /** Restarts a lease's time, ahead of commands that wait. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
@@ -308,6 +316,15 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   /** Forgets the history before `revision`. The limits do that automatically. */
   async compact(revision: number, options?: ApplyOptions): Promise<void> {
     await applyOnce(this.#node, { type: 'compact', revision }, rules.compact.check(options, arguments[2]));
+  }
+
+  async #grant(ttlMs: number, call: ApplyOptions): Promise<KvLease> {
+    const { id } = (await applyOnce(this.#node, { type: 'grant', ttlMs }, call)).value;
+    const revoke = async (...rest: [ApplyOptions?]): Promise<void> => {
+      await this.revoke(id, ...rest);
+    };
+    const keepAlive = (...rest: [ApplyOptions?]): Promise<void> => this.keepAlive(id, ...rest);
+    return { id, ttlMs, keepAlive, revoke, [Symbol.asyncDispose]: () => revoke() };
   }
 
   /** The revision may stand among the keys or among the options. It is a part of the query, and no option of the node. */

@@ -1,5 +1,6 @@
-import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
+import { type CallOptions, type Holding, type Holdings, RaftError } from '@raft/core';
 import { rules } from './arguments.js';
+import { notRenewed, type Renewal, type RenewalOrder, trustedShare } from './renewal.js';
 
 /** Keys that are written with its id end with it: `ttlMs` after the last `keepAlive`, or when it is revoked. */
 export interface KvLease extends AsyncDisposable {
@@ -14,63 +15,73 @@ export interface KvLease extends AsyncDisposable {
 /** A lease that renews itself until it is revoked. */
 export interface KvRenewedLease extends KvLease {
   /**
-   * Aborts with `RAFT_LEASE_EXPIRED` when the lease is revoked, or shortly before it can expire because renewals fail. A process
-   * that is paused sees that late.
+   * Aborts with `RAFT_LEASE_EXPIRED` when the lease is revoked, when its node begins to stop, or shortly before it can expire
+   * because renewals fail. A process that is paused sees that late.
    */
   readonly signal: AbortSignal;
+  /** Whether the holder can still rely on it. Unlike `signal`, this is right immediately after a pause. */
+  isHeld(): boolean;
+  /** @internal Marks a handler that runs under this lease: a stop waits for it, and does not revoke the lease meanwhile. */
+  inUse(): Disposable;
 }
 
-/** Renewals per TTL. */
-const renewals = 4;
-/** The holder gives up after this share of the TTL, which allows for late timers and for clocks of different speed. */
-const trustedShare = 0.95;
-const retryAfterMs = 50;
+/** A revocation gets this long even if the lease should have ended, because the cluster's time stands still without a leader. */
+const leastRevokeMs = 100;
+/** Beyond this, the node's own timeout is the shorter one. */
+const mostRevokeMs = 30_000;
 
-/** `grantedAt` is the time before the grant was sent, so the lease lasts at least `ttlMs` from it. */
-export function renewed(lease: KvLease, grantedAt: number, clock: Clock): KvRenewedLease {
+export function renewed(
+  lease: KvLease,
+  ageMs: number,
+  holdings: Holdings,
+  start: (order: RenewalOrder) => Renewal,
+): KvRenewedLease {
   const { id, ttlMs } = lease;
-  const lost = new AbortController();
-  const { signal } = lost;
-  let timers: Timer[] = [];
-  let lastError: unknown;
+  const ended = new AbortController();
+  const { signal } = ended;
+  let forget = (): void => {};
 
-  const end = (why: string): void => {
-    for (const timer of timers) timer.cancel();
-    lost.abort(new RaftError('RAFT_LEASE_EXPIRED', `lease ${id} ${why}`, { cause: lastError, details: { lease: id } }));
+  const tell = (why: string, cause?: unknown): void => {
+    if (signal.aborted) return;
+    ended.abort(new RaftError('RAFT_LEASE_EXPIRED', `lease ${id} ${why}`, { cause, details: { lease: id } }));
   };
 
-  const extend = (sentAt: number): void => {
-    for (const timer of timers) timer.cancel();
-    lastError = undefined;
-    const leftMs = sentAt + ttlMs * trustedShare - clock.now();
-    const expire = (): void => end(`was not renewed within ${ttlMs} ms. Stop the work that it protects`);
-    if (leftMs <= 0) expire();
-    else
-      timers = [
-        clock.setTimer(expire, leftMs),
-        clock.setTimer(renew, Math.max(0, sentAt + ttlMs / renewals - clock.now())),
-      ];
+  const lost = (why: string, cause?: unknown): void => {
+    renewal.stop();
+    forget();
+    tell(why, cause);
   };
 
-  const renew = (): void => {
-    const sentAt = clock.now();
-    lease.keepAlive({ signal, timeoutMs: ttlMs }).then(
-      () => signal.aborted || extend(sentAt),
-      (error: unknown) => {
-        if (signal.aborted) return;
-        lastError = error;
-        if (isRetryable(error) || isIndeterminate(error)) timers[1] = clock.setTimer(renew, retryAfterMs);
-        else end(`cannot be renewed (${RaftError.from(error).code}). Stop the work that it protects`);
-      },
-    );
+  const isHeld = (): boolean => {
+    if (!signal.aborted && renewal.trustedMs() <= 0) lost(notRenewed(ttlMs));
+    return !signal.aborted;
   };
 
   const revoke = async (options?: CallOptions, surplus?: unknown): Promise<void> => {
     const call = rules.revoke.check(options, surplus);
-    if (!signal.aborted) end('was revoked');
-    await lease.revoke(call);
+    const leftMs = Math.max(leastRevokeMs, Math.floor(renewal.trustedMs() + ttlMs * (1 - trustedShare)));
+    renewal.stop();
+    tell('was revoked');
+    try {
+      await lease.revoke(
+        call?.timeoutMs === undefined && leftMs < mostRevokeMs ? { ...call, timeoutMs: leftMs } : call,
+      );
+    } catch (error) {
+      // The stop has revoked it already, or has left it to expire.
+      if (!holdings.isGraceful || RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
+    } finally {
+      forget();
+    }
   };
 
-  extend(grantedAt);
-  return { ...lease, signal, revoke, [Symbol.asyncDispose]: () => revoke() };
+  const holding: Holding = {
+    interrupt: (reason) => tell('ends because its process is stopping. Finish the work that it protects', reason),
+    release: (timeoutMs) => revoke({ timeoutMs }),
+    abandon: (reason) => lost(`cannot be renewed (${reason.code}). Stop the work that it protects`, reason),
+  };
+  const renewal = start({ id, ttlMs, ageMs, lost });
+  forget = holdings.add(holding);
+  isHeld();
+  const inUse = (): Disposable => holdings.task(holding);
+  return { ...lease, signal, isHeld, inUse, revoke, [Symbol.asyncDispose]: () => revoke() };
 }

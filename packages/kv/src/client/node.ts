@@ -1,6 +1,7 @@
 import {
   type ApplyOptions,
   type ApplyResult,
+  type Holdings,
   RaftError,
   type RaftNode,
   type ReadOptions,
@@ -10,12 +11,19 @@ import { commandProblem } from '../checks/commands.js';
 import { isObject } from '../checks/fields.js';
 import type { CommandResults, MapCommand, MapQuery, Version2Command, Version3Command } from '../protocol.js';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '../types.js';
+import type { Renewer } from './renewal.js';
 import { SharedSession } from './session.js';
 
 type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
 /** What the client needs of a `RaftNode` whose state machine is a `KvStateMachine`, or of a connection from `@raft/client`. */
-export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> & Partial<Pick<Member, 'watch' | 'session'>>;
+export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
+  Partial<Pick<Member, 'watch' | 'session'>> & {
+    /** @internal */
+    readonly holdings?: Holdings;
+    /** @internal */
+    readonly renewer?: Renewer;
+  };
 
 /** The same node with the whole protocol. `KvNode` names only the commands and queries that programs send themselves. */
 type ProtocolNode = Pick<RaftNode<MapCommand, unknown, MapQuery, unknown>, 'apply' | 'read'>;

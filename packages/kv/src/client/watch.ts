@@ -28,11 +28,15 @@ export function watchBatches<V>(node: KvNode, options: KvWatchOptions): Batches<
     node.watch!(keys, first === undefined ? call : { ...call, from: first });
   let changes = initial ? undefined : open(from);
   let isClosed = false;
+  // One that is opened after the stop throws, or a loop that opens one after another would spin.
+  const holdings = node.holdings?.hasEnded === false ? node.holdings : undefined;
 
   async function* batches(): Batches<V> {
     try {
       if (changes === undefined) yield* listingAndFirstChange();
       for await (const batch of changes ?? []) yield decoded(batch);
+    } catch (error) {
+      if (holdings?.isGraceful !== true || RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
     } finally {
       await changes?.return();
     }

@@ -1,0 +1,224 @@
+import { once } from 'node:events';
+import { describe, expect, it } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { campaign, cron, elect, lock, queue, semaphore, tryLock, watchLeader, withLock } from '../src/index.ts';
+
+/** A cluster in which one member is going to stop, and another takes over. */
+async function deploy(role = 'follower') {
+  const cluster = await KvCluster.start();
+  const id = role === 'leader' ? cluster.leader : cluster.followers[0];
+  const other = cluster.followers[1];
+  return Object.assign(cluster, {
+    id,
+    old: cluster.kv(id),
+    next: cluster.kv(other),
+    stop: (options) => cluster.nodes.get(id).stop(options),
+  });
+}
+
+async function timed(promise) {
+  const start = clock.now();
+  await promise;
+  return clock.now() - start;
+}
+
+const aborted = (signal) => (signal.aborted ? undefined : once(signal, 'abort'));
+
+describe('a graceful stop', () => {
+  it.each(['leader', 'follower'])('of a %s aborts the signals first, and then releases everything', async (role) => {
+    await using cluster = await deploy(role);
+    const kinds = [lock, elect, (kv, name) => semaphore(kv, name, { permits: 1 })];
+    const held = await Promise.all(kinds.map((acquire) => acquire(cluster.old, 'x')));
+    const lease = await cluster.old.grant({ ttlMs: 60_000, renew: true });
+    await cluster.old.set('instances/old', 1, { lease: lease.id });
+    await cluster.old.set('cache', 1, { ttlMs: 60_000 });
+    const successors = kinds.map((acquire, i) => acquire(cluster.next, 'x').then(() => held[i].signal.aborted));
+    await after(100);
+    const stopped = cluster.stop();
+    expect(await Promise.race([...successors, after(400)])).toBeUndefined();
+    expect([...held, lease].map((one) => one.isHeld())).toEqual([false, false, false, false]);
+    expect(await timed(Promise.all(successors))).toBeLessThan(500);
+    expect(await Promise.all(successors)).toEqual([true, true, true]);
+    await stopped;
+    expect([await cluster.next.get('instances/old'), (await cluster.next.get('cache')).value]).toEqual([null, 1]);
+    await Promise.all([held[0].release(), lease.revoke()]);
+  });
+
+  it('does not wait for holders that have released, and gives the others releaseAfterMs', async () => {
+    await using cluster = await deploy();
+    const held = await lock(cluster.old, 'x', { ttlMs: 1_000 });
+    const next = lock(cluster.next, 'x');
+    const stopped = cluster.stop({ releaseAfterMs: 20_000 });
+    expect(await Promise.race([next, after(8_000)])).toBeUndefined();
+    expect((await cluster.old.txn({ if: [held.guard], then: [{ type: 'set', key: 'k', value: 1 }] })).ok).toBe(true);
+    await held.release();
+    expect(await timed(Promise.all([next, stopped]))).toBeLessThan(500);
+  });
+
+  it('takes no new work, and removes its waiters from the line', async () => {
+    await using cluster = await deploy();
+    await using _held = await lock(cluster.next, 'x');
+    const waiting = [lock(cluster.old, 'x'), queue(cluster.old, 'q').take()].map((one) => one.catch((error) => error));
+    await lock(cluster.old, 'y');
+    const stopped = cluster.stop();
+    await after(1);
+    const late = [lock, tryLock, elect].map((acquire) => acquire(cluster.old, 'z').catch((error) => error));
+    for (const error of await Promise.all([...waiting, ...late])) expect(error.code).toBe('RAFT_STOPPED');
+    await stopped;
+    expect(await cluster.next.count('_coordination/')).toBe(1);
+  });
+
+  const handlers = {
+    withLock: (kv, work) => withLock(kv, 'x', ({ signal }) => work(signal), { ttlMs: 2_000 }),
+    cron: (kv, work) => void cron(kv, 'x', '* * * * * *', ({ signal }) => work(signal), { ttlMs: 2_000 }),
+    async campaign(kv, work) {
+      for await (const { signal } of campaign(kv, 'x', { ttlMs: 2_000 })) await work(signal);
+    },
+  };
+
+  it.each(Object.keys(handlers))('waits for a handler of %s, beyond the TTL, and then hands over', async (kind) => {
+    await using cluster = await deploy();
+    const log = [];
+    const done = handlers[kind](cluster.old, async (signal) => {
+      log.push('started');
+      await aborted(signal);
+      await after(4_000);
+      log.push('finished');
+    });
+    await until(() => log.length > 0);
+    handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
+    expect(await timed(cluster.stop())).toBeLessThan(4_500);
+    await until(() => log.length === 3, { withinMs: 1_100 });
+    expect([log, await done]).toEqual([['started', 'finished', 'successor'], undefined]);
+  });
+
+  it.each(Object.keys(handlers))(
+    'leaves the lease of a %s that hangs to expire, and releases the rest',
+    async (kind) => {
+      await using cluster = await deploy();
+      const log = [];
+      handlers[kind](cluster.old, () => new Promise(() => log.push('started')));
+      await until(() => log.length > 0);
+      await lock(cluster.old, 'other');
+      handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
+      expect(await timed(cluster.stop({ timeoutMs: 1_000 }))).toBeLessThan(1_500);
+      expect(await tryLock(cluster.next, 'other')).not.toBeNull();
+      await after(1_000);
+      expect(log).toEqual(['started']);
+      await until(() => log.length === 2, { withinMs: 3_000 });
+    },
+  );
+
+  it('keeps a lock that a running handler has taken itself', async () => {
+    await using cluster = await deploy();
+    let isRunning = false;
+    void withLock(cluster.old, 'outer', async () => {
+      await lock(cluster.old, 'inner');
+      isRunning = true;
+      await after(3_000);
+      isRunning = false;
+    });
+    await until(() => isRunning);
+    void cluster.stop();
+    await lock(cluster.next, 'inner');
+    expect(isRunning).toBe(false);
+  });
+
+  it('gives a job back, but lets the body of a loop finish its own', async () => {
+    await using cluster = await deploy();
+    const [old, next] = [queue(cluster.old, 'q'), queue(cluster.next, 'q')];
+    for (const value of ['taken', 'in the loop', 'waiting']) await old.push(value);
+    await old.take();
+    const log = [];
+    const loop = (async () => {
+      for await (const job of old.jobs()) {
+        log.push(job.value);
+        await after(2_000);
+        log.push(await job.ack());
+      }
+    })();
+    await until(() => log.length > 0);
+    await Promise.all([cluster.stop(), loop]);
+    const rest = [await next.take({ timeoutMs: 500 }), await next.take({ timeoutMs: 500 })];
+    expect([log, rest.map((job) => job.value)]).toEqual([
+      ['in the loop', true],
+      ['taken', 'waiting'],
+    ]);
+  });
+
+  const loops = (kv) => [
+    kv.watch({ prefix: '' }),
+    kv.watchBatches({ prefix: '', initial: true }),
+    watchLeader(kv, 'x'),
+    campaign(kv, 'x'),
+    queue(kv, 'q').jobs(),
+  ];
+  const drain = async (loop) => {
+    for await (const _ of loop);
+  };
+
+  it('ends every loop without an error, which a crash does not', async () => {
+    await using cluster = await deploy();
+    await elect(cluster.kv(cluster.leader), 'x');
+    const [stopped, crashed] = [cluster.old, cluster.next].map((kv) => Promise.allSettled(loops(kv).map(drain)));
+    await after(100);
+    await cluster.stop();
+    await cluster.crash(cluster.followers[1]);
+    expect((await stopped).map(({ status }) => status)).toEqual(Array(5).fill('fulfilled'));
+    expect((await crashed).map(({ reason }) => reason.code)).toEqual(Array(5).fill('RAFT_STOPPED'));
+    expect(() => cluster.old.watch({ prefix: '' })).toThrow('is stopped');
+  });
+
+  it('is bounded when the member is cut off', async () => {
+    await using cluster = await deploy();
+    await lock(cluster.old, 'x', { ttlMs: 600_000 });
+    cluster.network.isolate(cluster.id);
+    expect(await timed(cluster.stop())).toBeLessThan(3_000);
+  });
+});
+
+it.each([true, false])('a stop with graceful %s aborts the signals and leaves no timer', async (graceful) => {
+  await using cluster = await KvCluster.start(['a']);
+  const held = await lock(cluster.kv(), 'x', { ttlMs: 3_600_000 });
+  cron(cluster.kv(), 'x', '0 0 1 1 *', () => {});
+  await after(10);
+  await cluster.nodes.get('a').stop({ graceful });
+  await new Promise((resolve) => setImmediate(resolve));
+  expect([held.signal.reason.code, clock.timers]).toEqual(['RAFT_LEASE_EXPIRED', []]);
+});
+
+describe('release', () => {
+  it.each([0, 2_000, 5_000])('of a holder that was cut off %d ms ago does not outlast the lease', async (sinceMs) => {
+    await using cluster = await deploy();
+    const held = await lock(cluster.old, 'x', { ttlMs: 3_000 });
+    cluster.network.isolate(cluster.id);
+    await after(sinceMs);
+    expect(await timed(held.release())).toBeLessThanOrEqual(Math.max(200, 3_100 - sinceMs));
+  });
+});
+
+it('isHeld is right after a pause, before any timer has fired', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  let pausedMs = 0;
+  const kv = cluster.kv();
+  const paused = new kv.constructor(cluster.nodes.get('a'), {
+    clock: { ...clock, now: () => clock.now() + pausedMs, setTimer: (...args) => clock.setTimer(...args) },
+  });
+  const held = await lock(paused, 'x', { ttlMs: 1_000 });
+  pausedMs = 500;
+  expect(held.isHeld()).toBe(true);
+  pausedMs = 1_000;
+  expect([held.signal.aborted, held.isHeld(), held.signal.aborted]).toEqual([false, false, true]);
+});
+
+describe('withLock', () => {
+  it('gives the result or the error of its function, and releases in both cases', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const kv = cluster.kv();
+    expect(await withLock(kv, 'x', async (held) => [held.isHeld(), await tryLock(kv, 'x')])).toEqual([true, null]);
+    await expect(withLock(kv, 'x', () => Promise.reject('failed'))).rejects.toBe('failed');
+    expect(await kv.count()).toBe(0);
+    await expect(withLock(kv, 'x', { ttlMs: 1_000 }, () => {})).rejects.toThrow('withLock(kv, name, fn, options)');
+  });
+});

@@ -1,0 +1,135 @@
+import type { Clock } from '../contracts/clock.js';
+import type { RaftError } from '../contracts/errors.js';
+
+/**
+ * Something that this process holds in the cluster, such as a lease or a job.
+ * @internal
+ */
+export interface Holding {
+  /** Tells the holder to finish. The holding stays valid meanwhile. */
+  interrupt(reason: RaftError): void;
+  /** Gives it back to the cluster, within the time. */
+  release(timeoutMs: number): Promise<unknown>;
+  /** The cluster can no longer be reached through this node: cancels all timers, and leaves the holding to expire. */
+  abandon(reason: RaftError): void;
+}
+
+/** @internal */
+export interface WindDownOptions {
+  readonly timeoutMs: number;
+  readonly releaseAfterMs?: number | undefined;
+}
+
+const defaultReleaseAfterMs = 500;
+/** Long enough for an election, and short enough for a process that is cut off to end soon. */
+const releaseTimeoutMs = 2_000;
+
+/**
+ * What a process holds and runs through one node or connection, so that a graceful stop can hand all of it over.
+ * @internal
+ */
+export class Holdings {
+  readonly #stopping = new AbortController();
+  readonly #holdings = new Set<Holding>();
+  readonly #tasks = new Set<{ readonly holding: Holding | undefined }>();
+  #onChange: (() => void) | undefined;
+  #isGraceful = false;
+  #hasEnded = false;
+
+  /** Aborts with `RAFT_STOPPED` when a stop begins, or the node fails. No new work is taken from then on. */
+  get stopping(): AbortSignal {
+    return this.#stopping.signal;
+  }
+
+  /** Whether the program has asked for the stop, so that its loops should end without an error. */
+  get isGraceful(): boolean {
+    return this.#isGraceful;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** Returns the function to call once it is given back or lost. One that arrives during a stop is interrupted at once. */
+  add(holding: Holding): () => void {
+    if (this.#hasEnded) holding.abandon(this.stopping.reason);
+    else this.#holdings.add(holding);
+    if (!this.#hasEnded && this.stopping.aborted) holding.interrupt(this.stopping.reason);
+    return () => {
+      if (this.#holdings.delete(holding)) this.#onChange?.();
+    };
+  }
+
+  /** Makes a stop wait until the result is disposed. Until then, `holding` is not released, even after the stop's timeout. */
+  task(holding?: Holding): Disposable {
+    const task = { holding };
+    this.#tasks.add(task);
+    return {
+      [Symbol.dispose]: () => {
+        if (this.#tasks.delete(task)) this.#onChange?.();
+      },
+    };
+  }
+
+  /**
+   * Interrupts the holders, waits for them, and releases what is left. Returns nothing if there is nothing to wait for. The node
+   * must take calls until it has resolved. Call it once, and `end` afterwards.
+   */
+  windDown(reason: RaftError, clock: Clock, options: WindDownOptions): Promise<void> | undefined {
+    if (this.stopping.aborted) return undefined;
+    this.#isGraceful = true;
+    this.#stopping.abort(reason);
+    for (const holding of this.#holdings) holding.interrupt(reason);
+    return this.#isEmpty() ? undefined : this.#handOver(clock, options);
+  }
+
+  /** The node takes no more calls. */
+  end(reason: RaftError): void {
+    this.#hasEnded = true;
+    this.#stopping.abort(reason);
+    for (const holding of this.#holdings) holding.abandon(reason);
+    this.#holdings.clear();
+    this.#tasks.clear();
+    this.#onChange?.();
+  }
+
+  /** The node has failed, so loops end with that error even during a graceful stop. */
+  fail(reason: RaftError): void {
+    this.#isGraceful = false;
+    this.end(reason);
+  }
+
+  async #handOver(clock: Clock, { timeoutMs, releaseAfterMs }: WindDownOptions): Promise<void> {
+    const deadline = clock.now() + timeoutMs;
+    await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? Math.min(defaultReleaseAfterMs, timeoutMs));
+    // A handler may use a lock that it took itself, so nothing is released while one runs and has time left.
+    await this.#until(() => this.#tasks.size === 0, clock, deadline - clock.now());
+    const inUse = new Set([...this.#tasks].map(({ holding }) => holding));
+    const unused = [...this.#holdings].filter((holding) => !inUse.has(holding));
+    let isReleased = false;
+    void Promise.allSettled(unused.map((holding) => holding.release(releaseTimeoutMs))).then(() => {
+      isReleased = true;
+      this.#onChange?.();
+    });
+    await this.#until(() => isReleased || this.#hasEnded, clock, releaseTimeoutMs);
+  }
+
+  #isEmpty(): boolean {
+    return this.#holdings.size + this.#tasks.size === 0;
+  }
+
+  #until(isDone: () => boolean, clock: Clock, limitMs: number): Promise<void> {
+    if (isDone() || limitMs <= 0) return Promise.resolve();
+    return new Promise((resolve) => {
+      const finish = (): void => {
+        timer.cancel();
+        this.#onChange = undefined;
+        resolve();
+      };
+      const timer = clock.setTimer(finish, limitMs);
+      this.#onChange = () => {
+        if (isDone()) finish();
+      };
+    });
+  }
+}

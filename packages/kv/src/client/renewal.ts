@@ -1,0 +1,108 @@
+import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
+
+/**
+ * The renewals of one lease.
+ * @internal
+ */
+export interface Renewal {
+  /** For how much longer the holder can rely on the lease; 0 or less if it cannot. */
+  trustedMs(): number;
+  stop(): void;
+}
+
+/** @internal */
+export interface RenewalOrder {
+  readonly id: string;
+  readonly ttlMs: number;
+  /** The time since the grant or the latest renewal was sent. The lease lasts at least `ttlMs` from then. */
+  readonly ageMs: number;
+  /** Called at most once, and not after `stop`. `why` continues a sentence that begins with the lease. */
+  lost(why: string, cause: unknown): void;
+}
+
+/**
+ * Renews a node's leases somewhere else than in the caller's event loop.
+ * @internal
+ */
+export interface Renewer {
+  /** Resolves when `start` takes effect without delay. */
+  prepare(options: CallOptions): Promise<void>;
+  start(order: RenewalOrder): Renewal;
+}
+
+/** @internal */
+export interface RenewalMeans {
+  readonly clock: Clock;
+  keepAlive(options: CallOptions): Promise<void>;
+  /** A renewal is put off while this returns false. */
+  mayRenew?(): boolean;
+  /** Gets each new value of `trustedMs`. */
+  extended?(trustedMs: number): void;
+}
+
+/** Renewals per TTL. */
+const renewals = 4;
+/** The holder gives up after this share of the TTL, which allows for late timers and for clocks of different speed. */
+export const trustedShare = 0.95;
+const retryAfterMs = 50;
+
+export function notRenewed(ttlMs: number): string {
+  return `was not renewed within ${ttlMs} ms. Stop the work that it protects`;
+}
+
+/**
+ * Renews a lease with the timers of this thread.
+ * @internal
+ */
+export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalMeans): Renewal {
+  const { clock } = means;
+  const stopped = new AbortController();
+  const { signal } = stopped;
+  let timers: Timer[] = [];
+  let trustedUntil = 0;
+  let lastError: unknown;
+
+  const stop = (): void => {
+    for (const timer of timers) timer.cancel();
+    stopped.abort(null);
+  };
+
+  const end = (why: string): void => {
+    stop();
+    lost(why, lastError);
+  };
+
+  const extend = (sentAt: number): void => {
+    for (const timer of timers) timer.cancel();
+    lastError = undefined;
+    trustedUntil = sentAt + ttlMs * trustedShare;
+    means.extended?.(trustedUntil - clock.now());
+    timers = [
+      clock.setTimer(() => end(notRenewed(ttlMs)), Math.max(0, trustedUntil - clock.now())),
+      clock.setTimer(renew, Math.max(0, sentAt + ttlMs / renewals - clock.now())),
+    ];
+  };
+
+  const retry = (): void => {
+    timers[1] = clock.setTimer(renew, retryAfterMs);
+  };
+
+  const renew = (): void => {
+    const sentAt = clock.now();
+    // After a pause, a renewal would keep others waiting for a holder that is about to give up.
+    if (sentAt >= trustedUntil) return;
+    if (means.mayRenew?.() === false) return retry();
+    means.keepAlive({ signal, timeoutMs: ttlMs }).then(
+      () => signal.aborted || extend(sentAt),
+      (error: unknown) => {
+        if (signal.aborted) return;
+        lastError = error;
+        if (isRetryable(error) || isIndeterminate(error)) retry();
+        else end(`cannot be renewed (${RaftError.from(error).code}). Stop the work that it protects`);
+      },
+    );
+  };
+
+  extend(clock.now() - ageMs);
+  return { trustedMs: () => trustedUntil - clock.now(), stop };
+}
