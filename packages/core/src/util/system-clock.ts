@@ -1,28 +1,98 @@
 // The global of the same name is behind a getter.
 import { performance } from 'node:perf_hooks';
-import type { Clock, Random } from '../contracts/clock.js';
+import timers from 'node:timers';
+import type { Clock, Random, Timer } from '../contracts/clock.js';
+import { fakeTimeOf } from './fake-timers.js';
 
 /** Node treats a longer delay as 1 ms. */
 const longestDelayMs = 2 ** 31 - 1;
+const { setImmediate: realSetImmediate } = timers;
 
-/** The clocks and timers of the process. The timers keep the process alive while a node runs. */
-export const systemClock: Clock = Object.freeze({
-  now: () => performance.now(),
-  wallNow: () => Date.now(),
-  setTimer(callback: () => void, delayMs: number) {
+/** A pair of timer functions, and the time by which their timers fire. */
+interface TimeSource {
+  readonly set: typeof setTimeout | undefined;
+  readonly clear: typeof clearTimeout;
+  readonly isFake: boolean;
+  now(): number;
+}
+
+let source: TimeSource = { set: undefined, clear: clearTimeout, isFake: false, now: () => performance.now() };
+
+/** Test runners replace the global functions at any time. Time then continues from where it was, so it never goes back. */
+function currentSource(): TimeSource {
+  if (source.set === setTimeout) return source;
+  const [set, clear, before] = [setTimeout, clearTimeout, source];
+  const fakeTime = fakeTimeOf(set, clear);
+  if (fakeTime !== undefined) source = { set, clear, isFake: true, now: following(fakeTime, before.now()) };
+  else if (before.isFake) source = { set, clear, isFake: false, now: following(() => performance.now(), before.now()) };
+  else source = { ...before, set, clear };
+  return source;
+}
+
+/** A time that begins at `start`, and advances whenever `read` does. */
+function following(read: () => number, start: number): () => number {
+  // Sums of whole numbers are exact, so a fake timer is due at precisely its time.
+  let latest = Math.ceil(start);
+  let offset = latest - read();
+  return () => {
+    const time = read() + offset;
+    if (time < latest) offset += latest - time;
+    else latest = time;
+    return latest;
+  };
+}
+
+function setTimer(callback: () => void, delayMs: number): Timer {
+  const due = currentSource().now() + delayMs;
+  let armedBy: TimeSource;
+  let timer: NodeJS.Timeout | undefined;
+  const arm = (): void => {
+    armedBy = currentSource();
+    timer = setTimeout(fire, Math.min(longestDelayMs, Math.max(0, Math.ceil(due - armedBy.now()))));
+  };
+  const fire = (): void => {
+    if (timer === undefined) return;
+    timer = undefined;
     // Node's timers count whole milliseconds and can fire up to one early; if so, wait for the remainder.
-    const due = performance.now() + delayMs;
-    let timer: NodeJS.Timeout;
-    const arm = (): void => {
-      const delayMs = Math.min(longestDelayMs, Math.ceil(due - performance.now()));
-      timer = setTimeout(() => (performance.now() < due ? arm() : callback()), delayMs);
-    };
-    arm();
-    return { cancel: () => clearTimeout(timer) };
-  },
-  defer(callback: () => void) {
+    if (currentSource().now() < due) arm();
+    else callback();
+  };
+  arm();
+  return {
+    cancel() {
+      // A fake that was removed has forgotten the timer, and might clear another in its place.
+      const { clear, isFake, set } = armedBy;
+      if (timer !== undefined && (!isFake || set === setTimeout)) clear(timer);
+      timer = undefined;
+    },
+  };
+}
+
+function defer(callback: () => void): void {
+  if (!currentSource().isFake) {
     setImmediate(callback);
-  },
+    return;
+  }
+  // A call must complete both while a test advances its fake time and while it does not.
+  let isDone = false;
+  const run = (): void => {
+    if (isDone) return;
+    isDone = true;
+    callback();
+  };
+  realSetImmediate(run);
+  if (setImmediate !== realSetImmediate) setImmediate(run);
+}
+
+/**
+ * The clocks and timers of the process. The timers keep the process alive while a node runs. While the fake timers of
+ * `node:test`, Vitest or Jest are on, it follows their time.
+ */
+export const systemClock: Clock = Object.freeze({
+  now: () => currentSource().now(),
+  wallNow: () => Date.now(),
+  setTimer,
+  defer,
 });
 
 export const systemRandom: Random = Math.random;
