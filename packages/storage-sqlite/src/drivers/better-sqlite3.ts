@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import type Database from 'better-sqlite3';
 import type { LoadedDriver, SqliteConnection, SqliteDriver, SqliteRow, SqliteStatement } from '../driver.js';
 import { importNative } from './import-native.js';
+import { UnusableDriver } from './unusable.js';
 
 function prepare(database: Database.Database, sql: string): SqliteStatement {
   const statement = database.prepare<unknown[], SqliteRow>(sql);
@@ -53,7 +54,11 @@ export function betterSqlite3Driver(BetterSqlite3: Library): SqliteDriver {
 
 /** The synchronous driver over the npm package `better-sqlite3`. Rejects when it is not installed or not built. */
 export async function loadBetterSqlite3(): Promise<LoadedDriver> {
-  if (crashesThisNode()) throw new Error(`better-sqlite3 13 and newer do not run on Node ${process.version}`);
+  if (crashesThisNode()) {
+    throw new UnusableDriver(
+      `the SQLite driver better-sqlite3 is installed in version 13 or newer, which does not run on Node ${process.version}. Run npm install better-sqlite3@12, or pnpm add --allow-build=better-sqlite3 better-sqlite3@12`,
+    );
+  }
   const { default: BetterSqlite3 } = await importNative<{ default: typeof Database }>('better-sqlite3');
   // The package loads its native part with the first connection: find out now, while another driver can be picked.
   new BetterSqlite3(':memory:').close();

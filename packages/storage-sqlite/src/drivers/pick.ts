@@ -4,6 +4,7 @@ import type { LoadedDriver, SqliteDriver } from '../driver.js';
 import { loadBetterSqlite3 } from './better-sqlite3.js';
 import { loadNodeSqlite } from './node-sqlite.js';
 import { loadSqlite3 } from './sqlite3.js';
+import { explained, UnusableDriver } from './unusable.js';
 
 interface Candidate {
   readonly load: () => MaybePromise<LoadedDriver>;
@@ -38,7 +39,11 @@ async function loadNamed(name: SqliteDriverName): Promise<LoadedDriver> {
   try {
     return await load();
   } catch (error) {
-    const message = `the SQLite driver ${name} cannot be loaded: ${remedy}, or name another driver`;
+    const reason = explained(name, error);
+    const message =
+      reason instanceof UnusableDriver
+        ? reason.message
+        : `the SQLite driver ${name} cannot be loaded: ${remedy}, or name another driver`;
     throw new RaftError('RAFT_INVALID_CONFIG', message, { cause: error, details: { driver: name } });
   }
 }
@@ -49,14 +54,15 @@ async function loadFirst(): Promise<LoadedDriver> {
     try {
       return await candidates[name].load();
     } catch (error) {
-      reasons.push(error);
+      reasons.push(explained(name, error));
     }
   }
   const remedies = (['node:sqlite', 'better-sqlite3'] as const)
     .map((name) => `${candidates[name].remedy} (${name})`)
     .join(', or ');
   const cause = new AggregateError(reasons, 'why each driver cannot be loaded');
-  throw new RaftError('RAFT_INVALID_CONFIG', `no SQLite driver was found: ${remedies}`, { cause });
+  const unusable = reasons.find((reason) => reason instanceof UnusableDriver);
+  throw new RaftError('RAFT_INVALID_CONFIG', unusable?.message ?? `no SQLite driver was found: ${remedies}`, { cause });
 }
 
 /** The user-supplied or named driver, or else the first that can be loaded. */
