@@ -1,7 +1,8 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { transformSync } from 'rolldown/utils';
 import ts from 'typescript';
 
 /**
@@ -35,7 +36,7 @@ export function patchedSources(root, mutant) {
 }
 
 /**
- * Makes a copy of the built engine in which the mutant's files are changed. Null when a patch no longer fits.
+ * Compiles a copy of the engine in which the mutant's files are changed. Null when a patch no longer fits.
  * @param {string} root
  * @param {Mutant} mutant
  * @returns {{ url: string, remove(): void } | null}
@@ -46,12 +47,23 @@ export function build(root, mutant) {
   const core = join(root, 'packages', 'core');
   const folder = mkdtempSync(join(tmpdir(), 'mutant-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
-  cpSync(join(core, 'dist'), join(folder, 'dist'), { recursive: true, filter: (path) => !/\.(map|d\.ts)$/.test(path) });
   cpSync(join(core, 'package.json'), join(folder, 'package.json'));
-  for (const [file, source] of changed) {
-    const options = { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, verbatimModuleSyntax: true };
-    const { outputText } = ts.transpileModule(source, { compilerOptions: options, fileName: file });
-    writeFileSync(join(folder, 'dist', file.replace(/\.ts$/, '.js')), outputText);
+  for (const name of readdirSync(join(core, 'src'), { recursive: true, encoding: 'utf8' })) {
+    if (!name.endsWith('.ts')) continue;
+    const source = changed.get(name.replaceAll(sep, '/')) ?? readFileSync(join(core, 'src', name), 'utf8');
+    const file = join(folder, 'dist', name.replace(/\.ts$/, '.js'));
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, transpiled(source));
   }
   return { url: pathToFileURL(join(folder, 'dist', 'index.js')).href, remove };
+}
+
+/**
+ * The bundler's compiler is many times faster, but needs a library for `using` declarations.
+ * @param {string} source
+ */
+function transpiled(source) {
+  if (!/\busing \w+ =/.test(source)) return transformSync('module.ts', source, { target: 'es2023' }).code;
+  const compilerOptions = { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, verbatimModuleSyntax: true };
+  return ts.transpileModule(source, { compilerOptions }).outputText;
 }

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { configSchema } from './schema/config.js';
 import { aboutGroup, keyInfoOf } from './schema/key.js';
 

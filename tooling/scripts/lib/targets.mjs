@@ -33,7 +33,7 @@ export const targets = {
     needsBuild: false,
     command: (args) => compiler(['tsconfig.json', 'tsconfig.check.json', ...args]),
   },
-  build: { needsBuild: false, command: (args) => compiler(args) },
+  build: { ...script('tooling/scripts/build.mjs'), needsBuild: false },
   services: { ...script('tooling/services/run.mjs'), needsBuild: false },
   gates: script('tooling/scripts/release-gates.mjs'),
   docs: script('tooling/scripts/api-docs.mjs'),

@@ -1,5 +1,5 @@
 import { heapBytes } from '@raft/core';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type GroupConfig, group, key, optionalKey, requiredKey, secretFileKey } from '../schema/key.js';
 import {
   address,

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { key, optionalKey, requiredKey } from '../schema/key.js';
 import { address, count, listeningPort, port, text, word } from '../schema/value-type.js';
 

@@ -40,7 +40,7 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   const loaded = await readConfig(source, { ...reading, ...(checkFiles && { checkFiles }) });
   const { config, warnings } = loaded;
   const threshold = new LogThreshold(config);
-  const lines = logTo === undefined ? undefined : await lineLogger(config, logTo);
+  const lines = logTo === undefined ? undefined : lineLogger(config, logTo);
   const logger = levelLogger(toLogger(fromCode.logger ?? lines?.logger ?? silentLogger), threshold);
   const originOf = () => ({ source: loaded.files.at(-1) ?? 'the configuration', line: null });
   const exposed = fromCode.transport === undefined ? brokenIn(config, [openPeerPort], { originOf }, 'should') : [];

@@ -1,9 +1,11 @@
 import { EventEmitter } from 'node:events';
 import type { Logger } from '@raft/core';
 import type { LoggerOptions } from 'pino';
+import { loadPino, loadPinoPretty } from '../on-demand.cjs';
 import { isTree } from '../path.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
+import { deferredLogger, once } from './deferred-logger.js';
 import { forOperators } from './operator-words.js';
 
 /** A destination for log lines, such as `process.stderr`. */
@@ -52,31 +54,35 @@ function printable(line: string): unknown {
   });
 }
 
-/** Writes one JSON object per line, or human-readable text, as currently configured. */
-export async function lineLogger(
+/**
+ * Writes one JSON object per line, or human-readable text, as currently configured. The libraries are loaded for the first
+ * line that needs them.
+ */
+export function lineLogger(
   config: ResolvedConfig,
   to: LineSink,
-): Promise<{ readonly logger: Logger; readonly companion: Companion }> {
-  // The default exports: in a bundle that is split into chunks, a CommonJS module has no others.
-  const [{ default: pino }, { default: pinoPretty }] = await Promise.all([import('pino'), import('pino-pretty')]);
-  const options: LoggerOptions = {
-    level: 'trace',
-    base: null,
-    messageKey: 'message',
-    timestamp: pino.stdTimeFunctions.isoTime,
-    formatters: { level: (level) => ({ level }) },
-  };
-  const pretty = pinoPretty.prettyFactory({
-    messageKey: 'message',
-    singleLine: true,
-    colorize: to.hasColors?.() ?? false,
-  });
+): { readonly logger: Logger; readonly companion: Companion } {
   let { enable_structured: isStructured } = config.observability.logging;
   const write = writerTo(to);
+  const colorize = to.hasColors?.() ?? false;
+  const prettifier = once(() => loadPinoPretty().prettyFactory({ messageKey: 'message', singleLine: true, colorize }));
+  const writeLine = (line: string): void => {
+    const pretty = isStructured ? undefined : prettifier();
+    write(pretty === undefined ? reworded(line) : pretty(printable(reworded(line))));
+  };
+  const root = once((): Logger => {
+    const pino = loadPino();
+    const options: LoggerOptions = {
+      level: 'trace',
+      base: null,
+      messageKey: 'message',
+      timestamp: pino.stdTimeFunctions.isoTime,
+      formatters: { level: (level) => ({ level }) },
+    };
+    return pino(options, { write: writeLine });
+  });
   return {
-    logger: pino(options, {
-      write: (line) => write(isStructured ? reworded(line) : pretty(printable(reworded(line)))),
-    }),
+    logger: deferredLogger(root, {}, writeLine),
     companion: {
       adopt({ observability }) {
         isStructured = observability.logging.enable_structured;

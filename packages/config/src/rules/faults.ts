@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { isTree, type Path, type Tree } from '../path.js';
 
 /** An invalid value, a missing value or an unknown key. */

@@ -13,6 +13,9 @@ import { keysIn, type Rule } from './rule.js';
 /** The rules between keys. */
 export const rules: readonly Rule[] = [...clusterRules, ...raftRules, ...protectionRules];
 
+/** A configuration is parsed too rarely to repay the code that zod would generate for it. */
+const once = { jitless: true };
+
 export interface Validation {
   /** With every default. Keys with problems count as unset. */
   readonly config: ResolvedConfig;
@@ -22,13 +25,13 @@ export interface Validation {
 
 /** Finds all problems at once, except those that only follow from the `earlier` ones. */
 export function validate(given: Layer, earlier: readonly Finding[]): Validation {
-  const result = configSchema.safeParse(given.values);
+  const result = configSchema.safeParse(given.values, once);
   const earlierKeys = new Set(earlier.map(({ path }) => pathText(keyOf(path))));
   const all = faultsIn(result.error?.issues ?? []);
   const faults = all.filter(
     ({ path }) => valueAt(given.values, path) !== undefined || !isAmong(earlierKeys, pathText(keyOf(path))),
   );
-  const config = result.data ?? configSchema.parse(repaired(given, all));
+  const config = result.data ?? configSchema.parse(repaired(given, all), once);
   const unreliable = new Set([...earlierKeys, ...all.map(({ path }) => pathText(keyOf(path)))]);
   const isReliable = (rule: Rule): boolean => ![rule.key, ...keysIn(rule)].some((key) => isAmong(unreliable, key));
   return {

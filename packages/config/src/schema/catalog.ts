@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { configSchema } from './config.js';
 import { aboutGroup, type KeyInfo, keyInfoOf } from './key.js';
 

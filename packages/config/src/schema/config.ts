@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { adminApi } from '../groups/admin-api.js';
 import { advanced } from '../groups/advanced.js';
 import { autopilot } from '../groups/autopilot.js';

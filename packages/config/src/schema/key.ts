@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { path, type ValueType } from './value-type.js';
 
 /** What the reference, the JSON Schema and the errors say about a key. */

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { durationPattern, formatDuration, parseDuration } from '../values/duration.js';
 import { mask, Secret } from '../values/secret.js';
 import { formatSize, parseSize, sizePattern } from '../values/size.js';

@@ -1,4 +1,5 @@
-import { Composer, CST, type Document, type ErrorCode, Lexer, LineCounter, Parser } from 'yaml';
+import type { CST, Document, ErrorCode, LineCounter } from 'yaml';
+import { loadYaml } from '../on-demand.cjs';
 import { cleaned, withHiddenVariables } from './clean.js';
 import { limitError, limits, TextError } from './limits.js';
 import { type ParsedDocument, TreeBuilder } from './tree-builder.js';
@@ -38,6 +39,7 @@ export function parseDocuments(source: string, isLossy = false): ParsedDocument[
 }
 
 function compose(text: string) {
+  const { Composer, LineCounter } = loadYaml();
   const lines = new LineCounter();
   lines.addNewLine(0);
   const lineAt = (offset: number): number => lines.linePos(offset).line;
@@ -64,6 +66,7 @@ const tokensPerKey = 12;
 
 /** Stops far beyond a limit, before the parser runs out of stack or memory. `TreeBuilder` checks the exact limits. */
 function* tokensOf(text: string, lines: LineCounter): Generator<CST.Token> {
+  const { CST, Lexer, Parser } = loadYaml();
   const parser = new Parser(lines.addNewLine);
   let tokens = 0;
   for (const lexeme of new Lexer().lex(text)) {

@@ -1,16 +1,5 @@
-import {
-  type Alias,
-  type Document,
-  isAlias,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  type Node,
-  type Scalar,
-  type YAMLMap,
-  type YAMLSeq,
-} from 'yaml';
+import type { Alias, Document, Node, Scalar, YAMLMap, YAMLSeq } from 'yaml';
+import { loadYaml } from '../on-demand.cjs';
 import { isTree, type Path, printableKey, valueAt } from '../path.js';
 import { withRestoredVariables } from './clean.js';
 import { limitError, limits, TextError } from './limits.js';
@@ -34,6 +23,7 @@ interface Member {
  * quadratic time for aliases, loses line numbers, and turns the id `007` into 7.
  */
 export class TreeBuilder {
+  readonly #yaml = loadYaml();
   readonly #members = new WeakMap<object, Map<string | number, Member>>();
   readonly #anchors = new Map<string, Node>();
   readonly #targets = new Map<Alias, Node>();
@@ -68,13 +58,13 @@ export class TreeBuilder {
   }
 
   #value(node: unknown): unknown {
-    if (isAlias(node)) return this.#alias(node);
-    if (!isScalar(node) && !isMap(node) && !isSeq(node)) return null;
+    if (this.#yaml.isAlias(node)) return this.#alias(node);
+    if (!this.#yaml.isScalar(node) && !this.#yaml.isMap(node) && !this.#yaml.isSeq(node)) return null;
     if (node.anchor !== undefined && this.#aliasLine === undefined) this.#anchors.set(node.anchor, node);
-    if (isScalar(node)) return this.#scalar(node);
+    if (this.#yaml.isScalar(node)) return this.#scalar(node);
     this.#open.add(node);
     this.#check('depth', this.#open.size, node);
-    const value = isMap(node) ? this.#map(node) : this.#list(node);
+    const value = this.#yaml.isMap(node) ? this.#map(node) : this.#list(node);
     this.#open.delete(node);
     return value;
   }
@@ -128,9 +118,9 @@ export class TreeBuilder {
     const values = new Map<string, unknown>();
     const merges: { readonly source: unknown; readonly line: number }[] = [];
     for (const { key, value: node } of map.items) {
-      const line = this.#line(isNode(key) ? key : map);
+      const line = this.#line(this.#yaml.isNode(key) ? key : map);
       this.#check('keys', ++this.#keys, key);
-      if (isScalar(key) && typeof key.value === 'symbol') {
+      if (this.#yaml.isScalar(key) && typeof key.value === 'symbol') {
         for (const source of [this.#value(node)].flat()) merges.push({ source, line });
         continue;
       }
@@ -168,6 +158,6 @@ export class TreeBuilder {
   }
 
   #line(node: unknown): number {
-    return this.lineAt((isNode(node) && node.range?.[0]) || 0);
+    return this.lineAt((this.#yaml.isNode(node) && node.range?.[0]) || 0);
   }
 }

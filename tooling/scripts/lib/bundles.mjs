@@ -1,0 +1,99 @@
+/**
+ * Node spends about a millisecond on each module that it imports, and a member's packages have more than 500. So a package
+ * whose tsconfig.json extends `bundled.json` gets its declarations from the compiler, and its JavaScript from here: a file
+ * for each entry point, and chunks for what they share.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, dirname, isAbsolute, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { packages } from './packages.mjs';
+import { root } from './workspace.mjs';
+
+/** @typedef {import('./packages.mjs').Package} Package */
+
+/** Dependencies of which a package uses a small part, and that load all their modules when they are imported. */
+const embedded = ['zod', 'cockatiel'];
+
+const bundledPackages = [...packages.values()].filter(({ path }) =>
+  readFileSync(join(path, 'tsconfig.json'), 'utf8').includes('/bundled.json'),
+);
+
+/** Bundles the packages whose sources have changed since the last time. */
+export async function bundleChanged({ force = false } = {}) {
+  for (const source of bundledPackages) {
+    const mark = `// Sources: ${fingerprint(source)}`;
+    const main = join(source.path, 'dist', 'index.js');
+    if (force || !existsSync(main) || !readFileSync(main, 'utf8').startsWith(mark)) await bundle(source, mark);
+  }
+}
+
+/** @param {Package} source @param {string} mark The first line of each file. */
+async function bundle({ path, manifest }, mark) {
+  const { build } = await import('rolldown');
+  const dist = join(path, 'dist');
+  const entries = Object.values(manifest.publishConfig.exports).flatMap((target) =>
+    typeof target === 'string' ? [] : target.default.slice('./dist/'.length, -'.js'.length),
+  );
+  const { output } = await build({
+    cwd: path,
+    input: Object.fromEntries(entries.map((entry) => [entry, `src/${entry}.ts`])),
+    platform: 'node',
+    // A CommonJS file stays one, so that an application's bundler sees what it requires.
+    external: (id) => id.endsWith('.cjs') || !isEmbedded(id),
+    makeAbsoluteExternalsRelative: true,
+    resolve: { mainFields: ['module', 'main'] },
+    transform: { target: 'es2023' },
+    write: false,
+    output: {
+      dir: dist,
+      chunkFileNames: 'shared-[hash].js',
+      postBanner: ({ moduleIds }) => [mark, ...licences(path, moduleIds)].join('\n'),
+      comments: { annotation: true, jsdoc: false, legal: false },
+      keepNames: true,
+      minifyInternalExports: false,
+      sourcemap: true,
+      sourcemapExcludeSources: true,
+    },
+  });
+  const files = new Map(output.map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source]));
+  for (const name of filesIn(join(path, 'src'), /\.cjs$/)) files.set(name, readFileSync(join(path, 'src', name)));
+  for (const name of filesIn(dist, /\.c?js(\.map)?$/)) rmSync(join(dist, name));
+  // The main file is written last, because its mark says that the others are current.
+  for (const [name, content] of [...files].sort(([a], [b]) => Number(a === 'index.js') - Number(b === 'index.js'))) {
+    mkdirSync(dirname(join(dist, name)), { recursive: true });
+    writeFileSync(join(dist, name), content);
+  }
+}
+
+/** The runtime is the bundler's own, for `using` declarations. @param {string} id */
+function isEmbedded(id) {
+  return isAbsolute(id) || /^(\.|@oxc-project\/runtime\/)/.test(id) || embedded.includes(id);
+}
+
+/** A comment with the licence of each dependency that is among the modules. @param {string} path @param {string[]} modules */
+function licences(path, modules) {
+  const isIn = (/** @type {string} */ name) => modules.some((id) => id.includes(join('node_modules', name, '/')));
+  return embedded.filter(isIn).map((name) => {
+    const folder = dirname(createRequire(join(path, 'package.json')).resolve(`${name}/package.json`));
+    const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    return `/*! This file contains parts of ${name} ${version}.\n\n${readFileSync(join(folder, 'LICENSE'), 'utf8')}*/`;
+  });
+}
+
+/** A hash over everything that a bundle depends on. @param {Package} source */
+function fingerprint({ path }) {
+  const sources = filesIn(join(path, 'src'), /\.c?[jt]s$/).map((name) => join(path, 'src', name));
+  const settings = [join(path, 'package.json'), join(root, 'pnpm-lock.yaml'), fileURLToPath(import.meta.url)];
+  const hash = createHash('sha256');
+  for (const file of [...sources, ...settings].filter(existsSync))
+    hash.update(basename(file)).update(readFileSync(file));
+  return hash.digest('hex').slice(0, 16);
+}
+
+/** @param {string} folder @param {RegExp} pattern */
+function filesIn(folder, pattern) {
+  const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
+  return names.filter((name) => pattern.test(name)).sort();
+}
