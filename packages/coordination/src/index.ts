@@ -1,6 +1,16 @@
 export { type Counter, counter } from './counter.js';
+export { cronSchedule, listSchedules } from './cron/controls.js';
 export { cron } from './cron/cron.js';
-export type { CronContext, CronJob, CronOptions, CronRun } from './cron/types.js';
+export type {
+  CronContext,
+  CronControls,
+  CronJob,
+  CronOptions,
+  CronRun,
+  CronSchedule,
+  CronStatus,
+  CronSteps,
+} from './cron/types.js';
 export { campaign, type ElectOptions, elect, type Leader, leaderOf, watchLeader } from './election.js';
 export type { Held } from './line.js';
 export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock, withLock } from './lock.js';

@@ -85,7 +85,14 @@ export const rules = {
 
   cron: none.with({
     call: 'cron',
-    types: { timeZone: 'string', missed: 'unknown', graceMs: 'unknown', ttlMs: 'unknown', onError: 'function' },
+    types: {
+      timeZone: 'string',
+      missed: 'unknown',
+      graceMs: 'unknown',
+      ttlMs: 'unknown',
+      timeoutMs: 'unknown',
+      onError: 'function',
+    },
     requests: [
       { option: 'timeZone', names: /^(tz|zone|utc(offset)?)$/ },
       { option: 'missed', names: /^(catchup|misfire\w*|\w*missed\w*)$/ },
@@ -97,6 +104,13 @@ export const rules = {
       },
     ],
   }),
+  cronSchedule: none.with({ call: 'cronSchedule' }),
+  listSchedules: read.with({ call: 'listSchedules' }),
+  pauseSchedule: apply.with({ call: 'pause', requests: [{ names: /^(until|for|duration)$/ }] }),
+  resumeSchedule: apply.with({ call: 'resume', requests: [{ names: /^(catchup|missed|from)$/ }] }),
+  runNow: apply.with({ call: 'runNow', requests: [{ names: /^(wait|force|tick|at|delay)$/ }] }),
+  removeSchedule: apply.with({ call: 'remove', requests: [{ names: /^force$/ }] }),
+  scheduleStatus: read.with({ call: 'status' }),
   lastRun: read.with({ call: 'lastRun' }),
   nextTick: new OptionRules({ call: 'nextTick' }),
   stop: none.with({ call: 'stop', requests: [{ names: /^(force|graceful)$/ }] }),

@@ -17,10 +17,8 @@ import {
   tryLock,
   watchLeader,
 } from '../src/index.ts';
+import { alone } from './calendar.ts';
 
-/** One member with few timers, so that a long virtual time costs little. */
-const alone = () =>
-  KvCluster.start(['a'], { heartbeatIntervalMs: 10_000, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 100_000 });
 const everyMinute = '* * * * *';
 const toFullMinute = () => after(60_000 - (clock.wallNow() % 60_000));
 const outcomeOf = (call) => call.catch((error) => error);

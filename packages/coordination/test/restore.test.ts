@@ -64,4 +64,18 @@ describe('after a restore', () => {
     await until(() => tokens.length > 6);
     expect(tokens[6]).toBe(tokens[1]);
   });
+
+  it('cron drops a request to run now, which the lost cluster may have run', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const runs = [];
+    const first = cron(cluster.kv(), 'job', '@yearly', () => {});
+    await after(10);
+    await first.stop();
+    await first.runNow();
+    await cluster.restore(await cluster.backup());
+    await using job = cron(cluster.kv(), 'job', '@yearly', (run) => runs.push(run));
+    await cluster.kv().revision();
+    await after(600);
+    expect([runs, (await job.status()).runRequested]).toEqual([[], false]);
+  });
 });

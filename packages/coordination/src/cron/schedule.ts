@@ -1,39 +1,64 @@
-import { CronExpressionParser } from 'cron-parser';
 import { invalid } from '../options.js';
+import { type Fields, parseExpression } from './expression.js';
+import { dayMs, Zone } from './zone.js';
 
-/** The ticks of a cron expression, in milliseconds since 1970. */
+const hourMs = 3_600_000;
+/** The rarest day, such as a fifth Monday in February, comes every 40 years at most. */
+const searchMs = 41 * 366 * dayMs;
+const help = "give five fields from minute to weekday, such as '30 3 * * *', or six with the second first";
+
+/**
+ * The ticks of a cron expression, in milliseconds since 1970. A *local* time is what the zone's clocks show, written as if it were
+ * UTC. When the clocks change, an expression that selects every hour follows them. For any other, a repeated time counts the
+ * first time, and a skipped time moves into the hour after the change.
+ */
 export class Schedule {
+  readonly #fields: Fields;
+  readonly #zone: Zone;
+
   /** `seed` fixes the value of `H`, which must be the same on every instance. */
   constructor(
-    private readonly expression: string,
-    private readonly timeZone: string,
-    private readonly seed: string,
+    readonly expression: string,
+    readonly timeZone: string,
+    seed: string,
     now: number,
   ) {
     try {
-      Intl.DateTimeFormat('en', { timeZone });
+      this.#zone = Zone.named(timeZone);
     } catch (cause) {
       throw invalid(`'${timeZone}' is not a time zone: use a name such as 'Europe/Berlin' or 'UTC'`, cause);
     }
-    const help = "give five fields from minute to weekday, such as '30 3 * * *', or six with the second first";
     // The parser would fill in missing fields.
     if (typeof expression !== 'string' || !/^\s*(@\w+|(\S+\s+){4,5}\S+)\s*$/.test(expression)) {
       throw invalid(`'${expression}' is not a cron expression: ${help}`);
     }
     try {
-      this.after(now);
+      this.#fields = parseExpression(expression, seed);
+      if (this.after(now) === Infinity) throw new Error('no date matches it');
     } catch (cause) {
       throw invalid(`'${expression}' is not a cron expression (${(cause as Error).message}): ${help}`, cause);
     }
   }
 
-  /** The first tick after `time`. */
-  after(time: number): number {
-    const options = { currentDate: new Date(time), tz: this.timeZone, hashSeed: this.seed };
-    return CronExpressionParser.parse(this.expression.trim(), options).next().getTime();
+  /** Also true for other spellings, such as `@daily` and `0 0 * * *`. */
+  equals(other: Schedule): boolean {
+    return this.#zone.id === other.#zone.id && JSON.stringify(this.#fields) === JSON.stringify(other.#fields);
   }
 
-  /** The last tick from `tick` up to `time`. It bisects with `after`, which alone defines the ticks when clocks change. */
+  /** The first tick after `time`; infinity if there is none. */
+  after(time: number): number {
+    let first = Infinity;
+    // A local day begins less than a day from that of UTC, and a change of the clocks can move its ticks into the next.
+    for (let day = (Math.floor(time / dayMs) - 2) * dayMs; day - dayMs < Math.min(first, time + searchMs); day += dayMs)
+      if (this.#selects(day)) first = Math.min(first, this.#firstOn(day, Math.floor(time) + 1));
+    return first;
+  }
+
+  has(time: number): boolean {
+    return this.after(time - 1) === time;
+  }
+
+  /** The last tick from `tick` up to `time`. */
   latest(tick: number, time: number): number {
     let found = tick;
     for (let bound = time; this.after(found) <= bound; ) {
@@ -43,5 +68,57 @@ export class Schedule {
       else bound = middle;
     }
     return found;
+  }
+
+  /** The first `limit` ticks after `time` and before `end`. */
+  list(time: number, limit: number, end = Infinity): number[] {
+    const ticks: number[] = [];
+    for (let tick = this.after(time); tick < end && ticks.length < limit; tick = this.after(tick)) ticks.push(tick);
+    return ticks;
+  }
+
+  /** As in a crontab, a day needs to match only one of the two fields for days if both are given. */
+  #selects(day: number): boolean {
+    const { months, days, weekdays, week } = this.#fields;
+    const date = new Date(day);
+    const [month, number, weekday] = [date.getUTCMonth(), date.getUTCDate(), date.getUTCDay()];
+    if (!months.includes(month + 1)) return false;
+    if (days === null && weekdays === null) return true;
+    const monthEndsWithin = (count: number): boolean => new Date(day + count * dayMs).getUTCMonth() !== month;
+    if (days?.includes(number) || (days?.includes('L') && monthEndsWithin(1))) return true;
+    if (weekdays?.includes(weekday)) return week === 0 || Math.ceil(number / 7) === week;
+    return weekdays?.includes(`${weekday}L`) === true && monthEndsWithin(7);
+  }
+
+  /** The first tick of a local day that is not before the instant `from`. */
+  #firstOn(day: number, from: number): number {
+    const { before, after, changeAt } = this.#zone.around(day);
+    /** Of the local times from `start` to `end`, which have this offset. */
+    const firstOf = (start: number, end: number, offset: number): number => {
+      const local = day + this.#timeOfDayFrom(Math.max(start, from + offset, day) - day);
+      return local < end ? local - offset : Infinity;
+    };
+    if (before === after) return firstOf(day, Infinity, before);
+    const [left, entered] = [changeAt + before, changeAt + after];
+    if (this.#fields.hours.length === 24)
+      return Math.min(firstOf(day, left, before), firstOf(entered, Infinity, after));
+    let first = Math.min(firstOf(day, left, before), firstOf(Math.max(left, entered), Infinity, after));
+    for (let skipped = left; skipped < entered; skipped += hourMs)
+      first = Math.min(first, firstOf(skipped, Math.min(skipped + hourMs, entered), skipped - changeAt));
+    return first;
+  }
+
+  /** The first selected time of day that is not before `least`, in milliseconds from midnight; infinity if there is none. */
+  #timeOfDayFrom(least: number): number {
+    const { hours, minutes, seconds } = this.#fields;
+    for (const hour of hours) {
+      if ((hour + 1) * hourMs <= least) continue;
+      for (const minute of minutes) {
+        const start = hour * hourMs + minute * 60_000;
+        const second = start + 60_000 > least ? seconds.find((one) => start + one * 1_000 >= least) : undefined;
+        if (second !== undefined) return start + second * 1_000;
+      }
+    }
+    return Infinity;
   }
 }

@@ -1,4 +1,5 @@
-import type { ReadOptions } from '@raft/core';
+import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { JsonValue, KvOperation } from '@raft/kv';
 
 export interface CronOptions {
   /** An IANA name such as `Europe/Berlin`. Default `UTC`, so that instances agree whatever their own zones are. */
@@ -15,17 +16,25 @@ export interface CronOptions {
   readonly graceMs?: number;
   /** How long the next run waits after an instance has died during one, in milliseconds. Default 10 000. */
   readonly ttlMs?: number;
-  /** Gets what the job throws, and errors of the cluster. The schedule continues. Default: a process warning. */
+  /** After this long, a run's signal aborts and it counts as failed. One that does not end then is left behind. Default: no limit. */
+  readonly timeoutMs?: number;
+  /** Gets what the job throws, errors of the cluster, and whatever holds up the schedule. The schedule continues. Default: a process warning. */
   readonly onError?: (error: unknown) => void;
 }
 
 export interface CronContext {
-  /** The scheduled time of this run. */
+  /** The scheduled time of this run, or the time at which `runNow` asked for it. */
   readonly tick: Date;
   /** A fencing token: greater than that of every earlier run. */
   readonly token: number;
-  /** Aborts when `stop` is called, or when another instance may start the next run. */
+  /** Aborts when `stop` is called or the node stops, after `timeoutMs`, or when another instance may start the next run. */
   readonly signal: AbortSignal;
+}
+
+/** In place of a job: writes that commit together with the claim of their tick, and so exactly once. */
+export interface CronSteps {
+  /** Returns steps of a transaction, such as `queue.pushStep(value)`. Every instance may call it for a tick, so it must have no effects. */
+  steps(context: Pick<CronContext, 'tick' | 'token'>): readonly KvOperation<JsonValue | object>[];
 }
 
 /** Times are in ISO 8601, by the clock of the instance that ran it. */
@@ -39,13 +48,53 @@ export interface CronRun {
   readonly error?: string;
   /** The host name and process id. */
   readonly instance: string;
+  /** Present if `runNow` started it. */
+  readonly manual?: true;
 }
 
-export interface CronJob extends AsyncDisposable {
+export interface CronStatus {
+  readonly name: string;
+  /** Null while only instances of an earlier release have used the name. */
+  readonly expression: string | null;
+  readonly timeZone: string | null;
+  readonly paused: boolean;
+  /** `runNow` was called, and no instance has started that run yet. */
+  readonly runRequested: boolean;
+  /** The next five ticks that will run, in ISO 8601. Empty while it is paused. */
+  readonly nextTicks: readonly string[];
+  /** For how long a tick has been due without being claimed, as when no instance is running; otherwise 0. */
+  readonly overdueMs: number;
+  readonly lastRun: CronRun | null;
+  /** The latest run that failed or was interrupted. */
+  readonly lastFailure: CronRun | null;
+  readonly runs: number;
+  readonly failures: number;
+  /** Ticks that the policy `missed` has left out. At most 1,000 are counted at a time. */
+  readonly missedTicks: number;
+}
+
+/** These act on the schedule in the whole cluster. */
+export interface CronControls {
+  /** No tick runs until `resume`. A run that has begun goes on. */
+  pause(options?: ApplyOptions): Promise<void>;
+  /** Continues with the next tick. Those of the pause are not made up for. */
+  resume(options?: ApplyOptions): Promise<void>;
+  /** Asks for one run, also while paused, and does not wait for it. It follows a run that has begun. Requests that wait become one. */
+  runNow(options?: ApplyOptions): Promise<void>;
+  /** Null if no instance has stored the schedule yet. */
+  status(options?: ReadOptions): Promise<CronStatus | null>;
+}
+
+export interface CronSchedule extends CronControls {
+  /** Deletes what is stored, and returns whether there was anything. An instance that still runs the schedule starts it again. */
+  remove(options?: ApplyOptions): Promise<boolean>;
+}
+
+export interface CronJob extends CronControls, AsyncDisposable {
   /** The latest run on any instance; null before the first. */
   lastRun(options?: ReadOptions): Promise<CronRun | null>;
-  /** The next scheduled time. */
+  /** The next scheduled time that has not run already. */
   nextTick(): Date;
-  /** Stops taking part, aborts the signal of a run on this instance, and waits for it. Stopping the node also ends the job. */
+  /** Stops taking part, aborts the signal of a run on this instance, and waits for it unless that run is the caller. Stopping the node also ends the job. */
   stop(): Promise<void>;
 }

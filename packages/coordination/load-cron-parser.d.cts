@@ -1,0 +1,1 @@
+export declare function loadCronParser(): typeof import('cron-parser');

@@ -1,0 +1,104 @@
+/** The transactions that claim a run and record its outcome. */
+import { RaftError } from '@raft/core';
+import type { KvCondition } from '@raft/kv';
+import { thisProcess } from '../keys.js';
+import { revokeQuietly } from '../line.js';
+import { invalid } from '../options.js';
+import type { Claim } from './planner.js';
+import { messageOf } from './reporter.js';
+import { perform } from './run.js';
+import type { Setup } from './setup.js';
+import { iso, type Step, type Stored } from './stored.js';
+import type { CronContext, CronRun, CronSteps } from './types.js';
+
+/** Errors that would recur however often the same steps were sent. */
+const lastingCodes: readonly string[] = [
+  'RAFT_INVALID_COMMAND',
+  'RAFT_COMMAND_REJECTED',
+  'RAFT_COMMAND_TOO_LARGE',
+  'RAFT_LIMIT_EXCEEDED',
+  'RAFT_LEASE_EXPIRED',
+];
+
+export async function claimAndRun(
+  setup: Setup,
+  job: (context: CronContext) => unknown,
+  stored: Stored,
+  claim: Claim,
+  stopping: AbortSignal,
+): Promise<void> {
+  const { kv, prefix, ttlMs } = setup;
+  const lease = await kv.grant({ ttlMs, renew: true, signal: stopping });
+  try {
+    using _running = lease.inUse();
+    stopping.throwIfAborted();
+    const run = runOf(setup, claim);
+    // Not aborted by `stop`: a tick that is claimed must run.
+    const { ok, index } = await kv.txn({
+      if: conditionsOf(stored, claim),
+      then: [
+        ...begin(stored, claim),
+        { ...stored.set('running', run.instance), lease: lease.id },
+        stored.set('last', run),
+      ],
+    });
+    if (!ok) return;
+    // A stop of the node aborts the lease's signal too, but keeps the lease for the run.
+    if (!kv.holdings.isGraceful || kv.holdings.hasEnded) lease.signal.throwIfAborted();
+    const outcome = await perform(setup, job, claim, run, { stopping, leased: lease.signal });
+    await kv.txn({
+      if: [{ key: `${prefix}last`, version: index }],
+      then: [...end(stored, { ...run, ...outcome, finishedAt: iso(kv.clock.wallNow()) }), stored.delete('running')],
+    });
+  } finally {
+    await revokeQuietly(lease);
+  }
+}
+
+/** One transaction claims the tick and applies the steps, so it needs no lease. */
+export async function claimWithSteps(setup: Setup, job: CronSteps, stored: Stored, claim: Claim): Promise<void> {
+  const { kv, reporter } = setup;
+  const started = runOf(setup, claim);
+  const commit = async (run: Pick<CronRun, 'state' | 'error'>, steps: readonly Step[]): Promise<boolean> => {
+    const record = end(stored, { ...started, ...run, finishedAt: started.startedAt });
+    return (await kv.txn({ if: conditionsOf(stored, claim), then: [...steps, ...begin(stored, claim), ...record] })).ok;
+  };
+  let steps: readonly Step[] | undefined;
+  try {
+    steps = stepsOf(job, claim);
+    await commit({ state: 'succeeded' }, steps);
+  } catch (error) {
+    if (steps !== undefined && !lastingCodes.includes(RaftError.from(error).code)) throw error;
+    if (await commit({ state: 'failed', error: messageOf(error) }, [])) reporter.report(error);
+  }
+}
+
+function stepsOf(job: CronSteps, { tick, token }: Claim): readonly Step[] {
+  const steps = job.steps({ tick: new Date(tick), token });
+  if (Array.isArray(steps)) return [...steps];
+  // If it is a promise, nobody else handles its rejection.
+  Promise.resolve(steps).catch(() => {});
+  throw invalid('steps must return an array of the steps of a transaction, and cannot be async');
+}
+
+function runOf({ kv }: Setup, { tick, isManual }: Claim): CronRun {
+  const startedAt = iso(kv.clock.wallNow());
+  return { tick: iso(tick), startedAt, state: 'running', instance: thisProcess(), ...(isManual && { manual: true }) };
+}
+
+function conditionsOf(stored: Stored, { isManual }: Claim): KvCondition<never>[] {
+  return isManual ? stored.unchanged('running', 'last', 'request') : stored.unchanged('running', 'last');
+}
+
+/** Nobody else can record that the previous run was interrupted. */
+function begin(stored: Stored, { steps }: Claim): Step[] {
+  const last = stored.run('last');
+  const failure = last?.state === 'interrupted' ? [stored.set('failure', last), stored.count('failures')] : [];
+  return [...steps, stored.count('runs'), ...failure];
+}
+
+function end(stored: Stored, run: CronRun): Step[] {
+  if (run.state !== 'failed') return [stored.set('last', run)];
+  const failures = stored.run('last')?.state === 'interrupted' ? 2 : 1;
+  return [stored.set('last', run), stored.set('failure', run), stored.count('failures', failures)];
+}

@@ -1,0 +1,89 @@
+import type { CronFieldCollection } from 'cron-parser';
+import { loadCronParser } from '../../load-cron-parser.cjs';
+
+/** What an expression selects, without a time zone. The numbers are in ascending order. */
+export interface Fields {
+  readonly seconds: readonly number[];
+  readonly minutes: readonly number[];
+  readonly hours: readonly number[];
+  readonly months: readonly number[];
+  /** Null stands for `*`, and `L` for the last day. */
+  readonly days: readonly (number | string)[] | null;
+  /** Null stands for `*`, 0 for Sunday, and `5L` for the last Friday. */
+  readonly weekdays: readonly (number | string)[] | null;
+  /** The number after `#`, or 0. */
+  readonly week: number;
+}
+
+const fieldNames = ['second', 'minute', 'hour', 'dayOfMonth', 'month', 'dayOfWeek'] as const;
+const [monthField, weekdayField] = [4, 5];
+const weekdayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
+const maxLength = 1_024;
+const maxCached = 2_000;
+/** Parsing takes far longer than finding a tick, and a list of schedules needs every expression each time. */
+const cache = new Map<string, Fields>();
+
+/** `seed` fixes the value of `H`. Throws an `Error` that says what is wrong. */
+export function parseExpression(expression: string, seed: string): Fields {
+  if (expression.length > maxLength) throw new Error(`it has more than ${maxLength} characters`);
+  const key = JSON.stringify([expression, expression.includes('H') && seed]);
+  const fields = cache.get(key) ?? fieldsOf(parseLeniently(expression.trim(), seed));
+  if (cache.size >= maxCached) cache.clear();
+  cache.set(key, fields);
+  return fields;
+}
+
+function fieldsOf({ second, minute, hour, dayOfMonth, month, dayOfWeek }: CronFieldCollection): Fields {
+  return {
+    seconds: second.values,
+    minutes: minute.values,
+    hours: hour.values,
+    months: month.values,
+    days: dayOfMonth.isWildcard ? null : dayOfMonth.values,
+    weekdays: dayOfWeek.isWildcard ? null : [...new Set(dayOfWeek.values.map(withSundayAsZero))].sort(),
+    week: dayOfWeek.nthDay,
+  };
+}
+
+function parse(expression: string, hashSeed: string): CronFieldCollection {
+  return loadCronParser().CronExpressionParser.parse(expression, { hashSeed, tz: 'UTC', currentDate: 0 }).fields;
+}
+
+/** The parser rejects some of what a crontab may have: `@midnight`, ranges that pass Sunday, and lists whose items overlap. */
+function parseLeniently(expression: string, seed: string): CronFieldCollection {
+  if (expression.startsWith('@')) return parse(expression.toLowerCase().replace(/^@midnight$/, '@daily'), seed);
+  try {
+    return parse(expression, seed);
+  } catch {
+    const fields = ['0', ...expression.split(/\s+/)].slice(-fieldNames.length);
+    fields[weekdayField] = fields[weekdayField]!.split(',').map(unwrapped).join(',');
+    // The months come first, because `H` among the days depends on them.
+    for (const field of [monthField, 0, 1, 2, 3, weekdayField]) fields[field] = withoutOverlap(fields, field, seed);
+    return parse(fields.join(' '), seed);
+  }
+}
+
+/** Turns a range of weekdays that ends before it starts, such as `MON-SUN` or `FRI-MON`, into a list. */
+function unwrapped(item: string): string {
+  const numbered = item.replace(/[a-z]{3}/gi, (name) => String(weekdayNames.indexOf(name.toLowerCase())));
+  const [, first, last, step = '1'] = /^([0-7])-([0-7])(?:\/([1-9]))?$/.exec(numbered) ?? [];
+  if (!(Number(first) > Number(last))) return item;
+  const days: number[] = [];
+  for (let day = Number(first); day <= Number(last) + 7; day += Number(step)) days.push(day % 7);
+  return days.join(',');
+}
+
+function withoutOverlap(fields: readonly string[], field: number, seed: string): string {
+  const list = fields[field]!;
+  if (!list.includes(',') || list.includes('#') || list.split(',').includes('')) return list;
+  const values = list.split(',').flatMap((item): readonly (number | string)[] => {
+    const alone = ['0', '0', '0', '1', fields[monthField]!, '0'];
+    alone[field] = item;
+    return parse(alone.join(' '), seed)[fieldNames[field]!].values;
+  });
+  return [...new Set(field === weekdayField ? values.map(withSundayAsZero) : values)].join(',');
+}
+
+function withSundayAsZero(weekday: number | string): number | string {
+  return typeof weekday === 'number' ? weekday % 7 : weekday.replace('7', '0');
+}

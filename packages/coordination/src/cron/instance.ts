@@ -1,0 +1,137 @@
+import { RaftError, type Timer } from '@raft/core';
+import { nextEvent, Scope, sleep } from '../waiting.js';
+import { claimAndRun, claimWithSteps } from './claims.js';
+import { toleranceMs } from './gaps.js';
+import { type Plan, Planner } from './planner.js';
+import { inFuture } from './problems.js';
+import { mayAwait } from './run.js';
+import type { Setup } from './setup.js';
+import { Stored } from './stored.js';
+import type { CronContext, CronSteps } from './types.js';
+
+/** A waiting instance compares its plan with its clock at least this often, because that clock can jump. */
+const recheckMs = 60_000;
+const retryAfterMs = 500;
+/** The time that other instances have to object to a doubt. */
+const objectionMs = 1_000;
+
+/** The loop of one call of `cron`: it reads the schedule's keys, and does what the planner decides. */
+export class Instance {
+  readonly #planner: Planner;
+  readonly #stopping: Scope;
+  readonly #done: Promise<void>;
+  /** After an objection: from when and for how long this instance raises no doubt. */
+  #objection = { at: 0, pauseMs: 0 };
+
+  constructor(
+    private readonly setup: Setup,
+    private readonly job: ((context: CronContext) => unknown) | CronSteps,
+  ) {
+    this.#planner = new Planner(setup);
+    this.#stopping = new Scope(setup.kv.holdings.stopping);
+    this.#done = this.#loop(this.#stopping.signal).finally(() => this.#stopping[Symbol.dispose]());
+  }
+
+  nextTick(): number {
+    const { kv, schedule } = this.setup;
+    return Math.max(schedule.after(kv.clock.wallNow()), this.#planner.standsUntil);
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort(new RaftError('RAFT_STOPPED', 'the cron job was stopped'));
+    if (mayAwait(this.setup)) await this.#done;
+  }
+
+  async #loop(signal: AbortSignal): Promise<void> {
+    const { kv, reporter } = this.setup;
+    while (!signal.aborted) {
+      try {
+        await this.#step(signal);
+        reporter.forget('cluster');
+      } catch (error) {
+        const { code } = RaftError.from(error);
+        if (signal.aborted || code === 'RAFT_STOPPED') return;
+        if (code !== 'RAFT_COMPACTED' && code !== 'RAFT_NOT_STARTED')
+          reporter.remind('cluster', code, kv.clock.wallNow(), () => error);
+        await sleep(kv.clock, retryAfterMs, signal);
+      }
+    }
+  }
+
+  async #step(signal: AbortSignal): Promise<void> {
+    const { setup, job } = this;
+    const { kv, prefix, reporter } = setup;
+    const revision = await kv.revision({ signal });
+    const read = { consistency: 'local', minIndex: revision, signal } as const;
+    const stored = await Stored.read(kv, prefix, read);
+    const { restoredRevision = 0 } = await kv.history(read);
+    const now = kv.clock.wallNow();
+    const plan = await this.#planner.plan(stored, now, { ...read, restoredRevision });
+    signal.throwIfAborted();
+    switch (plan.kind) {
+      case 'claim':
+        if (typeof job === 'function') return claimAndRun(setup, job, stored, plan, signal);
+        return claimWithSteps(setup, job, stored, plan);
+      case 'write': {
+        const { ok } = await kv.txn({ if: stored.unchanged(), then: plan.steps }, { signal });
+        if (ok && plan.notice !== undefined) reporter.report(plan.notice);
+        return;
+      }
+      case 'doubt': {
+        const { at, pauseMs } = this.#objection;
+        if (Math.abs(now - at) >= pauseMs) return this.#doubt(stored, plan, signal);
+        return this.#wait(revision, now, at + pauseMs, signal);
+      }
+      case 'wait':
+        return this.#wait(revision, now, plan.until, signal);
+    }
+  }
+
+  /** Without this question, an instance whose clock is behind would run old ticks beside the instances whose clocks are right. */
+  async #doubt(
+    stored: Stored,
+    { steps, notice }: Extract<Plan, { kind: 'doubt' }>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { kv, prefix, reporter } = this.setup;
+    const key = `${prefix}doubt`;
+    const asked = await kv.cas(key, { version: 0 }, true, { ttlMs: recheckMs, signal });
+    const version = asked.ok ? asked.version : (asked.current?.version ?? asked.index);
+    await sleep(kv.clock, objectionMs, signal);
+    const { ok, results } = await kv.txn(
+      {
+        if: [...stored.unchanged('running'), { key, version }],
+        then: [...steps, stored.delete('doubt')],
+        else: [{ type: 'get', key: `${prefix}state` }],
+      },
+      { signal },
+    );
+    const now = kv.clock.wallNow();
+    // Another instance may have had the same doubt, and have been quicker.
+    const isSettled = ok || new Stored(prefix, results[0] ? [results[0]] : []).state?.gaps.some(({ isOpen }) => isOpen);
+    this.#objection = { at: now, pauseMs: isSettled ? 0 : Math.min(recheckMs, 2 * this.#objection.pauseMs || 2_000) };
+    if (ok) reporter.report(notice);
+    if (!isSettled) reporter.remind('future', 0, now, () => inFuture(stored.number('tick')!, prefix));
+  }
+
+  /** Waits until a key changes, the clock reaches `until`, or it is set back. Until then it reads nothing. */
+  async #wait(revision: number, plannedAt: number, until: number, signal: AbortSignal): Promise<void> {
+    const { kv, prefix } = this.setup;
+    using scope = new Scope(signal);
+    let timer: Timer | undefined;
+    const check = (previous: number): void => {
+      const now = kv.clock.wallNow();
+      if (now >= until || now < previous - toleranceMs) scope.abort(null);
+      else timer = kv.clock.setTimer(() => check(now), Math.min(until - now, recheckMs));
+    };
+    check(plannedAt);
+    try {
+      // A watch, unlike a timer, also ends when the node stops.
+      await nextEvent(kv, { prefix, from: revision + 1, signal: scope.signal });
+    } catch (error) {
+      if (!scope.signal.aborted) throw error;
+    } finally {
+      timer?.cancel();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+/** A problem that lasts is reported again after this long. */
+export const repeatMs = 3_600_000;
+
+/** The message of whatever was thrown, which may be a value that throws when it is looked at. */
+export function messageOf(error: unknown): string {
+  try {
+    return String(error instanceof Error ? error.message : error).slice(0, 1_000);
+  } catch {
+    return 'a value that has no text was thrown';
+  }
+}
+
+/** Calls a schedule's `onError`, and contains whatever that does. */
+export class Reporter {
+  readonly #lasting = new Map<string, { readonly subject: unknown; readonly at: number }>();
+
+  constructor(
+    private readonly name: string,
+    private readonly onError: ((error: unknown) => unknown) | undefined,
+  ) {}
+
+  report(error: unknown): void {
+    const { onError = () => this.#warn(messageOf(error)) } = this;
+    new Promise((resolve) => resolve(onError(error))).catch((thrown: unknown) =>
+      this.#warn(`its onError has thrown: ${messageOf(thrown)}. It was given: ${messageOf(error)}`),
+    );
+  }
+
+  /** Reports a problem of a kind when its subject is new, and then once an hour. */
+  remind(kind: string, subject: unknown, now: number, error: () => unknown): void {
+    const last = this.#lasting.get(kind);
+    if (last !== undefined && last.subject === subject && Math.abs(now - last.at) < repeatMs) return;
+    this.#lasting.set(kind, { subject, at: now });
+    this.report(error());
+  }
+
+  /** The problem has ended. */
+  forget(kind: string): void {
+    this.#lasting.delete(kind);
+  }
+
+  #warn(message: string): void {
+    process.emitWarning(`cron job '${this.name}': ${message}`, 'RaftCronWarning');
+  }
+}

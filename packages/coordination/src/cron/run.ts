@@ -1,0 +1,92 @@
+/** Runs a user's job, and contains whatever it does. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { RaftError } from '@raft/core';
+import { Scope, sleep } from '../waiting.js';
+import type { Claim } from './planner.js';
+import { overrun } from './problems.js';
+import { messageOf, repeatMs } from './reporter.js';
+import type { Setup } from './setup.js';
+import type { CronContext, CronRun } from './types.js';
+
+export type Outcome = Pick<CronRun, 'state' | 'error'>;
+
+/** The run in whose job the current code is. On Node 20 it slows every promise, so it is disabled between runs. */
+const current = new AsyncLocalStorage<Running>();
+const running = new Map<Setup, Running>();
+
+interface Running {
+  readonly setup: Setup;
+  /** The instances that its job has stopped, and may be waiting for. */
+  readonly stopped: Set<Setup>;
+}
+
+/** Whether the caller can wait for an instance's run. It cannot if it is that run, or one that the run itself waits for. */
+export function mayAwait(instance: Setup): boolean {
+  const caller = current.getStore();
+  if (caller === undefined || running.get(caller.setup) !== caller) return true;
+  const awaited = new Set([instance]);
+  for (const one of awaited) for (const next of running.get(one)?.stopped ?? []) awaited.add(next);
+  caller.stopped.add(instance);
+  return !awaited.has(caller.setup);
+}
+
+/** `stopping` is the signal of the instance, and `leased` that of the run's lease. */
+export async function perform(
+  setup: Setup,
+  job: (context: CronContext) => unknown,
+  { tick, token }: Claim,
+  run: CronRun,
+  { stopping, leased }: { readonly stopping: AbortSignal; readonly leased: AbortSignal },
+): Promise<Outcome> {
+  const { kv, reporter, timeoutMs, ttlMs } = setup;
+  /** Aborts when the run has lost its right to the schedule. */
+  using expired = new Scope(leased);
+  using told = new Scope(stopping, expired.signal);
+  // A stop of the node has a time limit of its own, and must find no timer left.
+  using timers = new Scope(kv.holdings.stopping);
+  const late = new RaftError('RAFT_TIMEOUT', `the run did not end within its timeoutMs of ${timeoutMs}`);
+
+  const supervise = async (): Promise<{ readonly error: unknown }> => {
+    using waiting = new Scope(timers.signal, expired.signal);
+    await (timeoutMs === undefined ? aborted(waiting.signal) : sleep(kv.clock, timeoutMs, waiting.signal));
+    if (!timers.signal.aborted) expired.abort(late);
+    // A job that heeds its signal gets the time to end before the next run starts.
+    await sleep(kv.clock, Math.min(ttlMs, timeoutMs ?? ttlMs), timers.signal);
+    return timers.signal.aborted ? new Promise(() => {}) : { error: expired.signal.reason };
+  };
+
+  const { signal } = told;
+  const self: Running = { setup, stopped: new Set() };
+  running.set(setup, self);
+  try {
+    const leftBehind = supervise();
+    void remindOfOverrun(setup, run, timers.signal);
+    const ended = current.run(self, async () => void (await job({ tick: new Date(tick), token, signal })));
+    const failure = await Promise.race([ended.catch((error: unknown) => ({ error })), leftBehind]);
+    const hasTimedOut = expired.signal.reason === late;
+    if (failure === undefined && !hasTimedOut) return { state: 'succeeded' };
+    const error = hasTimedOut ? late : failure?.error;
+    if (!stopping.aborted || hasTimedOut) reporter.report(error);
+    return { state: 'failed', error: messageOf(error) };
+  } finally {
+    timers.abort(null);
+    running.delete(setup);
+    if (running.size === 0) current.disable();
+  }
+}
+
+function aborted(signal: AbortSignal): Promise<unknown> {
+  return signal.aborted ? Promise.resolve() : new Promise((resolve) => signal.addEventListener('abort', resolve));
+}
+
+/** There may be no other instance to notice that the run holds up the schedule. */
+async function remindOfOverrun(setup: Setup, run: CronRun, signal: AbortSignal): Promise<void> {
+  const { kv, schedule, reporter, ttlMs } = setup;
+  const now = kv.clock.wallNow();
+  const next = schedule.after(now);
+  for (let delayMs = next - now + ttlMs; ; delayMs = repeatMs) {
+    await sleep(kv.clock, delayMs, signal);
+    if (signal.aborted) return;
+    reporter.report(overrun(run.instance, run.startedAt, next));
+  }
+}

@@ -1,0 +1,14 @@
+import type { Kv } from '../keys.js';
+import type { Reporter } from './reporter.js';
+import type { Schedule } from './schedule.js';
+import type { CronOptions } from './types.js';
+
+/** The checked arguments of one call of `cron`. */
+export interface Setup extends Required<Pick<CronOptions, 'missed' | 'graceMs' | 'ttlMs'>> {
+  readonly kv: Kv;
+  readonly name: string;
+  readonly prefix: string;
+  readonly schedule: Schedule;
+  readonly timeoutMs: number | undefined;
+  readonly reporter: Reporter;
+}
