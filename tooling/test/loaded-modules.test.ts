@@ -19,7 +19,7 @@ const libraryOf = (file: string) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(
 const ownPackageOf = (file: string) => /.*packages\/([^/]+)\/dist/.exec(file)?.[1];
 const namesIn = (files: string[], nameOf) => [...new Set(files.flatMap((file) => nameOf(file) ?? []))].sort();
 
-test.each(['core', 'kv'])('@raft/%s loads a few files, and no other package', (name) => {
+test.each(['core', 'kv', 'coordination'])('@raft/%s loads a few files, and no other package', (name) => {
   expect(namesIn(loaded[name], libraryOf)).toEqual([]);
   expect(namesIn(loaded[name], ownPackageOf)).toEqual([name]);
   expect(loaded[name].length).toBeLessThan(10);

@@ -23,6 +23,10 @@ test.each([...packages])(
   },
 );
 
+test.each([...packages])('%s names its files without patterns, which packing would not copy', (_, { manifest }) => {
+  expect(manifest.files.filter((name) => !name.startsWith('!') && /[*?{]/.test(name))).toEqual([]);
+});
+
 describe('the root package, which a git URL installs,', () => {
   test('depends on what the packages need, in the same ranges', () => {
     const needed = all
