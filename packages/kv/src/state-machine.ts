@@ -139,6 +139,17 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return command.type === 'etcd' ? etcdAttachments(command.request, ['request']) : nativeAttachments(command);
   }
 
+  /**
+   * Keeps a lease until its next keep-alive, and returns whether it exists. This bypasses the log, so it is only for the lone
+   * member of a test cluster.
+   * @internal
+   */
+  keepLease(id: string): boolean {
+    const lease = this.#store.leases.get(id);
+    if (lease !== undefined) this.#store.leases.set({ ...lease, deadline: Number.MAX_SAFE_INTEGER });
+    return lease !== undefined;
+  }
+
   /** @internal */
   isLargeCommand(command: unknown): boolean {
     return isObject(command) && command.type === 'etcd';

@@ -32,3 +32,24 @@ export function quickStartProgram(name) {
   if (program === undefined) throw new Error(`README.md has no block that begins with "// ${name}"`);
   return program;
 }
+
+/**
+ * The example of docs/testing.md for each runner of its table, and its Jest settings for CommonJS.
+ * @returns {{ runners: { name: string, program: string, command: string }[], commonJsSettings: string }}
+ */
+export function testingExamples() {
+  const text = page('testing.md');
+  const [program, commonJsSettings] = ['js', 'json'].map(
+    (language) => text.split(`\`\`\`${language}\n`)[1]?.split('```')[0],
+  );
+  const rows = [...text.matchAll(/^\| (\w+) \| `([^`]+)` \| `([^`]+)` \|$/gm)];
+  if (program === undefined || commonJsSettings === undefined || rows.length === 0) {
+    throw new Error('docs/testing.md lacks its example, its settings or its table of runners');
+  }
+  const runners = rows.map(([, name = '', module = '', command = '']) => ({
+    name,
+    program: program.replace("'vitest'", `'${module}'`),
+    command,
+  }));
+  return { runners, commonJsSettings };
+}

@@ -9,6 +9,7 @@ import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
 import { runQuickStart } from './quick-start.mjs';
 import { nodeOf } from './site.mjs';
+import { runTestingExamples } from './test-runners.mjs';
 import { checkImportsAndTypes, entryPoints } from './types.mjs';
 
 /** @typedef {'npm' | 'pnpm'} Manager */
@@ -51,6 +52,17 @@ export async function mapSet(route) {
   await project.run(printedLines(`map ${route.manager}`));
   if (route.node.major === 20) linkDriver(project);
   await runQuickStart(project);
+}
+
+/**
+ * The same packages, without a SQLite driver, under each test runner.
+ * @param {Route} route
+ */
+export async function testRunners(route) {
+  const project = projectWithTarballs(route, 'testing');
+  await project.run(printedLines(`map ${route.manager}`));
+  await project.run(`${add(route.manager)} --ignore-scripts vitest@4 jest@30 @jest/globals@30 @swc/jest @swc/core`);
+  await runTestingExamples(project);
 }
 
 /**

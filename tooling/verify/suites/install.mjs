@@ -6,7 +6,7 @@
  *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
  */
 import { packages } from '../../scripts/lib/packages.mjs';
-import { allTarballs, alone, gitUrl, mapSet, minimalSet, otherRuntimes } from '../install/routes.mjs';
+import { allTarballs, alone, gitUrl, mapSet, minimalSet, otherRuntimes, testRunners } from '../install/routes.mjs';
 import { nodeOf, openSite, thisNode } from '../install/site.mjs';
 
 const oldest = 20;
@@ -25,6 +25,7 @@ const all = [
   ...[oldest, lts].flatMap((major) => [
     .../** @type {const} */ (['npm', 'pnpm']).flatMap((manager) => [
       checkOf('map', mapSet, manager, major),
+      checkOf('testing', testRunners, manager, major),
       checkOf('minimal', minimalSet, manager, major),
       checkOf('tarballs', allTarballs, manager, major),
       checkOf('git', gitUrl, manager, major),

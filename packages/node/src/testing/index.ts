@@ -1,1 +1,3 @@
+export { createTestCluster, type TestCluster } from './cluster.js';
 export type { TestClusterOptions } from './options.js';
+export type { TestProcess } from './process.js';

@@ -1,4 +1,43 @@
+import { OptionRules } from '@raft/core';
+
 export interface TestClusterOptions {
   /** The date at which virtual time starts: a `Date`, an ISO 8601 text, or milliseconds since 1970. Default: now. */
   readonly now?: Date | string | number | undefined;
+  /**
+   * How long `advance` waits, in real time, for a handler of a cron job, a queue or a lock that is doing real I/O. Once a handler
+   * has outlasted it, later ones get a twentieth. Default 500.
+   */
+  readonly handlerWaitMs?: number | undefined;
 }
+
+export const defaultHandlerWaitMs = 500;
+
+/** Not `instanceof`: a test runner may have replaced `Date`. */
+const isDate = (value: unknown): value is Date => Object.prototype.toString.call(value) === '[object Date]';
+
+export function timeOf(date: unknown): number {
+  if (typeof date === 'string') return /^\d{4}-\d\d-\d\d/.test(date) ? Date.parse(date) : Number.NaN;
+  return typeof date === 'number' || isDate(date) ? new Date(date).getTime() : Number.NaN;
+}
+
+export function isDuration(value: unknown): value is number {
+  return typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER;
+}
+
+export const rules = {
+  create: new OptionRules({
+    call: 'createTestCluster',
+    code: 'RAFT_INVALID_CONFIG',
+    isStrict: true,
+    types: {
+      now: (value) => (timeOf(value) >= 0 ? undefined : "a date from 1970 on, such as '2030-01-01T00:00:00Z'"),
+      handlerWaitMs: (value) => (isDuration(value) ? undefined : 'a number of milliseconds, 0 or more'),
+    },
+    requests: [
+      { names: /^(start|startdate|starttime|startat|date|time)$/, option: 'now' },
+      { names: /^(size|nodes|members|processes)$/, advice: 'call addProcess() for each further process' },
+    ],
+  }),
+  advance: new OptionRules({ call: 'advance' }),
+  addProcess: new OptionRules({ call: 'addProcess', isStrict: true }),
+};

@@ -1,0 +1,75 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+import { type JsonValue, type KvClient, KvStateMachine } from '@raft/kv';
+import { startMember } from './member.js';
+import { defaultHandlerWaitMs, isDuration, rules, type TestClusterOptions, timeOf } from './options.js';
+import { clusterStopped, startProcess, type TestProcess } from './process.js';
+import { Renewals } from './renewals.js';
+import { VirtualTime } from './virtual-time.js';
+
+/** A cluster in memory and in virtual time. Its functions can be destructured, and `await using` stops it. */
+export interface TestCluster extends AsyncDisposable {
+  /** The map, as the test's own process sees it. Calls complete without `advance`. */
+  readonly kv: KvClient<JsonValue>;
+  /** Lets this many milliseconds pass. Resolves once the keys, leases, jobs and cron ticks that fell due are dealt with. */
+  advance(ms: number): Promise<void>;
+  /** The virtual date. */
+  now(): Date;
+  /** Starts another process of the application, which can be paused, partitioned, crashed and stopped. */
+  addProcess(): TestProcess;
+  /** Stops all processes, without waiting for their handlers. Idempotent. */
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts a cluster for a unit test: the real map on one member, with no port, file or native module. Its time stands still
+ * between calls of `advance`, and is independent of a test runner's fake timers.
+ */
+export async function createTestCluster(options?: TestClusterOptions): Promise<TestCluster> {
+  const { now, handlerWaitMs } = rules.create.check(options, arguments[1]) ?? {};
+  const start = timeOf(now ?? Date.now());
+  const time = new VirtualTime(start, handlerWaitMs ?? defaultHandlerWaitMs);
+  const machine = new KvStateMachine();
+  const member = await startMember(time, machine);
+  const renewals = new Renewals(member, machine);
+  time.setWall(start);
+  const own = startProcess(time, member, renewals);
+  const processes = [own];
+  let stopping: Promise<void> | undefined;
+
+  const stopAll = async (): Promise<void> => {
+    time.handlers.giveUp();
+    try {
+      await Promise.all(processes.map((process) => process.shutDown()));
+      await time.through(member.stop({ graceful: false }));
+    } finally {
+      time.close();
+    }
+  };
+  const stop = (): Promise<void> => {
+    stopping ??= stopAll();
+    return stopping;
+  };
+
+  return {
+    kv: own.process.kv,
+    async advance(ms) {
+      if (!isDuration(ms)) {
+        const given = typeof ms === 'number' || ms === undefined ? ms : `a value of type ${typeof ms}`;
+        throw rules.advance.error(`was given ${given}, but takes a number of milliseconds, 0 or more: advance(60_000)`);
+      }
+      rules.advance.check(undefined, arguments[1]);
+      if (stopping !== undefined) throw clusterStopped();
+      await time.advance(ms);
+    },
+    now: () => new Date(time.wallNow()),
+    addProcess() {
+      rules.addProcess.check(arguments[0]);
+      if (stopping !== undefined) throw clusterStopped();
+      const added = startProcess(time, member, renewals);
+      processes.push(added);
+      return added.process;
+    },
+    stop,
+    [Symbol.asyncDispose]: stop,
+  };
+}

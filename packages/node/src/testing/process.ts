@@ -1,0 +1,131 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+import { OptionRules, RaftError } from '@raft/core';
+import { type JsonValue, KvClient } from '@raft/kv';
+import { connect } from './connection.js';
+import type { Member } from './member.js';
+import type { Renewals } from './renewals.js';
+import { Run, stoppedError } from './run.js';
+import type { VirtualTime } from './virtual-time.js';
+
+/** Another process of the application, with its own locks, leases and jobs. */
+export interface TestProcess {
+  /** The map, as this process sees it. `restart` replaces it. */
+  readonly kv: KvClient<JsonValue>;
+  /** Freezes the process, as a long garbage collection or SIGSTOP does: its timers, calls and watches wait. */
+  pause(): void;
+  /** Ends a pause. Resolves once the process has noticed what it missed. */
+  resume(): Promise<void>;
+  /** Cuts the process off from the cluster. Its timers run, its watches wait, and its calls wait until they time out. */
+  partition(): void;
+  /** Ends a partition. Resolves once the calls that waited are done. */
+  heal(): Promise<void>;
+  /** Kills the process: it releases nothing, none of its signals aborts, and its calls never settle. */
+  crash(): void;
+  /** Stops the process gracefully, as at a deploy. Advances virtual time as far as that needs. */
+  stop(): Promise<void>;
+  /** Starts the process again after `crash` or `stop`, and returns its new `kv`. Start the application's jobs again on that. */
+  restart(): KvClient<JsonValue>;
+}
+
+export interface ProcessControl {
+  readonly process: TestProcess;
+  /** Stops it without waiting for its handlers, and for good. */
+  shutDown(): Promise<void>;
+}
+
+/** As for a real member. */
+const stopTimeoutMs = 5_000;
+
+export function startProcess(time: VirtualTime, member: Member, renewals: Renewals): ProcessControl {
+  let run = new Run(time);
+  let kv = new KvClient(connect(run, member, renewals), { clock: run });
+  let stopping: Promise<void> | undefined;
+  let isShutDown = false;
+
+  const hasEnded = (): boolean => run.state === 'crashed' || run.state === 'stopped';
+
+  const check = (call: string, surplus: unknown, mayHaveEnded = false): void => {
+    const rules = new OptionRules({ call });
+    if (surplus !== undefined) throw rules.error('takes no arguments. To let time pass, call advance(ms)');
+    if (mayHaveEnded || !hasEnded()) return;
+    throw isShutDown
+      ? clusterStopped()
+      : rules.error(`needs a running process, and this one has ${run.state}. Call restart()`);
+  };
+
+  const stop = (timeoutMs: number): Promise<void> => {
+    if (hasEnded()) return Promise.resolve();
+    const [own, reason] = [run, stoppedError()];
+    own.state = 'running';
+    own.proceed();
+    const windDown = async (): Promise<void> => {
+      await own.holdings.windDown(reason, time, { timeoutMs });
+      if (own.state === 'crashed') return;
+      own.holdings.end(reason);
+      own.end('stopped');
+    };
+    stopping ??= time.through(windDown());
+    return stopping;
+  };
+
+  const process: TestProcess = {
+    get kv() {
+      return kv;
+    },
+    pause() {
+      check('pause', arguments[0]);
+      run.state = 'paused';
+      renewals.wakeAll(run);
+    },
+    async resume() {
+      check('resume', arguments[0]);
+      run.state = 'running';
+      run.proceed();
+      await time.advance(0);
+    },
+    partition() {
+      check('partition', arguments[0]);
+      run.isPartitioned = true;
+      renewals.wakeAll(run);
+    },
+    async heal() {
+      check('heal', arguments[0]);
+      run.isPartitioned = false;
+      run.proceed();
+      await time.advance(0);
+    },
+    crash() {
+      check('crash', arguments[0]);
+      run.end('crashed');
+      renewals.wakeAll(run);
+    },
+    async stop() {
+      check('stop', arguments[0], true);
+      await stop(stopTimeoutMs);
+    },
+    restart() {
+      check('restart', arguments[0], true);
+      if (isShutDown) throw clusterStopped();
+      if (!hasEnded())
+        throw new RaftError(
+          'RAFT_VALIDATION',
+          'restart needs a process that has ended. Call crash() or await stop() first',
+        );
+      run = new Run(time);
+      kv = new KvClient(connect(run, member, renewals), { clock: run });
+      stopping = undefined;
+      return kv;
+    },
+  };
+  return {
+    process,
+    shutDown() {
+      isShutDown = true;
+      return stop(0);
+    },
+  };
+}
+
+export function clusterStopped(): RaftError {
+  return new RaftError('RAFT_STOPPED', 'the test cluster has stopped. Call createTestCluster() for a new one');
+}

@@ -1,0 +1,49 @@
+// Test runners replace every timer function, possibly before this module is loaded. They replace neither ports nor atomics.
+import { MessageChannel } from 'node:worker_threads';
+
+/** Calls a function in an event-loop callback of its own, so after all pending promise callbacks. */
+export class Turns {
+  readonly #channel = new MessageChannel();
+  #isRequested = false;
+
+  constructor(onTurn: () => void) {
+    this.#channel.port1.on('message', () => {
+      this.#isRequested = false;
+      onTurn();
+    });
+    this.rest();
+  }
+
+  /** Keeps the process alive until `rest`. */
+  request(): void {
+    if (this.#isRequested) return;
+    this.#isRequested = true;
+    this.#channel.port1.ref();
+    this.#channel.port2.postMessage(0);
+  }
+
+  rest(): void {
+    if (!this.#isRequested) this.#channel.port1.unref();
+  }
+
+  close(): void {
+    this.#channel.port1.close();
+  }
+}
+
+/** Node 20 has it, and the types of ES2023 do not. */
+interface AsyncAtomics {
+  waitAsync(cell: Int32Array, index: number, value: number, timeoutMs: number): { value: string | Promise<string> };
+}
+
+/** Calls back after a delay in real time, and returns the function that cancels this. It keeps no process alive. */
+export function afterRealDelay(delayMs: number, callback: () => void): () => void {
+  const cell = new Int32Array(new SharedArrayBuffer(4));
+  let isCancelled = false;
+  const { value } = (Atomics as unknown as AsyncAtomics).waitAsync(cell, 0, 0, delayMs);
+  void Promise.resolve(value).then(() => isCancelled || callback());
+  return () => {
+    isCancelled = true;
+    Atomics.notify(cell, 0);
+  };
+}

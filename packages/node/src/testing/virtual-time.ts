@@ -1,0 +1,136 @@
+import { type Clock, RaftError, type Timer } from '@raft/core';
+import { Handlers } from './handlers.js';
+import { Turns } from './real-time.js';
+import { TimerQueue } from './timer-queue.js';
+
+/** Time advances only while there is a goal. */
+interface Goal {
+  /** It is reached at this time, or earlier if `isMet`. */
+  readonly at: number;
+  isMet(): boolean;
+  resolve(): void;
+  reject(error: unknown): void;
+}
+
+/** Turns at one instant, after which the work is taken for an endless loop. A write takes about three. */
+const maxBusyTurns = 300_000;
+
+/** A clock that runs pending work by itself, and moves to its next timer only on request and once that work is done. */
+export class VirtualTime implements Clock {
+  readonly handlers: Handlers;
+  readonly #timers = new TimerQueue();
+  readonly #turns = new Turns(() => this.#turn());
+  readonly #goals = new Set<Goal>();
+  #deferred: (() => void)[] = [];
+  #now = 0;
+  #wallOffset: number;
+  #busyTurns = 0;
+  #isClosed = false;
+
+  constructor(wallNow: number, handlerWaitMs: number) {
+    this.#wallOffset = wallNow;
+    this.handlers = new Handlers(handlerWaitMs, () => this.#wake());
+  }
+
+  now(): number {
+    return this.#now;
+  }
+
+  wallNow(): number {
+    return Math.floor(this.#wallOffset + this.#now);
+  }
+
+  setWall(wallNow: number): void {
+    this.#wallOffset = wallNow - this.#now;
+  }
+
+  setTimer(callback: () => void, delayMs: number): Timer {
+    const isDue = !(delayMs > 0);
+    if (isDue) this.#wake();
+    return this.#timers.add(this.#now + (isDue ? 0 : delayMs), callback);
+  }
+
+  defer(callback: () => void): void {
+    this.#deferred.push(callback);
+    this.#wake();
+  }
+
+  /** Resolves at the later time, once everything that is due by then is done. */
+  advance(delayMs: number): Promise<void> {
+    return this.#pursue(this.#now + delayMs, () => false);
+  }
+
+  /** Advances as far as `work` needs. */
+  async through<T>(work: Promise<T>): Promise<T> {
+    let isSettled = false;
+    const settled = (): void => {
+      isSettled = true;
+    };
+    work.then(settled, settled);
+    await this.#pursue(Number.POSITIVE_INFINITY, () => isSettled);
+    return work;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.handlers.giveUp();
+    this.#turns.close();
+    for (const goal of this.#takeGoals()) goal.resolve();
+  }
+
+  #pursue(at: number, isMet: () => boolean): Promise<void> {
+    if (this.#isClosed) return Promise.resolve();
+    this.#busyTurns = 0;
+    this.#wake();
+    return new Promise((resolve, reject) => this.#goals.add({ at, isMet, resolve, reject }));
+  }
+
+  #wake(): void {
+    if (!this.#isClosed) this.#turns.request();
+  }
+
+  /** Does one thing, so that the promise callbacks that follow from it run before the next. */
+  #turn(): void {
+    if (this.#isClosed) return;
+    if (this.#deferred.length > 0 || this.#timers.nextAt <= this.#now) this.#work();
+    else if (this.#goals.size === 0) this.#turns.rest();
+    else if (!this.handlers.holdTime()) this.#moveOn();
+  }
+
+  #work(): void {
+    this.#wake();
+    if (this.#goals.size > 0 && ++this.#busyTurns > maxBusyTurns) this.#rejectGoals();
+    const deferred = this.#deferred;
+    this.#deferred = [];
+    if (deferred.length === 0) this.#timers.fireNext();
+    for (const callback of deferred) callback();
+  }
+
+  #moveOn(): void {
+    this.#wake();
+    let next = this.#timers.nextAt;
+    for (const goal of this.#goals) {
+      if (goal.at > this.#now && !goal.isMet()) next = Math.min(next, goal.at);
+      else {
+        this.#goals.delete(goal);
+        return goal.resolve();
+      }
+    }
+    if (next === Number.POSITIVE_INFINITY) return;
+    this.#now = next;
+    this.#busyTurns = 0;
+    if (this.#timers.nextAt <= next) this.#timers.fireNext();
+  }
+
+  #rejectGoals(): void {
+    const message =
+      'virtual time cannot advance, because the cluster never becomes idle. Look for a loop that calls it without ever waiting, or a job that is retried without a delay';
+    for (const goal of this.#takeGoals()) goal.reject(new RaftError('RAFT_TIMEOUT', message));
+  }
+
+  #takeGoals(): Goal[] {
+    const goals = [...this.#goals];
+    this.#goals.clear();
+    return goals;
+  }
+}

@@ -1,0 +1,53 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { outputOf } from '../../processes/command.mjs';
+import { root } from '../../scripts/lib/workspace.mjs';
+import { testingExamples } from '../../verify/install/manual.mjs';
+import { allPassed } from '../../verify/install/test-runners.mjs';
+
+/** A folder from which the packages resolve. */
+function folderWith(program: string): string {
+  mkdirSync(join(root, 'tooling/.cache'), { recursive: true });
+  const folder = mkdtempSync(join(root, 'tooling/.cache/testing-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'service.test.mjs'), program);
+  writeFileSync(join(folder, 'vitest.config.mjs'), 'export default {};');
+  return folder;
+}
+
+// Jest is not a dependency of the workspace: `npm run verify -- install testing` runs it.
+it.each([
+  ['Vitest', [join(root, 'node_modules/vitest/vitest.mjs'), 'run']],
+  ['Node', ['--test', 'service.test.mjs']],
+])('the example of docs/testing.md passes under %s', async (runner, args) => {
+  const { program } = testingExamples().runners.find(({ name }) => name === runner);
+  const output = await outputOf(process.execPath, args, { cwd: folderWith(program), env: { NO_COLOR: '1' } });
+  expect(output).toMatch(allPassed);
+});
+
+const start = `
+  import { cron, lock } from '@raft/coordination';
+  import { createTestCluster } from '@raft/node/testing';
+  const { kv, advance } = await createTestCluster();`;
+
+it('a cluster that is not stopped lets the process end, and has loaded no store or transport', async () => {
+  const program = `${start}
+    await lock(kv, 'a');
+    cron(kv, 'a', '* * * * *', () => new Promise(() => {}));
+    await advance(120_000);
+    console.log(process.report.getReport().sharedObjects.filter((file) => file.endsWith('.node')));
+    console.log(process.moduleLoadList.includes('NativeModule http2'));`;
+  const output = await outputOf(process.execPath, ['service.test.mjs'], { cwd: folderWith(program) });
+  expect(output.trim()).toMatch(/\[\]\nfalse$/);
+});
+
+it('advance rejects if a loop never lets the cluster become idle', async () => {
+  const program = `${start}
+    let isLooping = true;
+    void (async () => { while (isLooping) await kv.set('a', 1); })();
+    await advance(1).catch((error) => console.log(error.message));
+    isLooping = false;`;
+  const output = await outputOf(process.execPath, ['service.test.mjs'], { cwd: folderWith(program) });
+  expect(output).toContain('the cluster never becomes idle');
+});
