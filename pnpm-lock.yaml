@@ -663,6 +663,12 @@ importers:
       '@raft/admin-http':
         specifier: workspace:^
         version: link:../admin-http
+      '@raft/client':
+        specifier: workspace:^
+        version: link:../client
+      '@raft/client-server':
+        specifier: workspace:^
+        version: link:../client-server
       '@raft/config':
         specifier: workspace:^
         version: link:../config
@@ -678,13 +684,22 @@ importers:
       '@raft/transport-grpc':
         specifier: workspace:^
         version: link:../transport-grpc
+      '@raft/wire':
+        specifier: workspace:^
+        version: link:../wire
     devDependencies:
+      '@raft/coordination':
+        specifier: workspace:*
+        version: link:../coordination
       '@raft/core':
         specifier: workspace:*
         version: link:../core
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
+      '@raft/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1

@@ -1,3 +1,4 @@
+import { dial } from './dial.js';
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';
 import { Client, type RemoteNode } from './remote-node.js';
@@ -19,7 +20,7 @@ export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown
   rules.connect.check(options, arguments[1]);
   const settings = settingsOf(options);
   options.signal?.throwIfAborted();
-  const dispatcher = new Dispatcher(settings);
+  const dispatcher = new Dispatcher(settings, dial);
   try {
     await firstNode(dispatcher, options.signal);
   } catch (error) {

@@ -1,11 +1,42 @@
 import type { IncomingMessage } from 'node:http';
+import type { Socket } from 'node:net';
 import { RaftError, type RaftErrorJson } from '@raft/core';
 import { clientProtocol } from '@raft/wire/client';
 import { WebSocket } from 'ws';
+import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
 
-/** Starts the handshake with the admin API at `url`. The socket does not keep the process alive. */
-export function dial(url: string, { tls = {}, token, codec }: Settings): WebSocket {
+/** Connects to the admin API at `url`. */
+export function dial(url: string, settings: Settings, events: WireEvents): Wire {
+  let ws: WebSocket | undefined;
+  let socket: Socket | undefined;
+  let wasOpen = false;
+  const fail = (cause: unknown): void => events.failed(failureOf(cause, url, wasOpen));
+  try {
+    ws = handshake(url, settings)
+      .on('upgrade', (response) => {
+        socket = response.socket;
+      })
+      .on('unexpected-response', (_, response) => void rejectionOf(response).then(fail))
+      .on('message', (data) => {
+        wasOpen = true;
+        events.frame(data.toString());
+      })
+      .on('error', fail)
+      .on('close', () => fail(new Error('the connection was closed')));
+  } catch (error) {
+    process.nextTick(fail, error);
+  }
+  return {
+    get bytesRead() {
+      return socket?.bytesRead ?? 0;
+    },
+    send: (frame) => ws?.send(frame),
+    terminate: () => ws?.terminate(),
+  };
+}
+
+function handshake(url: string, { tls = {}, token, codec }: Settings): WebSocket {
   const { ca, cert, key, ...others } = 'current' in tls ? tls.current : tls;
   const servername = 'servername' in others ? { servername: others.servername } : {};
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
@@ -19,7 +50,7 @@ export function dial(url: string, { tls = {}, token, codec }: Settings): WebSock
 }
 
 /** The error for an HTTP response in place of the upgrade. */
-export async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
+async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
   const problem = await problemIn(response).catch(() => null);
   const { statusCode = 0 } = response;
   if (problem === null) {
@@ -57,7 +88,7 @@ const tlsHints: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The error for a failed socket. It is `RAFT_INVALID_CONFIG` if trying again cannot help. */
-export function failureOf(cause: unknown, url: string, wasOpen: boolean): RaftError {
+function failureOf(cause: unknown, url: string, wasOpen: boolean): RaftError {
   if (cause instanceof RaftError) return cause;
   const { code } = cause as NodeJS.ErrnoException;
   const message = RaftError.from(cause).message.trim() || String(code);

@@ -3,7 +3,7 @@ import { decodeValue, type NodeStatus, type WireValue } from '@raft/wire/client'
 import type { Channel } from './channel.js';
 import { closedError } from './errors.js';
 import { KeepAlive } from './keep-alive.js';
-import type { Response } from './link.js';
+import type { Dial, Response } from './link.js';
 import type { Settings } from './options.js';
 import { type Call, PendingCalls } from './pending.js';
 import { ReadCall, Reads } from './reads.js';
@@ -28,9 +28,12 @@ export class Dispatcher implements Channel, RouterListener {
   private lastId = 0;
   private isAwake = false;
 
-  constructor(readonly settings: Settings) {
+  constructor(
+    readonly settings: Settings,
+    dial: Dial,
+  ) {
     this.pending = new PendingCalls(settings, this.keepAlive, (call) => this.late(call));
-    this.router = new Router(settings, this);
+    this.router = new Router(settings, dial, this);
   }
 
   get isConnected(): boolean {

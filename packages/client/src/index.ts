@@ -1,3 +1,3 @@
 export { connect } from './connect.js';
 export type { ClientTls, ConnectOptions } from './options.js';
-export type { RemoteNode } from './remote-node.js';
+export type { CloseOptions, RemoteNode } from './remote-node.js';

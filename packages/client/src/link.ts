@@ -1,9 +1,22 @@
-import type { Socket } from 'node:net';
 import { RaftError } from '@raft/core';
 import type { NodeMessage, NodeStatus } from '@raft/wire/client';
-import type { WebSocket } from 'ws';
-import { dial, failureOf, rejectionOf } from './dial.js';
 import type { Settings } from './options.js';
+
+/** Moves frames to one node, reliably and in order. It does not keep the process alive. */
+export interface Wire {
+  /** Grows whenever something arrives, even a part of a frame. */
+  readonly bytesRead: number;
+  send(frame: string): void;
+  terminate(): void;
+}
+
+/** Never called from within `dial`. */
+export interface WireEvents {
+  frame(text: string): void;
+  failed(error: RaftError): void;
+}
+
+export type Dial = (url: string, settings: Settings, events: WireEvents) => Wire;
 
 export type Response = Exclude<NodeMessage, { readonly 0: 'status' | 'closing' }>;
 
@@ -28,8 +41,7 @@ export const frameOverhead = 320;
 export class Link {
   /** Null until the node has introduced itself. */
   status: NodeStatus | null = null;
-  private readonly ws: WebSocket | undefined;
-  private socket: Socket | undefined;
+  private readonly wire: Wire;
   private readonly timer = setInterval(() => this.tick(), tickMs).unref();
   private ticks = 0;
   private bytesRead = 0;
@@ -42,20 +54,10 @@ export class Link {
   constructor(
     readonly url: string,
     private readonly settings: Settings,
+    dial: Dial,
     private readonly listener: LinkListener,
   ) {
-    try {
-      this.ws = dial(url, settings)
-        .on('upgrade', ({ socket }) => {
-          this.socket = socket;
-        })
-        .on('unexpected-response', (_, response) => void rejectionOf(response).then((error) => this.fail(error)))
-        .on('message', (data) => this.receive(data.toString()))
-        .on('error', (error) => this.fail(error))
-        .on('close', () => this.fail(new Error('the connection was closed')));
-    } catch (error) {
-      process.nextTick(() => this.fail(error));
-    }
+    this.wire = dial(url, settings, { frame: (text) => this.receive(text), failed: (error) => this.fail(error) });
   }
 
   get isLeader(): boolean {
@@ -73,7 +75,7 @@ export class Link {
 
   /** For how long nothing has arrived since a ping. */
   get silentMs(): number {
-    return (this.socket?.bytesRead ?? 0) > this.bytesRead ? 0 : (this.waited ?? 0) * tickMs;
+    return this.wire.bytesRead > this.bytesRead ? 0 : (this.waited ?? 0) * tickMs;
   }
 
   /** Whether a message of this size fits into the frame that is being filled. */
@@ -94,7 +96,7 @@ export class Link {
   }
 
   flush(): void {
-    if (this.frame !== '' && !this.isClosed) this.ws?.send(`${this.frame}]`);
+    if (this.frame !== '' && !this.isClosed) this.wire.send(`${this.frame}]`);
     this.frame = '';
     this.bytes = 0;
   }
@@ -102,13 +104,13 @@ export class Link {
   close(): void {
     this.isClosed = true;
     clearInterval(this.timer);
-    this.ws?.terminate();
+    this.wire.terminate();
   }
 
-  private fail(cause: unknown): void {
+  private fail(error: RaftError): void {
     if (this.isClosed) return;
     this.close();
-    this.listener.failed(this, failureOf(cause, this.url, this.status !== null));
+    this.listener.failed(this, error);
   }
 
   private receive(text: string): void {
@@ -124,18 +126,19 @@ export class Link {
         }
       }
     } catch (cause) {
-      this.fail(new Error(`the node sent an invalid frame: ${RaftError.from(cause).message}`, { cause }));
+      const message = `the node sent an invalid frame: ${RaftError.from(cause).message}`;
+      this.fail(new RaftError('RAFT_CONNECTION_FAILED', message, { cause }));
     }
   }
 
   private tick(): void {
     const { pingTimeoutMs } = this.settings;
-    const bytesRead = this.socket?.bytesRead ?? 0;
+    const { bytesRead } = this.wire;
     // Any bytes count, because the response to a ping may wait behind a large result.
     if (bytesRead > this.bytesRead) this.waited = null;
     this.bytesRead = bytesRead;
     if (this.waited !== null && ++this.waited * tickMs >= pingTimeoutMs) {
-      this.fail(new Error(`no response within ${pingTimeoutMs} ms`));
+      this.fail(new RaftError('RAFT_CONNECTION_FAILED', `no response within ${pingTimeoutMs} ms`));
       return;
     }
     if (this.status === null) this.waited ??= 0;

@@ -60,6 +60,8 @@ export interface Settings extends Readonly<typeof defaults>, Pick<ConnectOptions
   readonly codec: Codec<unknown> | undefined;
   readonly clusterId: string | undefined;
   readonly followRestores: boolean;
+  /** The one endpoint is a member on this machine, which the client uses whoever the leader is. */
+  readonly isLocal: boolean;
 }
 
 /** @throws {RaftError} `RAFT_INVALID_CONFIG` */
@@ -99,6 +101,7 @@ export function settingsOf(options: ConnectOptions): Settings {
     token,
     clusterId,
     followRestores,
+    isLocal: false,
     codec: codec?.encode === jsonCodec().encode ? undefined : (codec?.remote ?? codec),
   };
 }

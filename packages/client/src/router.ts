@@ -1,7 +1,7 @@
 import { RaftError, type RaftErrorCode } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
 import { ClusterIdentity } from './cluster-identity.js';
-import { Link, type LinkListener, type Response } from './link.js';
+import { type Dial, Link, type LinkListener, type Response } from './link.js';
 import { normalUrl, type Settings } from './options.js';
 
 export interface RouterListener {
@@ -27,7 +27,7 @@ const permanent: readonly RaftErrorCode[] = [
 ];
 
 /** The pause between searches doubles up to a limit, which is high while calls succeed through a follower. */
-const pauseMs = { first: 25, withoutLeader: 500, throughFollower: 30_000 };
+const pauseMs = { first: 25, local: 50, withoutLeader: 500, throughFollower: 30_000 };
 
 const leastPatienceMs = 500;
 
@@ -52,12 +52,14 @@ export class Router implements LinkListener {
   private timer: NodeJS.Timeout | undefined;
   /** After a rejection, nothing is dialled until there is a new call: wrong tokens are rate-limited. */
   private isSuspended = false;
+  private isClosed = false;
   private pauseMs = pauseMs.first;
   /** How long `link` may be silent before one that answers replaces it, and when that last happened. */
   private patience = { ms: leastPatienceMs, since: Number.NEGATIVE_INFINITY };
 
   constructor(
     private readonly settings: Settings,
+    private readonly dial: Dial,
     private readonly listener: RouterListener,
   ) {
     this.cluster = new ClusterIdentity(settings);
@@ -71,15 +73,21 @@ export class Router implements LinkListener {
   search(): void {
     clearTimeout(this.timer);
     for (const url of this.urls) this.probe(url);
-    const limit = this.rank > 0 && this.link?.isSilent === false ? pauseMs.throughFollower : pauseMs.withoutLeader;
+    const isServed = this.rank > 0 && this.link?.isSilent === false;
+    const limit = this.settings.isLocal ? pauseMs.local : isServed ? pauseMs.throughFollower : pauseMs.withoutLeader;
     this.pauseMs = Math.min(limit, 2 * this.pauseMs);
     this.timer = setTimeout(
       () => {
         this.timer = undefined;
-        if (this.link?.isLeader !== true || this.link.isSilent) this.search();
+        if (this.link === null || this.link.isSilent || !(this.link.isLeader || this.settings.isLocal)) this.search();
       },
       this.pauseMs * (0.5 + Math.random() / 2),
     ).unref();
+  }
+
+  /** A node may have become reachable. */
+  redial(): void {
+    if (this.link === null && !this.isClosed) this.searchAgain();
   }
 
   /** There is something to send. */
@@ -90,6 +98,7 @@ export class Router implements LinkListener {
   }
 
   close(): void {
+    this.isClosed = true;
     this.isSuspended = false;
     clearTimeout(this.timer);
     for (const link of [this.link, ...this.probes.values()]) link?.close();
@@ -162,7 +171,7 @@ export class Router implements LinkListener {
 
   /** Whether a connection that has just answered should replace the current one. */
   private isBetter(probe: Link): boolean {
-    if (this.link === null || rankOf(probe) > rankOf(this.link)) return true;
+    if (this.link === null || (!this.settings.isLocal && rankOf(probe) > rankOf(this.link))) return true;
     const now = performance.now();
     if (now - this.patience.since > 2 * this.settings.pingTimeoutMs) this.patience.ms = leastPatienceMs;
     if (this.link.silentMs < this.patience.ms) return false;
@@ -172,7 +181,7 @@ export class Router implements LinkListener {
   }
 
   private probe(url: string): void {
-    if (!this.probes.has(url)) this.probes.set(url, new Link(url, this.settings, this));
+    if (!this.probes.has(url)) this.probes.set(url, new Link(url, this.settings, this.dial, this));
   }
 
   private searchAgain(): void {
@@ -194,6 +203,7 @@ export class Router implements LinkListener {
 
   /** Acts on a status of the current node. */
   private follow(link: Link, status: NodeStatus): void {
+    if (this.settings.isLocal) return this.listener.status(status);
     const known = this.urls;
     // A URL from a TLS connection must not lead the token, or the data, to a plain one.
     const scheme = link.url.startsWith('https:') ? 'https:' : 'http';

@@ -12,7 +12,14 @@ export {
 export type { KvLease, KvRenewedLease } from './client/lease.js';
 export type { KvNode } from './client/node.js';
 export { plainValue } from './client/plain-value.js';
-export { type Renewal, type RenewalOrder, type Renewer, renewLease } from './client/renewal.js';
+export {
+  notRenewed,
+  type Renewal,
+  type RenewalOrder,
+  type Renewer,
+  renewLease,
+  trustedShare,
+} from './client/renewal.js';
 export type { KvWatchOptions } from './client/watch.js';
 export { type JsonFields, type JsonValue, jsonEqual, type KvInput, maxJsonDepth } from './json.js';
 export type { KvLimitChanges, KvUsage } from './protocol.js';

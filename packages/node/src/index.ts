@@ -1,2 +1,4 @@
-export type { StartOptions } from './options.js';
+export { type JoinedCluster, type JoinedStateMachine, joinCluster } from './join.js';
+export type { JoinAsClient, JoinAsMember, JoinOptions, WithStateMachine } from './join-options.js';
 export { type StartedNode, startNode } from './start.js';
+export type { StartOptions } from './start-options.js';

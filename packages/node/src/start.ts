@@ -1,6 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { type ConfiguredNode, createNode } from '@raft/config';
-import { type RaftNode, type StopOptions, toLogger } from '@raft/core';
+import type { ConfiguredNode } from '@raft/config';
+import { type StopOptions, toLogger } from '@raft/core';
 import {
   type JsonValue,
   type KvAnswer,
@@ -10,27 +9,29 @@ import {
   type KvResult,
   KvStateMachine,
 } from '@raft/kv';
-import { type StartOptions, sourcesOf } from './options.js';
+import { untilCurrent } from './member/until-current.js';
+import { checkStartOptions, type StartOptions } from './start-options.js';
 
 /** A running member. `await using` stops it. */
 export interface StartedNode extends AsyncDisposable {
   /** The map. For typed values, use `new KvClient<V>(node)`. */
   readonly kv: KvClient<JsonValue>;
   readonly node: ConfiguredNode<KvCommand, KvResult, KvQuery, KvAnswer>;
-  /** Transfers leadership and closes. Call it when the service shuts down. */
+  /** Hands over locks, jobs and leadership, and closes. Call it when the service shuts down. */
   stop(options?: StopOptions): Promise<void>;
 }
 
-const attemptMs = 1_000;
-const reportAfterMs = 3_000;
-
 /**
  * Starts a member with the replicated map, gRPC and SQLite. Resolves once it has the cluster's current state: the first start waits
- * for all of `peers`, and later ones for a majority.
+ * for all of `peers`, and later ones for a majority. It runs in the caller's event loop; `joinCluster` gives it a thread. If it fails
+ * later, it sets `process.exitCode` to 1.
  */
 export async function startNode(options: StartOptions): Promise<StartedNode> {
-  const sources = await sourcesOf(options);
+  checkStartOptions(options);
   const { logger, signal } = options;
+  // A program that only calls `joinCluster` does not load the configuration in its own thread.
+  const [{ createNode }, { sourcesOf }] = await Promise.all([import('@raft/config'), import('./member/sources.js')]);
+  const sources = await sourcesOf({ ...options, hasLogger: logger !== undefined });
   signal?.throwIfAborted();
   const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(sources, {
     stateMachine: new KvStateMachine(),
@@ -48,27 +49,10 @@ export async function startNode(options: StartOptions): Promise<StartedNode> {
     await node.stop({ graceful: false });
     throw error;
   }
+  node.on('node.failed', () => {
+    process.exitCode ||= 1;
+    // The admin API and the other ports would keep a process without a member alive.
+    node.stop().catch(() => {});
+  });
   return { kv: new KvClient(node), node, stop: (how) => node.stop(how), [Symbol.asyncDispose]: () => node.stop() };
-}
-
-async function untilCurrent(
-  node: Pick<RaftNode, 'catchUp' | 'state' | 'failure' | 'why' | 'nodeId'>,
-  report: (why: string) => void,
-  signal: AbortSignal | undefined,
-): Promise<void> {
-  const startedAt = performance.now();
-  for (let reportAt = reportAfterMs; ; ) {
-    try {
-      await node.catchUp({ timeoutMs: attemptMs, ...(signal && { signal }) });
-      return;
-    } catch (error) {
-      signal?.throwIfAborted();
-      if (node.state !== 'running') throw node.failure ?? error;
-    }
-    if (performance.now() - startedAt >= reportAt) {
-      report(`${node.nodeId} is waiting for its cluster. ${node.why()}`);
-      reportAt *= 4;
-    }
-    await sleep(20);
-  }
 }

@@ -18,7 +18,10 @@ function readiness(node: AnyNode): readonly Check[] {
   const commitIndex = leaderCommitIndex ?? ownCommitIndex;
   const isLed = node.leader !== null && (hasQuorum || !node.isLeader);
   const isMember = node.clusterInfo().nodes.some(({ id }) => id === node.nodeId);
-  const storage = node.health().checks.find(({ name }) => name === 'storage');
+  const { checks } = node.health();
+  const storage = checks.find(({ name }) => name === 'storage');
+  // Only a member that runs in a thread beside its application has this check.
+  const host = checks.filter(({ name }) => name === 'host');
   return [
     { name: 'running', ok: node.state === 'running', message: `the node is ${node.state}` },
     { name: 'leader', ok: isLed, message: isLed ? `${node.leader} is the leader` : node.why() },
@@ -29,6 +32,7 @@ function readiness(node: AnyNode): readonly Check[] {
     },
     { name: 'member', ok: isMember, message: isMember ? 'the node is a member' : node.why() },
     { name: 'storage', ok: storage?.healthy ?? true, message: storage?.message ?? 'not checked yet' },
+    ...host.map(({ name, healthy, message }) => ({ name, ok: healthy, message })),
   ];
 }
 

@@ -137,6 +137,11 @@ export abstract class ReportingNode {
     return this.health();
   }
 
+  /** @internal Runs the health checks ahead of their interval. */
+  checkHealthSoon(): void {
+    this.parts.monitor.checkSoon();
+  }
+
   /** Adds a custom health check. Returns a function that removes it. */
   addHealthCheck(name: string, probe: HealthProbe): () => void {
     return this.parts.monitor.add(name, probe);

@@ -155,8 +155,8 @@ export const rules = {
 /** Any other object passes, because a stand-in for a node need have only the methods that are used. */
 export function checkNode(node: KvNode): void {
   if (node instanceof Promise) throw rules.client.error('was given a promise: await it first');
-  // The result of `startNode` holds the node.
-  if (typeof node === 'object' && node !== null && ('apply' in node || !('node' in node))) return;
+  // The results of `startNode` and `joinCluster` hold a node or a client.
+  if (typeof node === 'object' && node !== null && ('apply' in node || !('node' in node || 'kv' in node))) return;
   throw rules.client.error('was not given a node: pass a RaftNode, or the result of connect()');
 }
 

@@ -235,7 +235,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const { renewer } = this.#node;
     holdings.stopping.throwIfAborted();
     using _granting = holdings.task();
-    if (renewer !== undefined) await renewer.prepare(call);
+    if (renewer !== undefined) await renewer.prepare(ttlMs);
     let sentAt = clock.now();
     const lease = await this.#grant(ttlMs, call);
     // After a slow grant, as during an election, little of the time could be trusted.

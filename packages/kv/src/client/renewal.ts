@@ -25,8 +25,8 @@ export interface RenewalOrder {
  * @internal
  */
 export interface Renewer {
-  /** Resolves when `start` takes effect without delay. */
-  prepare(options: CallOptions): Promise<void>;
+  /** Resolves when it is ready for a lease with this TTL. */
+  prepare(ttlMs: number): Promise<void>;
   start(order: RenewalOrder): Renewal;
 }
 
@@ -42,10 +42,14 @@ export interface RenewalMeans {
 
 /** Renewals per TTL. */
 const renewals = 4;
-/** The holder gives up after this share of the TTL, which allows for late timers and for clocks of different speed. */
+/**
+ * The holder gives up after this share of the TTL, which allows for late timers and for clocks of different speed.
+ * @internal
+ */
 export const trustedShare = 0.95;
 const retryAfterMs = 50;
 
+/** @internal */
 export function notRenewed(ttlMs: number): string {
   return `was not renewed within ${ttlMs} ms. Stop the work that it protects`;
 }

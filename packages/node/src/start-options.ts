@@ -1,4 +1,4 @@
-import { type Config, type ConfigSource, loadConfig } from '@raft/config';
+import type { Config } from '@raft/config';
 import { type LoggerLike, type PeerAddress, RaftError } from '@raft/core';
 
 export interface StartOptions {
@@ -23,32 +23,7 @@ export interface StartOptions {
 const known = ['id', 'peers', 'dir', 'secret', 'adminPort', 'config', 'logger', 'signal'];
 const example = "startNode({ id: 'a', peers: 'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000', dir: 'data' })";
 
-/** The configuration that the options stand for, in layers. */
-export async function sourcesOf(options: StartOptions): Promise<ConfigSource[]> {
-  check(options);
-  const { id, peers, dir, secret, adminPort, config, logger } = options;
-  const base: Config = {
-    node_id: id,
-    // The configuration also reads peers as text, which its type does not say.
-    peers: peers as PeerAddress[],
-    storage: { path: dir },
-    admin_api: adminPort === undefined ? { enabled: false } : { bind_port: adminPort },
-    observability: {
-      metrics: { enabled: adminPort !== undefined },
-      ...(logger === undefined && { logging: { level: 'warn', enable_structured: false } }),
-    },
-    ...(secret !== undefined && { security: { cluster_secret: secret } }),
-  };
-  const sources = config === undefined ? [base] : [base, config as ConfigSource];
-  const { config: read } = await loadConfig(sources, { requireConfig: true });
-  // A cluster on one machine is not exposed to the network.
-  const own = read.peers.find((peer) => peer.id === read.node_id);
-  return own !== undefined && /^(127\.[\d.]+|::1|localhost)$/.test(own.address)
-    ? [{ node_id: id, bind_addr: own.address }, ...sources]
-    : sources;
-}
-
-function check(options: StartOptions): void {
+export function checkStartOptions(options: StartOptions): void {
   const given: Readonly<Record<string, unknown>> = { ...options };
   const problems = [
     ...['id', 'peers', 'dir'].filter((name) => (given[name] ?? '') === '').map((name) => `${name} is missing`),

@@ -1,0 +1,123 @@
+import type { Client } from '@raft/client/carrier';
+import { type Logger, RaftError, type StopOptions, toLogger, type WatchBatch, type WatchOptions } from '@raft/core';
+import type { Renewer } from '@raft/kv';
+import { type JoinOptions, memberPlanOf, moduleUrlOf, type WithStateMachine } from '../join-options.js';
+import { loadCodec } from '../member/state-machine.js';
+import { connectLocally, connectRemotely, credentialsOf } from './connections.js';
+import { ThreadRenewer } from './renewer.js';
+import { Thread } from './thread.js';
+import { bundlerAdvice, threadFile } from './thread-file.js';
+
+const defaultMaxStallMs = 30_000;
+
+/** The client and the thread of one call of `joinCluster`, from that call until both have ended. */
+export class Membership {
+  client!: Client;
+  renewer: Renewer | undefined;
+  #thread: Thread | undefined;
+  #failure: RaftError | null = null;
+  #stopping: Promise<void> | undefined;
+  #onEnd = (): void => {};
+  readonly #ended = new Promise<void>((resolve) => {
+    this.#onEnd = resolve;
+  });
+
+  static async join(options: JoinOptions & Partial<WithStateMachine>): Promise<Membership> {
+    const membership = new Membership();
+    const { signal } = options;
+    signal?.throwIfAborted();
+    const connected = await membership.#open(options);
+    const abort = (): void => void membership.stop({ graceful: false }).catch(() => {});
+    signal?.addEventListener('abort', abort);
+    if (signal?.aborted) abort();
+    try {
+      await Promise.race([connected.promise, membership.#ended]);
+      signal?.throwIfAborted();
+      membership.client.holdings.stopping.throwIfAborted();
+      return membership;
+    } catch (error) {
+      await membership.stop({ graceful: false }).catch(() => {});
+      throw membership.#failure ?? error;
+    } finally {
+      signal?.removeEventListener('abort', abort);
+    }
+  }
+
+  /** Each use makes a promise that the program must handle. */
+  get closed(): Promise<void> {
+    return this.#ended.then(() => {
+      if (this.#failure !== null) throw this.#failure;
+    });
+  }
+
+  /** A failure is reported by `closed` alone, so that a handler of a signal can call this without a `catch`. */
+  stop(options: StopOptions): Promise<void> {
+    if (options.graceful === false) this.client.fail(new RaftError('RAFT_STOPPED', 'the process has left the cluster'));
+    this.#stopping ??= this.#stop(options);
+    return this.#stopping;
+  }
+
+  /** Like the client's, but it ends without an error at a graceful stop. */
+  readonly watch = <E>(...args: [query: unknown, options?: WatchOptions]): AsyncGenerator<WatchBatch<E>> => {
+    const { holdings } = this.client;
+    const batches = this.client.watch<E>(...args);
+    if (holdings.hasEnded) return batches;
+    const next = batches.next.bind(batches);
+    batches.next = () =>
+      next().catch((error: unknown) => {
+        if (!holdings.isGraceful || RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
+        return { done: true, value: undefined };
+      });
+    return batches;
+  };
+
+  async #open(options: JoinOptions & Partial<WithStateMachine>): Promise<{ readonly promise: Promise<void> }> {
+    const { maxStallMs = defaultMaxStallMs } = options;
+    const url = options.stateMachine === undefined ? undefined : moduleUrlOf(options.stateMachine);
+    const codec = url === undefined ? undefined : await loadCodec(url);
+    const logger = options.logger && toLogger(options.logger);
+    const file = threadFile();
+    const common = { maxStallMs, logger, ended: (error: RaftError | null) => this.#threadEnded(error) };
+    if ('endpoints' in options) {
+      const { endpoints, followRestores } = options;
+      this.client = await connectRemotely(options, codec);
+      if (file === undefined) warnOfBundle(logger);
+      else this.#thread = new Thread({ ...common, file, plan: { endpoints, followRestores } });
+      this.renewer = this.#thread && new ThreadRenewer(this.#thread, () => credentialsOf(options));
+      return { promise: Promise.resolve() };
+    }
+    if (file === undefined) throw new RaftError('RAFT_INVALID_CONFIG', bundlerAdvice);
+    const plan = memberPlanOf(options, url, (codec?.remote ?? codec)?.encodesAnyValue === true);
+    this.#thread = new Thread({ ...common, file, plan });
+    this.renewer = new ThreadRenewer(this.#thread);
+    const { client, connected } = connectLocally(plan, this.#thread, codec);
+    this.client = client;
+    return { promise: connected };
+  }
+
+  async #stop(options: StopOptions): Promise<void> {
+    const { timeoutMs, releaseAfterMs } = options;
+    try {
+      await this.client.close({
+        ...(timeoutMs !== undefined && { timeoutMs }),
+        ...(releaseAfterMs !== undefined && { releaseAfterMs }),
+      });
+    } finally {
+      await this.#thread?.stop(options);
+      this.#onEnd();
+    }
+  }
+
+  #threadEnded(error: RaftError | null): void {
+    this.#failure ??= error;
+    const message = error === null ? 'the member was stopped' : `the member has failed: ${error.message}`;
+    this.client.fail(new RaftError('RAFT_STOPPED', message, { cause: error ?? undefined }));
+    void this.stop({ graceful: false });
+  }
+}
+
+function warnOfBundle(logger: Logger | undefined): void {
+  const message = `locks and leases are not renewed while the event loop is blocked: ${bundlerAdvice}`;
+  if (logger === undefined) process.emitWarning(message, 'RaftBundleWarning');
+  else logger.warn({}, message);
+}

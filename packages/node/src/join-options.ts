@@ -1,0 +1,150 @@
+import { isAbsolute, resolve } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { ConnectOptions } from '@raft/client';
+import type { Config } from '@raft/config';
+import { callRules, type LoggerLike, OptionRules, type PeerAddress } from '@raft/core';
+import type { MemberPlan } from './thread/protocol.js';
+
+interface CommonOptions {
+  /** Locks and leases are renewed while the event loop is blocked, for up to this many milliseconds. Default 30,000. */
+  readonly maxStallMs?: number | undefined;
+  /** Default: warnings and errors go to standard error. */
+  readonly logger?: LoggerLike | undefined;
+  /** Aborts the wait for the cluster. It has no effect afterwards. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** With `dir` alone, a cluster of one. With `id`, and `peers` or `discovery`, one of several members. */
+export interface JoinAsMember extends CommonOptions {
+  /** The folder of the member's data. It is created if it is missing, and must outlast restarts. Processes that give the same one share the member. */
+  readonly dir: string;
+  /** This member's name: one of `peers`, and the same at every start. The member of a cluster of one is `a`. */
+  readonly id?: string;
+  /** The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of objects. */
+  readonly peers?: string | readonly (string | PeerAddress)[];
+  /** Instead of `peers`: the group `discovery` of the configuration. Install the package of its `type`. */
+  readonly discovery?: Config['discovery'];
+  /** With `discovery`: the number of initial members. */
+  readonly bootstrapExpect?: number | undefined;
+  /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
+  readonly secret?: string | undefined;
+  /** Serves the admin API on loopback, for the `raft` command, the console, metrics and `endpoints`. Default: not served. */
+  readonly adminPort?: number | undefined;
+  /** Any other settings, as an object or a file. They override these options, and `RAFT_…` variables override both. */
+  readonly config?: Partial<Config> | string | URL | undefined;
+}
+
+/** No member: the process uses those on other machines, through their admin APIs. */
+export interface JoinAsClient
+  extends CommonOptions,
+    Pick<ConnectOptions, 'endpoints' | 'token' | 'tls' | 'followRestores'> {}
+
+export type JoinOptions = JoinAsMember | JoinAsClient;
+
+export interface WithStateMachine {
+  /** The URL of a module whose default export is the state machine that runs instead of the map. */
+  readonly stateMachine: string | URL;
+}
+
+const code = 'RAFT_INVALID_CONFIG';
+const leastStallMs = 100;
+
+const common = new OptionRules({
+  call: 'joinCluster',
+  code,
+  types: {
+    stateMachine: (value) =>
+      value instanceof URL || (typeof value === 'string' && (isAbsolute(value) || URL.canParse(value)))
+        ? undefined
+        : "the URL of a module, because it is loaded in another thread: new URL('./machine.js', import.meta.url)",
+    maxStallMs: (value) =>
+      typeof value === 'number' && value >= leastStallMs ? undefined : `at least ${leastStallMs} milliseconds`,
+    logger: (value) =>
+      typeof (value as LoggerLike).warn === 'function' ? undefined : 'a logger, such as pino or console',
+    signal: (value) => (typeof (value as AbortSignal).aborted === 'boolean' ? undefined : 'an AbortSignal'),
+  },
+  // Each option decides which cluster the process joins, or how safely, so no unknown one is harmless.
+  isStrict: true,
+});
+
+const asMember = common.with({
+  types: {
+    dir: 'string',
+    id: 'string',
+    peers: 'unknown',
+    discovery: 'unknown',
+    bootstrapExpect: 'number',
+    secret: 'string',
+    adminPort: 'number',
+    config: 'unknown',
+  },
+  requests: [
+    { option: 'dir', names: /^(data\w*|folder|directory|path)$/ },
+    { option: 'id', names: /^(node(id|name)?|name)$/ },
+    { option: 'peers', names: /^(member|node|server|host)s$/ },
+    { names: /^(token|tls|followrestore)s?$/, advice: "it goes with endpoints; a member's settings are in config" },
+  ],
+});
+
+const asClient = common.with({
+  types: { endpoints: 'unknown', token: 'unknown', tls: 'unknown', followRestores: 'boolean' },
+  requests: [
+    {
+      names: /^(dir|id|peers?|discovery|bootstrapexpect|secret|adminport|config)$/,
+      advice: 'it is for a member, and with endpoints the process is none',
+    },
+  ],
+});
+
+export const stopRules = callRules.none.with({
+  call: 'stop',
+  types: { graceful: 'boolean', timeoutMs: 'number', releaseAfterMs: 'number' },
+  requests: [{ option: 'graceful', names: /^(force|immediate(ly)?)$/ }],
+});
+
+const shapes =
+  "Give { dir } for a cluster of one, { id, peers, dir } for one of several members, or { endpoints } to use other machines' members";
+
+export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOptions & Partial<WithStateMachine> {
+  const given: Readonly<Record<string, unknown>> = Object(options);
+  const isClient = given.endpoints !== undefined;
+  (isClient ? asClient : asMember).check(options, surplus);
+  const isEmpty = (name: string): boolean => (given[name] ?? '') === '';
+  if (!isClient && isEmpty('dir')) throw common.error(`needs dir or endpoints. ${shapes}`);
+  // Variables that are not set would otherwise give every machine a cluster of its own.
+  const isAlone = !isClient && isEmpty('peers') && isEmpty('discovery');
+  const unset = ['id', 'peers', 'discovery', 'endpoints'].filter((name) => isAlone && name in given && isEmpty(name));
+  if (unset.length > 0) throw common.error(`was given no value for ${unset.join(' and ')}. ${shapes}`);
+  if (!isClient && !isAlone && isEmpty('id'))
+    throw common.error("needs id, this member's name, with peers or discovery");
+  const defined = Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
+  return Object.fromEntries(defined) as unknown as JoinOptions;
+}
+
+export function moduleUrlOf(stateMachine: string | URL): string {
+  return typeof stateMachine === 'string' && isAbsolute(stateMachine)
+    ? pathToFileURL(stateMachine).href
+    : String(stateMachine);
+}
+
+/** Paths are resolved now, because the member may start in this process much later. */
+export function memberPlanOf(
+  options: JoinAsMember,
+  stateMachine: string | undefined,
+  resultsInCodec: boolean,
+): MemberPlan {
+  const { id, peers, discovery, bootstrapExpect, secret, adminPort, config, logger } = options;
+  const file = config instanceof URL ? fileURLToPath(config) : config;
+  const plan = {
+    ...{ id, peers, discovery, bootstrapExpect, secret, adminPort, stateMachine },
+    dir: resolve(options.dir),
+    config: typeof file === 'string' ? resolve(file) : file,
+    hasLogger: logger !== undefined,
+    hello: { id: id ?? null, hasStateMachine: stateMachine !== undefined, resultsInCodec },
+  };
+  try {
+    return structuredClone(plan);
+  } catch {
+    throw common.error('takes only plain data in config, peers and discovery, because they are sent to another thread');
+  }
+}

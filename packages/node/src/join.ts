@@ -1,0 +1,56 @@
+// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+import type { RemoteNode } from '@raft/client';
+import type { StopOptions } from '@raft/core';
+import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
+import { Membership } from './host/membership.js';
+import { checkJoinOptions, type JoinOptions, stopRules, type WithStateMachine } from './join-options.js';
+
+interface Joined extends AsyncDisposable {
+  /**
+   * Takes no new locks or jobs, aborts the signals of those that this process has, waits briefly for their holders, and releases
+   * them. Then the member, if this process runs it, passes to another process of its folder or transfers leadership. Idempotent.
+   */
+  stop(options?: StopOptions): Promise<void>;
+  /** Resolves after `stop`, and rejects if the member fails. A rejection that nobody handles ends the process. */
+  readonly closed: Promise<void>;
+}
+
+/** This process's place in a cluster. `await using` stops it. */
+export interface JoinedCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue> extends Joined {
+  readonly kv: KvClient<V>;
+}
+
+/** The same with a state machine of one's own. */
+export interface JoinedStateMachine<C = unknown, R = unknown, Q = unknown, A = unknown>
+  extends Joined,
+    Pick<RemoteNode<C, R, Q, A>, 'apply' | 'applyMany' | 'read' | 'watch'> {}
+
+/**
+ * Joins this process to a cluster, and resolves when the cluster can be used. A member runs in a thread of its own. Its first start
+ * waits for all of `peers`, and later ones for a majority.
+ */
+export function joinCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
+  options: JoinOptions & { readonly stateMachine?: undefined },
+): Promise<JoinedCluster<V>>;
+export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
+  options: JoinOptions & WithStateMachine,
+): Promise<JoinedStateMachine<C, R, Q, A>>;
+export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | JoinedStateMachine> {
+  const options = checkJoinOptions(given, arguments[1]);
+  const membership = await Membership.join(options);
+  const { client, renewer } = membership;
+  // It is often passed to `process.once`, which calls it with the name and number of a signal.
+  const stop = async (how?: StopOptions): Promise<void> =>
+    membership.stop((how?.constructor === Object && stopRules.check(how)) || {});
+  const joined = { stop, closed: membership.closed, [Symbol.asyncDispose]: () => stop() };
+  const node = {
+    apply: client.apply.bind(client),
+    applyMany: client.applyMany.bind(client),
+    read: client.read.bind(client),
+    watch: client.watch.bind(client),
+    holdings: client.holdings,
+    ...(renewer && { renewer }),
+  };
+  if (options.stateMachine === undefined) return { ...joined, kv: new KvClient(node as KvNode) };
+  return { ...joined, ...node, watch: membership.watch };
+}

@@ -1,0 +1,46 @@
+import type { MessagePort } from 'node:worker_threads';
+import type { Dial } from '@raft/client/carrier';
+import { RaftError } from '@raft/core';
+import { connectTo } from './address.js';
+import { portWire } from './port.js';
+import { FramedSocket, type Hello, socketWire } from './socket.js';
+
+/** What a client can do about the member in its own process. */
+export interface OwnMember {
+  /** Undefined unless this process runs the member. */
+  connect(): MessagePort | undefined;
+  /** No process serves the folder, so this one should try to. */
+  contend(): void;
+  /** Gets ready to contend, and says whether it will. */
+  prepare?(): Promise<boolean>;
+}
+
+/** How long the others leave the store to the process that has agreed to take over. */
+const headStartMs = 2_000;
+
+/** Dials the member of a folder, in whichever process it runs. */
+export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'>, own: OwnMember): Dial {
+  let contendFrom = 0;
+
+  const failureOf = (cause: NodeJS.ErrnoException | null): RaftError => {
+    if (cause?.code === 'EACCES') {
+      const message = 'it belongs to another user. Run all processes of one dir as the same user';
+      return new RaftError('RAFT_FORBIDDEN', message, { cause });
+    }
+    if (cause === null) return new RaftError('RAFT_CONNECTION_FAILED', 'the connection was closed');
+    if (performance.now() >= contendFrom) own.contend();
+    return new RaftError('RAFT_CONNECTION_FAILED', 'no process runs it at the moment', { cause });
+  };
+
+  return (_url, _settings, events) => {
+    const port = own.connect();
+    if (port !== undefined) return portWire(port, events);
+    const framed = new FramedSocket(connectTo(dir));
+    framed.notify({ ...hello, type: 'hello', canTakeOver: own.prepare !== undefined });
+    framed.onNotice = ({ type }) => {
+      if (type === 'moving') contendFrom = performance.now() + headStartMs;
+      if (type === 'prepare') void own.prepare?.().then((isWilling) => framed.notify({ type: 'prepared', isWilling }));
+    };
+    return socketWire(framed, events, failureOf);
+  };
+}

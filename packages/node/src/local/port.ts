@@ -1,0 +1,63 @@
+/** The client protocol between two threads. A frame is a string, and `null` confirms a large one. */
+import type { MessagePort } from 'node:worker_threads';
+import type { Wire, WireEvents } from '@raft/client/carrier';
+import type { ClientServer, ConnectionOptions } from '@raft/client-server';
+import { RaftError } from '@raft/core';
+
+/** A larger frame counts towards the member's budget until the client has read it, since a blocked client reads nothing. */
+const smallLength = 8 * 1024;
+
+export function portWire(port: MessagePort, events: WireEvents): Wire {
+  const wire = {
+    bytesRead: 0,
+    send: (frame: string): void => port.postMessage(frame),
+    terminate: (): void => port.close(),
+  };
+  port.on('message', (frame: string) => {
+    wire.bytesRead += frame.length;
+    if (frame.length > smallLength) port.postMessage(null);
+    events.frame(frame);
+  });
+  port.on('close', () => events.failed(new RaftError('RAFT_CONNECTION_FAILED', 'the connection was closed')));
+  port.unref();
+  return wire;
+}
+
+/** Throws what `ClientServer.accept` does. */
+export function servePort(server: ClientServer, port: MessagePort, options: ConnectionOptions): void {
+  const unconfirmed: (() => void)[] = [];
+  /** A port cannot be paused, but the client's windows bound what it sends. */
+  const held: string[] = [];
+  let isPaused = false;
+  const deliver = (): void => {
+    while (!isPaused && held.length > 0) connection.receive(held.shift()!);
+  };
+  const connection = server.accept(
+    {
+      send(frame, sent) {
+        port.postMessage(frame);
+        if (frame.length > smallLength) unconfirmed.push(sent);
+        else queueMicrotask(sent);
+      },
+      pause() {
+        isPaused = true;
+      },
+      resume() {
+        isPaused = false;
+        queueMicrotask(deliver);
+      },
+      close: () => port.close(),
+      terminate: () => port.close(),
+    },
+    options,
+  );
+  port.on('message', (frame: string | null) => {
+    if (frame === null) return unconfirmed.shift()?.();
+    held.push(frame);
+    deliver();
+  });
+  port.on('close', () => {
+    for (const sent of unconfirmed.splice(0)) sent();
+    connection.ended();
+  });
+}

@@ -1,0 +1,111 @@
+/**
+ * The client protocol between the processes that share a folder. Each frame has the length prefix of gRPC. A frame of the client
+ * protocol is a JSON array, and a JSON object is a notice of this carrier. Releases run side by side here during a deploy, so
+ * unknown notices and fields are ignored.
+ */
+import type { Socket } from 'node:net';
+import type { Wire, WireEvents } from '@raft/client/carrier';
+import type { ClientConnection, ClientServer, ConnectionOptions } from '@raft/client-server';
+import { RaftError } from '@raft/core';
+import { GrpcReader, grpcPrefixBytes, writeGrpcPrefix } from '@raft/wire/grpc';
+
+/** The first frame of a client. */
+export interface Hello {
+  readonly type: 'hello';
+  /** The options that all processes of a folder must agree on. */
+  readonly id: string | null;
+  readonly hasStateMachine: boolean;
+  readonly resultsInCodec: boolean;
+  /** Whether the client answers `prepare`. */
+  readonly canTakeOver: boolean;
+}
+
+export type Notice =
+  | Hello
+  /** The member is about to stop, and asks this process to load what it needs to run the next. */
+  | { readonly type: 'prepare' }
+  | { readonly type: 'prepared'; readonly isWilling: boolean }
+  /** The member stops now, and another process has agreed to run the next. */
+  | { readonly type: 'moving' };
+
+export class FramedSocket {
+  onFrame: (frame: string) => void = () => {};
+  onNotice: (notice: Notice) => void = () => {};
+
+  constructor(
+    readonly socket: Socket,
+    maxBytes = Number.POSITIVE_INFINITY,
+  ) {
+    const reader = new GrpcReader((bytes) => {
+      if (bytes > maxBytes) socket.destroy(new Error(`a frame of ${bytes} bytes is too large`));
+      return bytes <= maxBytes;
+    });
+    socket.on('data', (chunk: Buffer) => reader.push(chunk, (message) => this.#receive(message.toString())));
+    // Every error is followed by `close`.
+    socket.on('error', () => {});
+  }
+
+  send(frame: string, sent?: () => void): void {
+    const bytes = Buffer.byteLength(frame);
+    const buffer = Buffer.allocUnsafe(grpcPrefixBytes + bytes);
+    writeGrpcPrefix(buffer, bytes);
+    buffer.write(frame, grpcPrefixBytes);
+    this.socket.write(buffer, sent);
+  }
+
+  notify(notice: Notice): void {
+    this.send(JSON.stringify(notice));
+  }
+
+  /** Tells the client why, in the client protocol, and disconnects. */
+  reject(error: unknown): void {
+    this.send(JSON.stringify([['closing', RaftError.from(error).toJSON()]]));
+    this.socket.end();
+  }
+
+  #receive(text: string): void {
+    if (text.startsWith('[')) return this.onFrame(text);
+    let notice: Notice;
+    try {
+      notice = Object(JSON.parse(text));
+    } catch (error) {
+      return void this.socket.destroy(error as Error);
+    }
+    this.onNotice(notice);
+  }
+}
+
+/** `failureOf` gets the socket's error, if it had one. */
+export function socketWire(
+  framed: FramedSocket,
+  events: WireEvents,
+  failureOf: (cause: NodeJS.ErrnoException | null) => RaftError,
+): Wire {
+  const { socket } = framed;
+  framed.onFrame = events.frame;
+  socket.on('close', () => events.failed(failureOf(socket.errored))).unref();
+  return {
+    get bytesRead() {
+      return socket.bytesRead;
+    },
+    send: (frame) => framed.send(frame),
+    terminate: () => void socket.destroy(),
+  };
+}
+
+/** Throws what `ClientServer.accept` does. */
+export function serveSocket(server: ClientServer, framed: FramedSocket, options: ConnectionOptions): void {
+  const { socket } = framed;
+  const connection: ClientConnection = server.accept(
+    {
+      send: (frame, sent) => framed.send(frame, sent),
+      pause: () => void socket.pause(),
+      resume: () => void socket.resume(),
+      close: () => void socket.end(),
+      terminate: () => void socket.destroy(),
+    },
+    options,
+  );
+  framed.onFrame = (frame) => connection.receive(frame);
+  socket.on('close', () => connection.ended());
+}

@@ -1,0 +1,64 @@
+import { type Config, type ConfigSource, loadConfig } from '@raft/config';
+import { type PeerAddress, RaftError } from '@raft/core';
+
+/** What `startNode` and `joinCluster` know of a member. It can be sent to another thread. */
+export interface MemberSettings {
+  readonly id?: string | undefined;
+  readonly peers?: string | readonly (string | PeerAddress)[] | undefined;
+  readonly discovery?: Config['discovery'] | undefined;
+  readonly bootstrapExpect?: number | undefined;
+  readonly dir: string;
+  readonly secret?: string | undefined;
+  readonly adminPort?: number | undefined;
+  readonly config?: Partial<Config> | string | URL | undefined;
+  readonly hasLogger: boolean;
+}
+
+/** The name of the member of a cluster of one. */
+export const loneId = 'a';
+
+/** The configuration that the settings stand for, in layers. */
+export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
+  const { id, peers, config } = settings;
+  const sources = config === undefined ? [baseOf(settings)] : [baseOf(settings), config as ConfigSource];
+  const { config: read } = await loadConfig(sources, { requireConfig: true });
+  const { node_id } = read;
+  if (peers === undefined && read.peers.length === 0 && read.discovery.type === 'static') {
+    if (id !== undefined) throw idWithoutPeers();
+    // It has nobody to talk to, so it opens no port. The stored address follows `peers` once it has some.
+    return [
+      { node_id, peers: [{ id: node_id, address: '127.0.0.1', port: 7_000 }], transport: { type: 'memory' } },
+      ...sources,
+    ];
+  }
+  // A cluster on one machine is not exposed to the network.
+  const own = read.peers.find((peer) => peer.id === node_id);
+  return own !== undefined && /^(127\.[\d.]+|::1|localhost)$/.test(own.address)
+    ? [{ node_id, bind_addr: own.address }, ...sources]
+    : sources;
+}
+
+function baseOf(settings: MemberSettings): Config {
+  const { id = loneId, peers, discovery, bootstrapExpect, dir, secret, adminPort, hasLogger } = settings;
+  return {
+    node_id: id,
+    // The configuration also reads peers as text, which its type does not say.
+    ...(peers !== undefined && { peers: peers as PeerAddress[] }),
+    ...(discovery !== undefined && { discovery }),
+    ...(bootstrapExpect !== undefined && { bootstrap_expect: bootstrapExpect }),
+    storage: { path: dir },
+    admin_api: adminPort === undefined ? { enabled: false } : { bind_port: adminPort },
+    observability: {
+      metrics: { enabled: adminPort !== undefined },
+      ...(!hasLogger && { logging: { level: 'warn', enable_structured: false } }),
+    },
+    ...(secret !== undefined && { security: { cluster_secret: secret } }),
+  };
+}
+
+/** Every machine would otherwise run a cluster of its own, and each would hold the same lock. */
+function idWithoutPeers(): RaftError {
+  const message =
+    'id is set, but neither peers nor discovery is. Set one of them; for a cluster of one, leave out id too';
+  return new RaftError('RAFT_INVALID_CONFIG', message, { details: { problems: ['peers is missing'] } });
+}

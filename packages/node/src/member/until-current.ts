@@ -1,0 +1,34 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RaftNode } from '@raft/core';
+
+const attemptMs = 1_000;
+const reportAfterMs = 3_000;
+
+/** Calls `report` at growing intervals from 3 seconds after its own call, whenever the result is called. */
+export function patientReport(report: (why: string) => void): (why: () => string) => void {
+  const startedAt = performance.now();
+  let reportAt = reportAfterMs;
+  return (why) => {
+    if (performance.now() - startedAt < reportAt) return;
+    report(why());
+    reportAt *= 4;
+  };
+}
+
+/** Resolves once the node has the cluster's current state. */
+export async function untilCurrent(
+  node: Pick<RaftNode, 'catchUp' | 'state' | 'failure' | 'why' | 'nodeId'>,
+  report: (why: string) => void,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  for (const waiting = patientReport(report); ; await sleep(20)) {
+    try {
+      await node.catchUp({ timeoutMs: attemptMs, ...(signal && { signal }) });
+      return;
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (node.state !== 'running') throw node.failure ?? error;
+    }
+    waiting(() => `${node.nodeId} is waiting for its cluster. ${node.why()}`);
+  }
+}

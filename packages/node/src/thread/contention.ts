@@ -1,0 +1,71 @@
+/** Decides which of the processes that share a folder runs its member: the one that gets the lock of the store. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RaftError, type Storage } from '@raft/core';
+import { isServed } from '../local/address.js';
+import { patientReport } from '../member/until-current.js';
+
+export interface Contender<Node> {
+  readonly dir: string;
+  readonly signal: AbortSignal;
+  /** Whether another process is known to have run the member until now. */
+  readonly isTakeover: boolean;
+  /** Rejects with everything closed. */
+  start(): Promise<Node>;
+  storage(): Promise<Storage>;
+  report(why: string): void;
+}
+
+/** A member opens its ports before the store and closes them after it, so a port can be taken for a moment while the store is free. */
+const portPatienceMs = 3_000;
+const pauseMs = { first: 10, last: 250 };
+
+/** Returns the started node, or null if another process serves the folder. */
+export async function contend<Node>(contender: Contender<Node>): Promise<Node | null> {
+  const { dir, signal } = contender;
+  const waiting = patientReport(contender.report);
+  let storage: Storage | undefined;
+  let portTakenSince: number | undefined;
+  for (let attempt = 0; ; attempt++) {
+    signal.throwIfAborted();
+    if (await isServed(dir)) return null;
+    // Opening the store alone is cheap, and logs nothing.
+    if (attempt > 0 || contender.isTakeover) storage ??= await contender.storage();
+    if (storage !== undefined && (await isLocked(storage))) {
+      portTakenSince = undefined;
+      waiting(() => lockedBy(dir));
+    } else {
+      try {
+        return await contender.start();
+      } catch (error) {
+        portTakenSince = isPortTaken(error) ? (portTakenSince ?? performance.now()) : undefined;
+        const mayPass = portTakenSince !== undefined && performance.now() - portTakenSince < portPatienceMs;
+        if (!mayPass && !isInUse(error)) throw error;
+      }
+    }
+    await sleep(Math.min(pauseMs.last, pauseMs.first * 1.2 ** attempt) * (0.5 + Math.random()), null, { signal });
+  }
+}
+
+async function isLocked(storage: Storage): Promise<boolean> {
+  try {
+    await storage.open();
+  } catch (error) {
+    // The node meets any other error too, and repairs or reports it.
+    return isInUse(error);
+  }
+  await storage.close();
+  return false;
+}
+
+function isInUse(error: unknown): boolean {
+  return error instanceof RaftError && error.details.inUse === true;
+}
+
+function isPortTaken(error: unknown): boolean {
+  return error instanceof Error && (error.cause as NodeJS.ErrnoException | undefined)?.code === 'EADDRINUSE';
+}
+
+function lockedBy(dir: string): string {
+  const cause = `waiting for the store in ${dir}: another process holds it, and does not share its member`;
+  return `${cause}. That one may still be starting. If it uses startNode or the raft command, stop it or choose another dir`;
+}

@@ -1,0 +1,118 @@
+import { once } from 'node:events';
+import { createServer, type Socket } from 'node:net';
+import type { MessagePort } from 'node:worker_threads';
+import { ClientServer } from '@raft/client-server';
+import { RaftError, type RaftNode } from '@raft/core';
+import { listenIn } from '../local/address.js';
+import { servePort } from '../local/port.js';
+import { FramedSocket, type Hello, serveSocket } from '../local/socket.js';
+import type { MemberPlan } from './protocol.js';
+
+/** How long a member that stops serves on while its successor loads. */
+const prepareWithinMs = 3_000;
+
+/** Serves a member to its own process and to the others that share its folder. */
+export class LocalServer {
+  readonly #clients: ClientServer;
+  readonly #listener = createServer((socket) => this.#greet(socket));
+  /** In the order of their arrival. */
+  readonly #sharers = new Map<FramedSocket, Hello>();
+  /** Connections that wait until the member is current; null once it is. */
+  #waiting: Set<() => void> | null = new Set();
+  #removeFile = (): void => {};
+
+  constructor(
+    node: RaftNode,
+    private readonly plan: MemberPlan,
+    private readonly maxFrameBytes: number,
+  ) {
+    this.#clients = new ClientServer(node, { maxFrameBytes });
+  }
+
+  /** The node must be running. */
+  async listen(): Promise<void> {
+    this.#removeFile = await listenIn(this.plan.dir, this.#listener);
+    // A failed `accept`, as when descriptors run out, only makes that client dial again.
+    this.#listener.on('error', () => {});
+  }
+
+  /** Starts to answer. */
+  open(): void {
+    const waiting = this.#waiting ?? [];
+    this.#waiting = null;
+    for (const serve of waiting) serve();
+  }
+
+  accept(port: MessagePort): void {
+    this.#whenOpen(port, () => {
+      try {
+        servePort(this.#clients, port, this.plan.hello);
+      } catch {
+        port.close();
+      }
+    });
+  }
+
+  /**
+   * Has another process load what it needs to run the member, so that the gap between the two is short. The newest is asked first,
+   * because a reload stops it last.
+   */
+  async findSuccessor(): Promise<void> {
+    const signal = AbortSignal.timeout(prepareWithinMs);
+    for (const [successor, { canTakeOver }] of [...this.#sharers].reverse()) {
+      if (signal.aborted) return;
+      if (!canTakeOver || !this.#sharers.has(successor) || !(await isWilling(successor, signal))) continue;
+      for (const other of this.#sharers.keys()) if (other !== successor) other.notify({ type: 'moving' });
+      return;
+    }
+  }
+
+  /** `holdsLock`: the store is still open, so the socket's file is this member's own. */
+  close(holdsLock: boolean): void {
+    if (holdsLock) this.#removeFile();
+    this.#listener.close();
+    this.#clients.close();
+    this.open();
+  }
+
+  #greet(socket: Socket): void {
+    const framed = new FramedSocket(socket, this.maxFrameBytes);
+    socket.on('close', () => this.#sharers.delete(framed));
+    framed.onNotice = (hello) => {
+      if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
+      const problem = mismatchOf(this.plan, hello);
+      if (problem !== null) return framed.reject(new RaftError('RAFT_INVALID_CONFIG', problem, { fatal: false }));
+      this.#sharers.set(framed, hello);
+      this.#whenOpen(socket, () => {
+        try {
+          serveSocket(this.#clients, framed, { resultsInCodec: hello.resultsInCodec });
+        } catch (error) {
+          framed.reject(error);
+        }
+      });
+    };
+  }
+
+  #whenOpen(connection: Socket | MessagePort, serve: () => void): void {
+    if (this.#waiting === null) return serve();
+    this.#waiting.add(serve);
+    connection.once('close', () => this.#waiting?.delete(serve));
+  }
+}
+
+async function isWilling(sharer: FramedSocket, signal: AbortSignal): Promise<boolean> {
+  const answer = new Promise<boolean>((resolve) => {
+    sharer.onNotice = (notice) => notice.type === 'prepared' && resolve(notice.isWilling);
+  });
+  const gone = once(sharer.socket, 'close', { signal }).catch(() => {});
+  sharer.notify({ type: 'prepare' });
+  return (await Promise.race([answer, gone])) === true;
+}
+
+function mismatchOf({ hello: own }: MemberPlan, other: Hello): string | null {
+  if (own.id !== null && other.id !== null && own.id !== other.id) {
+    return `it is '${own.id}', not '${other.id}'. Give each member a dir of its own; processes that share one give the same id`;
+  }
+  if (own.hasStateMachine === other.hasStateMachine) return null;
+  return `it runs ${own.hasStateMachine ? 'a state machine of its own' : 'the map'}. Give the same stateMachine, or another dir`;
+}

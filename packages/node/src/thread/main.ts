@@ -1,0 +1,40 @@
+/** The thread beside the application. It renews the application's leases, and runs the member if this process gets the store. */
+import { parentPort, workerData } from 'node:worker_threads';
+import { LeaseKeeper } from './lease-keeper.js';
+import { sendable, type ThreadData, type ToHost, type ToThread } from './protocol.js';
+
+const data: ThreadData = workerData;
+const host = parentPort!;
+const tell = (message: ToHost): void => host.postMessage(message);
+const fail = (error: unknown): void => tell({ type: 'failed', error: sendable(error) });
+
+const { plan } = data;
+const member = 'dir' in plan ? new (await import('./member.js')).Member(plan, data, tell) : undefined;
+const leases = new LeaseKeeper(data, member, tell);
+
+async function stop(options: Extract<ToThread, { type: 'stop' }>['options']): Promise<void> {
+  await leases.close();
+  await member?.stop(options).catch(fail);
+  // The store is closed, so no native call is cut short. A state machine's own timers must not keep the thread.
+  process.exit();
+}
+
+host.on('message', (message: ToThread) => {
+  switch (message.type) {
+    case 'connect':
+      return member?.accept(message.port);
+    case 'contend':
+      return member?.contend();
+    case 'prepare':
+      return void member?.prepare().then(() => tell({ type: 'prepared' }), fail);
+    case 'credentials':
+      return leases.use(message.credentials);
+    case 'renew':
+      return leases.renew(message);
+    case 'forget':
+      return leases.forget(message.id);
+    case 'stop':
+      return void stop(message.options);
+  }
+});
+tell({ type: 'online' });

@@ -1,0 +1,102 @@
+/** What the application's thread, the host, and the thread that `joinCluster` starts beside it tell each other. */
+import type { MessagePort } from 'node:worker_threads';
+import type { ClientTls } from '@raft/client';
+import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
+import type { Hello } from '../local/socket.js';
+import type { MemberSettings } from '../member/sources.js';
+
+export interface MemberPlan extends MemberSettings {
+  /** The URL of a module. */
+  readonly stateMachine: string | undefined;
+  readonly hello: Omit<Hello, 'type' | 'canTakeOver'>;
+}
+
+export interface Credentials {
+  readonly token: string | undefined;
+  readonly tls: ClientTls | undefined;
+}
+
+export interface ClientPlan {
+  readonly endpoints: string | readonly string[];
+  readonly followRestores: boolean | undefined;
+}
+
+export interface ThreadData {
+  readonly plan: MemberPlan | ClientPlan;
+  readonly maxStallMs: number;
+  /** When the host has last shown life. */
+  readonly hostAliveAt: SharedTime;
+  /** Its one element counts the log lines that the host has not read. */
+  readonly unreadLines: Int32Array;
+}
+
+export type ToThread =
+  | { readonly type: 'connect'; readonly port: MessagePort }
+  | { readonly type: 'contend' }
+  | { readonly type: 'prepare' }
+  | { readonly type: 'credentials'; readonly credentials: Credentials }
+  | {
+      readonly type: 'renew';
+      readonly id: string;
+      readonly ttlMs: number;
+      readonly sentAt: number;
+      readonly trustedUntil: SharedTime;
+    }
+  | { readonly type: 'forget'; readonly id: string }
+  | { readonly type: 'stop'; readonly options: StopOptions };
+
+export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error';
+
+export type ToHost =
+  | { readonly type: 'online' | 'prepared' | 'serving' | 'stopped' }
+  | { readonly type: 'lost'; readonly id: string; readonly why: string; readonly cause: SentError | undefined }
+  | { readonly type: 'log'; readonly level: LogLevel; readonly fields: string; readonly message: string }
+  | { readonly type: 'failed'; readonly error: SentError };
+
+/** An error would lose its code and details on the way. */
+export interface SentError {
+  readonly json: string;
+  readonly causeStack: string | undefined;
+}
+
+export function sendable(thrown: unknown): SentError {
+  const error = RaftError.from(thrown);
+  const causeStack = error.cause instanceof Error ? error.cause.stack : undefined;
+  try {
+    return { json: JSON.stringify(error), causeStack };
+  } catch {
+    return { json: JSON.stringify({ ...error.toJSON(), details: {} }), causeStack };
+  }
+}
+
+export function received({ json, causeStack }: SentError): RaftError {
+  const error = RaftError.fromJSON(JSON.parse(json) as RaftErrorJson);
+  if (causeStack === undefined) return error;
+  const cause = Object.assign(new Error(causeStack.split('\n', 1)[0]), { stack: causeStack });
+  return Object.defineProperty(error, 'cause', { value: cause, configurable: true, writable: true });
+}
+
+/** A value of `sharedNow` in memory that both threads see. */
+export type SharedTime = BigInt64Array;
+
+// Taken now, because a test runner may replace it later.
+const { bigint: nanoseconds } = process.hrtime;
+
+/** Monotonic milliseconds, with the same origin in every thread. */
+export function sharedNow(): number {
+  return Number(nanoseconds() / 1_000n) / 1_000;
+}
+
+export function sharedTime(time: number): SharedTime {
+  const cell = new BigInt64Array(new SharedArrayBuffer(8));
+  setTime(cell, time);
+  return cell;
+}
+
+export function setTime(cell: SharedTime, time: number): void {
+  Atomics.store(cell, 0, BigInt(Math.floor(time)));
+}
+
+export function timeOf(cell: SharedTime): number {
+  return Number(Atomics.load(cell, 0));
+}
