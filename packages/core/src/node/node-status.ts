@@ -137,9 +137,9 @@ export abstract class ReportingNode {
     return this.health();
   }
 
-  /** @internal Runs the health checks ahead of their interval. */
-  checkHealthSoon(): void {
-    this.parts.monitor.checkSoon();
+  /** @internal Runs a health check ahead of its interval. */
+  checkHealthSoon(name: string): void {
+    this.parts.monitor.checkSoon(name);
   }
 
   /** Adds a custom health check. Returns a function that removes it. */

@@ -20,7 +20,7 @@ export function checkHost(node: Pick<RaftNode, 'addHealthCheck' | 'checkHealthSo
   const timer = setInterval(() => {
     if (isStalled() === wasStalled) return;
     wasStalled = !wasStalled;
-    node.checkHealthSoon();
+    node.checkHealthSoon('host');
   }, checkEveryMs).unref();
   return { [Symbol.dispose]: () => clearInterval(timer) };
 }

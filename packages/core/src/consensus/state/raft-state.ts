@@ -76,7 +76,17 @@ export class RaftState {
     this.electionDeadline = time.now + this.drawElectionTimeout();
     // Stickiness promised before the restart still holds. The stored value may be corrupt, so take the larger one.
     const promisedMs = Math.max(options.promisedStickinessMs, options.leaderStickinessMs);
-    if (hardState.term > 1) this.stickyUntil = time.now + promisedMs;
+    if (this.hasAlwaysBeenAlone) this.electionDeadline = time.now;
+    else if (hardState.term > 1) this.stickyUntil = time.now + promisedMs;
+  }
+
+  /**
+   * The initial configuration is still the latest, and this node is its only voter. Another voter would have needed a later one to
+   * be durable here, so there is no leader to wait for, and no lease that relies on this node.
+   */
+  private get hasAlwaysBeenAlone(): boolean {
+    const { voters } = this.configuration;
+    return this.term > 1 && this.log.configurationIndex === 1 && voters.length === 1 && voters[0] === this.id;
   }
 
   get id(): string {

@@ -30,6 +30,7 @@ export class HealthMonitor {
   private lastCheck: number | null = null;
   private round: Promise<void> | null = null;
   private timer: Timer | null = null;
+  private readonly alsoDue = new Set<string>();
   private soon: Timer | null = null;
   private running = false;
   /** Until then the node is still finding its peers and a leader, so no warning is logged. */
@@ -83,15 +84,17 @@ export class HealthMonitor {
 
   /**
    * The cluster has changed: reruns the checks that depend on it, unless periodic checks are off. They write nothing.
+   * `also` names a further check to run with them.
    */
-  checkSoon(): void {
+  checkSoon(also?: string): void {
+    if (also !== undefined) this.alsoDue.add(also);
     const { clock, healthCheckIntervalMs, heartbeatIntervalMs } = this.options;
     if (!this.running || healthCheckIntervalMs === 0 || this.soon !== null) return;
     this.soon = clock.setTimer(() => {
       this.soon = null;
       if (this.round !== null) this.checkSoon();
       else {
-        this.round = this.run((name) => clusterChecks.includes(name)).then(() => {
+        this.round = this.run((name) => this.alsoDue.delete(name) || clusterChecks.includes(name)).then(() => {
           this.round = null;
           this.reschedule();
         });

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { Replica } from '../../../src/consensus/replica.js';
 import type { ReplicaOptions } from '../../../src/consensus/state/options.js';
-import { memoryStorage } from '../../../src/index.js';
+import { EntryBlock, EntryType, memoryStorage } from '../../../src/index.js';
+import { encodeConfiguration } from '../../../src/log/configuration.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { loadPromisedStickiness, PromisedStickiness } from '../../../src/node/leadership/lease-promise.js';
 import { after, clock } from '../support/clock.js';
@@ -32,6 +33,28 @@ it('a longer stickiness is promised only once it is durable', async () => {
   await after(1);
   expect(options.promisedStickinessMs).toBe(500);
   expect(await loadPromisedStickiness(storage)).toBe(500);
+});
+
+it.each([
+  ['has always been alone campaigns at once', [['a']], false],
+  ['was left alone by a change waits, because the leader of that change may hold a lease', [['a', 'b'], ['a']], true],
+  ['has peers waits', [['a', 'b']], true],
+])('after a restart, a voter that %s', (_, history, waits) => {
+  const timing = {
+    leaderStickinessMs: 500,
+    promisedStickinessMs: 0,
+    electionTimeoutMinMs: 600,
+    electionTimeoutMaxMs: 700,
+  };
+  const options = { nodeId: 'a', ...timing, random: () => 0 } as unknown as ReplicaOptions;
+  const log = new RaftLog();
+  for (const [i, voters] of history.entries()) {
+    const members = voters.map((id) => ({ id, address: id, port: 1, metadata: {} }));
+    const data = encodeConfiguration({ members, voters, oldVoters: null, learners: [] });
+    log.append(EntryBlock.encode(i + 1, 1, { clusterTime: 0, wallTime: 0 }, [{ type: EntryType.config, data }]));
+  }
+  const { stickyUntil, electionDeadline } = new Replica(options, log, { term: 2, vote: 'a' }, { now: 1_000, wall: 0 });
+  expect([stickyUntil > 1_000, electionDeadline > 1_000]).toEqual([waits, waits]);
 });
 
 it('an unreadable stored stickiness is replaced by the current one', () => {

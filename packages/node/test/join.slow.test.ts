@@ -1,0 +1,256 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { lock, queue, tryLock } from '@raft/coordination';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { outputOf } from '../../../tooling/processes/command.mjs';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { until } from '../../../tooling/processes/until.mjs';
+import { joinCluster, startNode } from '../src/index.ts';
+import { block, builtUrl, newFolder, program, quiet } from './support/setting.ts';
+
+const forms = ['member', 'shared member', 'endpoints'];
+
+describe.each(forms)('as a %s', (form) => {
+  let [observer, options, adminPort] = [];
+  /** In the first form the tested process runs the member, so the observer must not. */
+  beforeAll(async () => {
+    [adminPort] = await freePorts(1);
+    const own = { dir: newFolder(), adminPort, config: quiet };
+    options = form === 'endpoints' ? { endpoints: `127.0.0.1:${adminPort}` } : own;
+    if (form !== 'member') observer = await joinCluster(own);
+  });
+  afterAll(() => observer?.stop());
+
+  async function observing() {
+    return form === 'member'
+      ? joinCluster({ endpoints: `127.0.0.1:${adminPort}` })
+      : { ...observer, [Symbol.asyncDispose]() {} };
+  }
+
+  it('keeps a lock while the event loop is blocked, and loses it after maxStallMs', async () => {
+    await using cluster = await joinCluster({ ...options, maxStallMs: 6_000 });
+    const held = await lock(cluster.kv, 'stall', { ttlMs: 2_000 });
+    block(4_000);
+    expect([held.isHeld(), (await cluster.kv.txn({ if: [held.guard], then: [] })).ok]).toEqual([true, true]);
+    await sleep(500);
+    block(8_000);
+    expect([held.isHeld(), held.signal.aborted]).toEqual([false, true]);
+    await until('the lock is free', () => tryLock(cluster.kv, 'stall'), { timeoutMs: 5_000 });
+  });
+
+  it('ends its loops at SIGTERM, hands everything over, and lets the process exit with 0', async () => {
+    await using service = program(
+      options,
+      `const { kv, stop } = await raft.joinCluster(options);
+      process.once('SIGTERM', stop);
+      const ttlMs = 3_600_000;
+      await recipes.lock(kv, 'bare', { ttlMs });
+      await kv.grant({ ttlMs, renew: true });
+      recipes.cron(kv, 'yearly', '0 0 1 1 *', () => {});
+      const mails = recipes.queue(kv, 'mails', { ackWithinMs: ttlMs });
+      await mails.push('taken');
+      await mails.take();
+      const aborted = (signal) => new Promise((resolve) => signal.addEventListener('abort', resolve));
+      await Promise.all([
+        (async () => { for await (const _ of kv.watch({ prefix: 'config/', initial: true })); })(),
+        (async () => { for await (const _ of recipes.queue(kv, 'empty').jobs()); })(),
+        (async () => {
+          for await (const { signal } of recipes.campaign(kv, 'leader', { ttlMs })) {
+            console.log('working');
+            await aborted(signal);
+            await kv.set('last words', 1);
+          }
+        })(),
+      ]);
+      console.log('the loops have ended');`,
+    );
+    await service.prints(/working/);
+    expect([await service.kill('SIGTERM'), service.output]).toEqual([
+      { code: 0, signal: null },
+      'working\nthe loops have ended\n',
+    ]);
+    await using next = form === 'member' ? await joinCluster(options) : await observing();
+    const job = await queue(next.kv, 'mails').take({ timeoutMs: 10_000 });
+    expect([job.value, await job.ack(), (await next.kv.get('last words')).value]).toEqual(['taken', true, 1]);
+    expect(await next.kv.leases().next()).toMatchObject({ done: true });
+  });
+});
+
+describe('processes that share a folder', () => {
+  const writer = `const { kv } = await raft.joinCluster(options);
+    for (let i = 1; ; i++) {
+      await kv.txn({ then: [{ type: 'increment', key: String(process.pid) }] });
+      if (i % 20 === 0) console.log('acknowledged', i);
+    }`;
+  const acknowledged = ({ stdout }) => Number([...stdout.matchAll(/acknowledged (\d+)\n/g)].at(-1)?.[1] ?? 0);
+
+  it('start at once with one member and one admin port, and lose no write when that one is killed', async () => {
+    const [adminPort] = await freePorts(1);
+    const options = { dir: newFolder(), adminPort };
+    const writers = [1, 2, 3].map(() => program(options, writer));
+    for (const [i, victim] of writers.entries()) {
+      const before = writers.map(acknowledged);
+      const goOn = () => writers.every((one, j) => j < i || !one.isRunning || acknowledged(one) > before[j]);
+      await until('all survivors write', goOn);
+      expect(writers.slice(i).map(({ isRunning, stderr }) => isRunning || stderr)).toEqual(Array(3 - i).fill(true));
+      await victim.kill();
+    }
+    await using cluster = await joinCluster(options);
+    for (const one of writers) {
+      const extra = (await cluster.kv.get(String(one.child.pid))).value - acknowledged(one);
+      expect([extra >= 0, extra <= 20]).toEqual([true, true]);
+    }
+  }, 120_000);
+
+  it('all stop at once, and leave no lock behind', async () => {
+    const options = { dir: newFolder() };
+    const text = `const { kv, stop } = await raft.joinCluster(options);
+      process.once('SIGTERM', stop);
+      await recipes.withLock(kv, String(process.pid), async ({ signal }) => {
+        console.log('holds');
+        await new Promise((resolve) => signal.addEventListener('abort', () => setTimeout(resolve, process.pid % 3 * 300)));
+      }, { ttlMs: 600_000 });`;
+    const services = [1, 2, 3].map(() => program(options, text));
+    await Promise.all(services.map((one) => one.prints(/holds/)));
+    expect(await Promise.all(services.map((one) => one.kill('SIGTERM')))).toEqual(
+      Array(3).fill({ code: 0, signal: null }),
+    );
+    await using cluster = await joinCluster(options);
+    expect(await cluster.kv.count()).toBe(0);
+  });
+
+  it('must be the same member, and are told who holds a store without sharing it', async () => {
+    const [dir, [port]] = [newFolder(), await freePorts(1)];
+    const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir };
+    const first = await joinCluster(options);
+    await expect(joinCluster({ ...options, id: 'b' })).rejects.toThrow("it is 'a', not 'b'");
+    await first.stop();
+    const embedded = await startNode(options);
+    const logger = { trace() {}, debug() {}, info() {}, warn: vi.fn(), error() {} };
+    const joining = joinCluster({ ...options, logger });
+    await until('a warning', () => logger.warn.mock.calls.some(([, message]) => message.includes('startNode')));
+    await embedded.stop();
+    await (await joining).stop();
+  });
+});
+
+describe('a failure', () => {
+  const stateMachine = new URL('support/fragile-map.mjs', import.meta.url).href;
+
+  it.each([
+    ['throw', 'a bug in apply'],
+    ['exit', 'exited with code 3'],
+    ['later', 'a stray rejection'],
+  ])('of the kind %s ends a process that does not handle closed', async (key, message) => {
+    await using service = program(
+      { dir: newFolder(), stateMachine, config: quiet },
+      `const cluster = await raft.joinCluster(options);
+      setInterval(() => {}, 1_000);
+      await cluster.apply({ type: 'set', key: '${key}', value: 1 }).catch(() => {});`,
+    );
+    expect([(await service.exited).code, service.stderr]).toEqual([1, expect.stringContaining(message)]);
+  });
+
+  it('reaches closed, calls, watches, signals and the logger, and a process that handles it lives on', async () => {
+    await using service = program(
+      { dir: newFolder(), stateMachine },
+      `const { KvClient } = await import('${builtUrl('kv')}');
+      const error = ({ nodeId, err }) => err && console.log('logged by', nodeId, typeof err.stack);
+      const cluster = await raft.joinCluster({ ...options, logger: { trace() {}, debug() {}, info() {}, warn() {}, error } });
+      const kv = new KvClient(cluster);
+      const held = await recipes.lock(kv, 'x');
+      const outcomes = await Promise.allSettled([cluster.closed, kv.watch({ key: 'quiet' }).next(), kv.set('throw', 1)]);
+      await cluster.stop();
+      console.log(outcomes.map(({ reason }) => reason.message.includes('a bug in apply')).join(), held.signal.aborted);`,
+    );
+    expect(await service.succeeds()).toMatch(/^(logged by a string\n)+true,true,true true\n$/);
+  });
+
+  it.each(['startNode', 'joinCluster'])('of the disk under %s gives an exit code other than 0', async (start) => {
+    const [port, adminPort] = await freePorts(2);
+    const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), adminPort };
+    await using service = program(
+      { ...options, config: { ...quiet, storage: { type: 'level' } } },
+      `const { kv } = await raft.${start}(options);
+      recipes.cron(kv, 'report', '* * * * * *', () => {}, { onError() {} });
+      process.on('SIGXFSZ', () => {});
+      (await import('node:child_process')).execFileSync('prlimit', ['--pid', String(process.pid), '--fsize=1:1']);`,
+    );
+    expect((await service.exited).code).toBe(1);
+  });
+
+  it('to listen is reported by joinCluster', async () => {
+    const [adminPort] = await freePorts(1);
+    const other = createServer().listen(adminPort, '127.0.0.1');
+    await once(other, 'listening');
+    await expect(joinCluster({ dir: newFolder(), adminPort })).rejects.toThrow('the port is in use');
+    other.close();
+  });
+});
+
+it('an abort ends the wait for the cluster, and frees the folder', async () => {
+  const ports = await freePorts(2);
+  const options = { id: 'a', peers: ports.map((port, i) => `${'ab'[i]}=127.0.0.1:${port}`), dir: newFolder() };
+  const silently = { ...options, config: quiet };
+  const abort = new AbortController();
+  const warn = (_, message) => /waiting for its cluster.*\bb\b/.test(message) && abort.abort('enough');
+  const logger = { trace() {}, debug() {}, info() {}, warn, error() {} };
+  await expect(joinCluster({ ...options, logger, signal: abort.signal })).rejects.toBe('enough');
+  const members = await Promise.all([joinCluster(silently), joinCluster({ ...silently, id: 'b', dir: newFolder() })]);
+  await Promise.all(members.map(({ stop }) => stop()));
+});
+
+it('is not ready while the event loop of the application is blocked', async () => {
+  const [adminPort] = await freePorts(1);
+  await using service = program(
+    { dir: newFolder(), adminPort, config: quiet },
+    `await raft.joinCluster(options);
+    process.once('SIGUSR2', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6_000));
+    console.log('joined');`,
+  );
+  const readiness = async () => (await fetch(`http://127.0.0.1:${adminPort}/readyz`)).text();
+  await service.prints(/joined/);
+  service.signal('SIGUSR2');
+  await until('it is not ready', async () => /\[-\] host: .* blocked/.test(await readiness()));
+  await until('it is ready again', async () => (await readiness()) === 'ok\n');
+});
+
+it('runs a state machine of its own, whose values keep their types in every form', async () => {
+  const [adminPort] = await freePorts(1);
+  const stateMachine = new URL('support/bank.mjs', import.meta.url).href;
+  await using service = program(
+    { dir: newFolder(), adminPort, stateMachine },
+    `const { default: bank } = await import(options.stateMachine);
+    const clusters = [await raft.joinCluster(options), await raft.joinCluster(options)];
+    clusters.push(await raft.joinCluster({ endpoints: '127.0.0.1:${adminPort}', stateMachine: options.stateMachine }));
+    for (const cluster of clusters) await bank.client(cluster).apply('book', 5n);
+    for (const cluster of clusters.reverse()) {
+      console.log((await bank.client(cluster).read('balance')).value, cluster.kv);
+      await cluster.stop();
+    }`,
+  );
+  expect(await service.succeeds()).toBe('15n undefined\n'.repeat(3));
+});
+
+it('grows from a cluster of one to three, with its data', async () => {
+  const dir = newFolder();
+  const alone = await joinCluster({ dir });
+  await alone.kv.set('greeting', 'hello');
+  await alone.stop();
+  const [adminPort, ...ports] = await freePorts(4);
+  const peers = ports.map((port, i) => `${'abc'[i]}=127.0.0.1:${port}`);
+  const a = await joinCluster({ id: 'a', peers, dir, adminPort, config: quiet });
+  const joining = Promise.all(['b', 'c'].map((id) => joinCluster({ id, peers, dir: newFolder(), config: quiet })));
+  const cli = fileURLToPath(new URL('cli.js', builtUrl('cli')));
+  for (const peer of peers.slice(1)) {
+    const add = [cli, 'member', 'add', ...peer.split('='), '--endpoints', `127.0.0.1:${adminPort}`];
+    await until(`${peer} is added`, () => outputOf(process.execPath, add).catch(() => false));
+  }
+  const others = await joining;
+  await a.stop();
+  await others[0].kv.set('more', 1);
+  expect((await others[1].kv.get('greeting')).value).toBe('hello');
+  await Promise.all(others.map(({ stop }) => stop()));
+});

@@ -1,0 +1,67 @@
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { lock, tryLock } from '@raft/coordination';
+import { describe, expect, it } from 'vitest';
+import { joinCluster } from '../src/index.ts';
+import { newFolder, quiet } from './support/setting.ts';
+
+it('shares the member of a folder, however long its path, and passes it on with its data and locks', async () => {
+  const dir = join(newFolder(), 'deep'.repeat(40));
+  const first = await joinCluster({ dir });
+  await using second = await joinCluster({ dir });
+  expect(statSync(join(dir, 'local')).mode & 0o777).toBe(0o700);
+  const [own, other] = [await lock(first.kv, 'own'), await lock(second.kv, 'other', { ttlMs: 600_000 })];
+  const large = 'é'.repeat(400_000);
+  await second.kv.set('large', large);
+  expect((await first.kv.get('large')).value).toBe(large);
+
+  await expect(joinCluster({ dir, stateMachine: new URL('support/fragile-map.mjs', import.meta.url) })).rejects.toThrow(
+    'it runs the map',
+  );
+
+  const count = { type: 'increment', key: 'count' };
+  let [isStopped, written] = [false, 0];
+  const load = (async () => {
+    for (; !isStopped; written++) await second.kv.txn({ then: [count] });
+  })();
+  await first.stop('SIGTERM', 15);
+  isStopped = true;
+  await Promise.all([load, first.closed]);
+  expect((await second.kv.get('count')).value).toBe(written);
+  expect([own.isHeld(), other.isHeld(), await tryLock(second.kv, 'other')]).toEqual([false, true, null]);
+  await (await tryLock(second.kv, 'own')).release();
+  await expect(first.kv.get('count')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
+  await other.release();
+  await second.stop();
+  expect(existsSync(join(dir, 'local', 'member.sock'))).toBe(false);
+});
+
+describe('wrong options', () => {
+  const dir = 'never-created';
+  it.each([
+    [undefined, 'needs dir or endpoints'],
+    [{ dir: '' }, 'needs dir or endpoints'],
+    [{ dataDir: dir }, "did you mean 'dir'"],
+    [{ dir, peer: 'a=127.0.0.1:1' }, "did you mean 'peers'"],
+    [{ dir, id: undefined, peers: undefined }, 'no value for id and peers'],
+    [{ dir, id: 'a', peers: '' }, 'no value for peers'],
+    [{ dir, endpoints: undefined }, 'no value for endpoints'],
+    [{ dir, peers: 'a=127.0.0.1:1' }, 'needs id'],
+    [{ dir, token: 'x' }, 'it goes with endpoints'],
+    [{ dir, endpoints: '127.0.0.1:1' }, 'it is for a member'],
+    [{ dir, maxStall: 1_000 }, "did you mean 'maxStallMs'"],
+    [{ dir, maxStallMs: 30 }, 'at least 100 milliseconds'],
+    [{ dir, stateMachine: './machine.js' }, 'import.meta.url'],
+    [{ dir, stateMachine: {} }, 'the URL of a module'],
+    [{ dir, stateMachine: join(import.meta.dirname, 'support', 'missing.mjs') }, 'cannot be loaded'],
+    [{ dir, stateMachine: 'node:os' }, 'its default export must be'],
+    [{ dir, config: { logger() {} } }, 'only plain data'],
+    [{ dir, id: 'a', config: quiet }, 'neither peers nor discovery'],
+  ])('%j is rejected', async (options, message) => {
+    await expect(joinCluster(options)).rejects.toMatchObject({
+      code: 'RAFT_INVALID_CONFIG',
+      message: expect.stringContaining(message),
+    });
+    expect(existsSync(dir)).toBe(false);
+  });
+});

@@ -1,0 +1,27 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll } from 'vitest';
+import { Program } from '../../../../tooling/processes/program.mjs';
+
+const root = mkdtempSync(join(tmpdir(), 'raft-join-'));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+export const newFolder = () => mkdtempSync(join(root, 'data-'));
+
+export const quiet = { observability: { logging: { level: 'silent' } } };
+
+/** Blocks the event loop of the test. */
+export const block = (ms) => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
+export const builtUrl = (name) => new URL(`../../../${name}/dist/index.js`, import.meta.url).href;
+
+/** Runs the text of a module that has the built packages as `raft` and `recipes`, and `options`. */
+export function program(options, text, flags = []) {
+  const source = `import * as raft from '${builtUrl('node')}';
+    import * as recipes from '${builtUrl('coordination')}';
+    const options = ${JSON.stringify(options)};
+    ${text}`;
+  const running = new Program(process.execPath, [...flags, '--input-type=module', '-e', source]);
+  return Object.assign(running, { [Symbol.asyncDispose]: () => running.kill() });
+}
