@@ -245,7 +245,7 @@ it('grows from a cluster of one to three, with its data', async () => {
   const joining = Promise.all(['b', 'c'].map((id) => joinCluster({ id, peers, dir: newFolder(), config: quiet })));
   const cli = fileURLToPath(new URL('cli.js', builtUrl('cli')));
   for (const peer of peers.slice(1)) {
-    const add = [cli, 'member', 'add', ...peer.split('='), '--endpoints', `127.0.0.1:${adminPort}`];
+    const add = [cli, 'member', 'add', ...peer.split('='), '--endpoint', `127.0.0.1:${adminPort}`];
     await until(`${peer} is added`, () => outputOf(process.execPath, add).catch(() => false));
   }
   const others = await joining;
