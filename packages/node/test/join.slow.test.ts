@@ -210,7 +210,7 @@ it('is not ready while the event loop of the application is blocked', async () =
     process.once('SIGUSR2', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6_000));
     console.log('joined');`,
   );
-  const readiness = async () => (await fetch(`http://127.0.0.1:${adminPort}/readyz`)).text();
+  const readiness = async () => (await fetch(`http://127.0.0.1:${adminPort}/consensus/readyz`)).text();
   await service.prints(/joined/);
   service.signal('SIGUSR2');
   await until('it is not ready', async () => /\[-\] host: .* blocked/.test(await readiness()));
@@ -245,7 +245,7 @@ it('grows from a cluster of one to three, with its data', async () => {
   const joining = Promise.all(['b', 'c'].map((id) => joinCluster({ id, peers, dir: newFolder(), config: quiet })));
   const cli = fileURLToPath(new URL('cli.js', builtUrl('cli')));
   for (const peer of peers.slice(1)) {
-    const add = [cli, 'member', 'add', ...peer.split('='), '--endpoint', `127.0.0.1:${adminPort}`];
+    const add = [cli, 'member', 'add', ...peer.split('='), '--yes', '--endpoint', `127.0.0.1:${adminPort}`];
     await until(`${peer} is added`, () => outputOf(process.execPath, add).catch(() => false));
   }
   const others = await joining;

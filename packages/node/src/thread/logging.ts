@@ -22,8 +22,10 @@ export function hostLogger(unreadLines: Int32Array, tell: (message: ToHost) => v
 
 function textOf(fields: Readonly<Record<string, unknown>>): string {
   try {
-    return JSON.stringify(fields, (_, value: unknown) => {
-      if (value instanceof Error) return { ...value, type: value.name, message: value.message, stack: value.stack };
+    return JSON.stringify(fields, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
+      // `value` is the result of `toJSON`, which has no stack.
+      const given = this[key];
+      if (given instanceof Error) return { ...given, type: given.name, message: given.message, stack: given.stack };
       return typeof value === 'bigint' ? String(value) : value;
     });
   } catch {

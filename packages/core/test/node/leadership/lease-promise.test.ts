@@ -54,7 +54,7 @@ it.each([
     log.append(EntryBlock.encode(i + 1, 1, { clusterTime: 0, wallTime: 0 }, [{ type: EntryType.config, data }]));
   }
   const { stickyUntil, electionDeadline } = new Replica(options, log, { term: 2, vote: 'a' }, { now: 1_000, wall: 0 });
-  expect([stickyUntil > 1_000, electionDeadline > 1_000]).toEqual([waits, waits]);
+  expect([stickyUntil > 1_000, electionDeadline !== 1_000]).toEqual([waits, waits]);
 });
 
 it('an unreadable stored stickiness is replaced by the current one', () => {
