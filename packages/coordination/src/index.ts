@@ -15,6 +15,20 @@ export { campaign, type ElectOptions, elect, type Leader, leaderOf, watchLeader 
 export type { Held } from './line.js';
 export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock, withLock } from './lock.js';
 export { type NodeCronCoordinator, nodeCronCoordinator } from './node-cron.js';
-export { type Job, type Queue, type QueueOptions, queue } from './queue.js';
+export type {
+  Job,
+  JobInfo,
+  JobOptions,
+  JobState,
+  Queue,
+  QueueCounts,
+  QueueLimits,
+  QueueOptions,
+  QueueStatus,
+  QueueWorker,
+  RunningJob,
+  WorkOptions,
+} from './queue/types.js';
+export { listQueues, queue } from './queue.js';
 export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit.js';
 export type { WaitOptions } from './waiting.js';

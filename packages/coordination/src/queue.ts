@@ -1,201 +1,235 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import type { ApplyOptions, Holding, ReadOptions } from '@raft/core';
-import { type JsonValue, type KvEntry, type KvInput, type KvOperation, plainValue } from '@raft/kv';
-import { type Kv, prefixOf, thisProcess } from './keys.js';
-import { checkInteger, checkKv } from './options.js';
-import { rules } from './rules.js';
-import { nextEvent, persist, unlessStopped, type WaitOptions, withSignal } from './waiting.js';
+import type { ApplyOptions, ReadOptions, ReadResult } from '@raft/core';
+import {
+  fromWire,
+  type JsonValue,
+  type KvPushStep,
+  type KvQueueAction,
+  type KvQueueQuery,
+  queueSettingsProblem,
+} from '@raft/kv';
+import type { Kv } from './keys.js';
+import { checkInteger, checkKv, invalid } from './options.js';
+import { Channel, mayBeTooOld, readQueue } from './queue/channel.js';
+import type { DeliverySettings } from './queue/delivery.js';
+import { jobOptionsOf, pushMany, pushSteps, stepOf } from './queue/push.js';
+import { resultOf } from './queue/results.js';
+import { rules } from './queue/rules.js';
+import { Taker } from './queue/taker.js';
+import type {
+  Job,
+  JobInfo,
+  JobOptions,
+  JobState,
+  ListOptions,
+  PushManyOptions,
+  Queue,
+  QueueCounts,
+  QueueLimits,
+  QueueOptions,
+  QueueStatus,
+  QueueWorker,
+  RunningJob,
+  WorkOptions,
+} from './queue/types.js';
+import { Worker } from './queue/worker.js';
+import { persist, type WaitOptions } from './waiting.js';
 
-export interface QueueOptions {
-  /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
-  readonly ackWithinMs?: number;
+interface QueuePage {
+  readonly queues: readonly QueueStatus[];
+  readonly next: string | null;
 }
 
-/** One delivery of a job. Its methods return false, and change nothing, once the delivery has ended. */
-export interface Job<T> {
-  /** The same in every delivery: use it to make the work idempotent. */
-  readonly id: string;
-  readonly value: T;
-  /** Counts the job's deliveries from 1, so it is also a fencing token for this job. */
-  readonly attempt: number;
-  /** Removes the job from the queue. */
-  ack(options?: ApplyOptions): Promise<boolean>;
-  /** Gives the job back, to be delivered again after `delayMs` (default 0). */
-  nack(options?: ApplyOptions & { readonly delayMs?: number }): Promise<boolean>;
-  /** Restarts the time for the acknowledgement. */
-  extend(options?: ApplyOptions): Promise<boolean>;
-}
+const states: readonly JobState[] = ['waiting', 'delayed', 'active', 'dead'];
 
-export interface Queue<T> {
-  /** Adds a job, once, and returns its id. */
-  push<Given = T>(value: KvInput<T, Given>, options?: ApplyOptions): Promise<string>;
-  /** Waits for the oldest job that nobody is working on. */
-  take(options?: WaitOptions): Promise<Job<T>>;
-  /** Takes one job after another, until the node is stopped gracefully. That stop waits for the body of the loop. */
-  jobs(options?: Pick<WaitOptions, 'signal'>): AsyncGenerator<Job<T>, void>;
-  /** The number of jobs that are not acknowledged, including those being worked on. */
-  size(options?: ReadOptions): Promise<number>;
-}
-
-/** A work queue with at-least-once delivery. `T` is JSON or bytes, and is not checked at run time. */
+/** A queue of jobs with at-least-once delivery: see docs/jobs.md. `T` is JSON or bytes, and is not checked at run time. */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
   checkKv(kv);
-  const { ackWithinMs = 30_000 } = rules.queue.check(options, arguments[3]) ?? {};
+  const { ackWithinMs = 30_000, keepResultsMs, ...defaults } = rules.queue.check(options, arguments[3]) ?? {};
   checkInteger('ackWithinMs', ackWithinMs, 1);
-  return new WorkQueue(kv, name, ackWithinMs);
+  checkInteger('keepResultsMs', keepResultsMs ?? 0, 0, 1e12);
+  const settings = { ackWithinMs, keepResultsMs: keepResultsMs ?? 3_600_000, recordsAll: keepResultsMs !== undefined };
+  return new JobQueue(new Channel(kv, name), settings, jobOptionsOf(defaults));
 }
 
-/** The value of a claim that only delays the next delivery. */
-const delayed = false;
+/** All queues that have a job, a worker that waits, a result, a setting or a failure, by name. */
+export async function listQueues(kv: Kv, options?: ReadOptions): Promise<QueueStatus[]> {
+  checkKv(kv);
+  const call = rules.listQueues.check(options, arguments[2]);
+  const all: QueueStatus[] = [];
+  for (let after: string | null = ''; after !== null; ) {
+    const query: KvQueueQuery = { read: 'queues', now: kv.clock.wallNow(), after };
+    const { value }: ReadResult<QueuePage> = await readQueue(kv, 'listQueues', query, call);
+    all.push(...value.queues);
+    after = value.next;
+  }
+  return all.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
 
-/** A job is `jobs/ID`, with `attempts/ID` once it was delivered, and with `claims/ID` until that delivery ends. */
-class WorkQueue<T> implements Queue<T> {
-  readonly #prefix: string;
-  readonly #jobs: string;
-  readonly #claims: string;
-  /** The claims that this process is sending, so that its concurrent takers try different jobs. */
-  readonly #claiming = new Map<string, Promise<unknown>>();
-  readonly #holdings = new WeakMap<Job<T>, Holding>();
+class JobQueue<T> implements Queue<T> {
+  readonly #channel: Channel;
+  readonly #settings: DeliverySettings;
+  readonly #defaults: JobOptions;
+  readonly #taker: Taker<T>;
 
-  constructor(
-    private readonly kv: Kv,
-    private readonly name: string,
-    private readonly ackWithinMs: number,
-  ) {
-    this.#prefix = prefixOf('queue', name);
-    this.#jobs = `${this.#prefix}jobs/`;
-    this.#claims = `${this.#prefix}claims/`;
+  constructor(channel: Channel, settings: DeliverySettings, defaults: JobOptions) {
+    this.#channel = channel;
+    this.#settings = settings;
+    this.#defaults = defaults;
+    this.#taker = new Taker(channel, settings);
   }
 
-  async push(value: unknown, options?: ApplyOptions): Promise<string> {
+  async push(value: unknown, options?: JobOptions & ApplyOptions): Promise<string> {
     const call = rules.push.check(options, arguments[2]);
-    const step = { type: 'append', prefix: this.#jobs, value: plainValue(value, 'value') as JsonValue } as const;
-    const { results } = await this.kv.txn({ then: [step] }, call);
-    return results[0].key.slice(this.#jobs.length);
+    const step = stepOf(this.#channel, value, jobOptionsOf(this.#defaults, call));
+    return (await pushSteps(this.#channel, [step], call && rules.apply.pick<ApplyOptions>(call)))[0]!;
   }
 
-  async take(options: WaitOptions = {}): Promise<Job<T>> {
-    const call = rules.take.check(options, arguments[1]) ?? {};
-    return persist(this.kv, call, `no job came from the queue '${this.name}'`, (signal) => this.#take(signal));
+  async pushMany(values: readonly unknown[], options?: PushManyOptions<never>): Promise<string[]> {
+    const call = rules.pushMany.check(options as PushManyOptions<unknown> | undefined, arguments[2]);
+    return pushMany(this.#channel, values, this.#defaults, call);
   }
 
-  async *jobs(options: Pick<WaitOptions, 'signal'> = {}): AsyncGenerator<Job<T>, void> {
-    const call = rules.jobs.check(options, arguments[1]);
-    for (;;) {
-      const job = await unlessStopped(this.kv, this.take(call));
-      if (job === null) return;
-      using _running = this.kv.holdings.task(this.#holdings.get(job));
-      yield job;
-    }
+  pushStep(value: unknown, options?: JobOptions): KvPushStep<never> {
+    const given = jobOptionsOf(this.#defaults, rules.pushStep.check(options, arguments[2]));
+    // The value has the queue's type, so the step must fit a transaction of a client with any type of values.
+    return stepOf(this.#channel, value, given) as KvPushStep<never>;
+  }
+
+  work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker {
+    if (typeof handler !== 'function') throw rules.work.error('takes the handler first: work(handler, options)');
+    const { concurrency = 1, onError } = rules.work.check(options, arguments[2]) ?? {};
+    checkInteger('concurrency', concurrency, 1);
+    const settings = { ...this.#settings, recordsAll: true };
+    const worker = new Worker(this.#channel, settings, handler, concurrency, onError ?? undefined);
+    // As a listener, it gets the arguments of the event.
+    const stop = async (given?: { readonly timeoutMs?: number }): Promise<void> => {
+      const { timeoutMs = 30_000 } = (given?.constructor === Object && rules.stop.check(given)) || {};
+      checkInteger('timeoutMs', timeoutMs, 0);
+      await worker.stop(timeoutMs);
+    };
+    return { stop, [Symbol.asyncDispose]: () => stop() };
+  }
+
+  async take(options?: WaitOptions): Promise<Job<T>> {
+    return this.#taker.take(rules.take.check(options, arguments[1]) ?? {});
+  }
+
+  async *jobs(options?: Pick<WaitOptions, 'signal'>): AsyncGenerator<Job<T>, void> {
+    yield* this.#taker.jobs(rules.jobs.check(options, arguments[1]) ?? {});
+  }
+
+  async finished<R>(id: string, options?: WaitOptions): Promise<R> {
+    const call = rules.finished.check(options, arguments[2]) ?? {};
+    const channel = this.#channel;
+    checkId(id);
+    const attempt = (signal: AbortSignal) => resultOf(channel, id, this.#settings.keepResultsMs, signal);
+    return (await persist(channel.kv, call, `job ${id} of the queue '${channel.name}' did not finish`, attempt)) as R;
   }
 
   async size(options?: ReadOptions): Promise<number> {
-    return this.kv.count(this.#jobs, rules.size.check(options, arguments[1]));
-  }
-
-  async #take(signal: AbortSignal | undefined): Promise<Job<T>> {
-    const call = withSignal(signal);
-    for (let revision = await this.kv.revision(call); ; ) {
-      const job = await this.#claimOldest({ ...call, consistency: 'local', minIndex: revision });
-      if (job !== null) return job;
-      const watch = { prefix: this.#prefix, from: revision + 1, ...call };
-      revision = await nextEvent(this.kv, watch, ({ type, key }) =>
-        key.startsWith(type === 'put' ? this.#jobs : this.#claims),
-      );
+    const call = rules.size.check(options, arguments[1]);
+    const { kv, prefix } = this.#channel;
+    try {
+      const { waiting, delayed, active } = await this.#status('size', call);
+      return waiting + delayed + active;
+    } catch (error) {
+      if (mayBeTooOld(error)) return kv.count(`${prefix}jobs/`, call);
+      throw error;
     }
   }
 
-  async #claimOldest(read: ReadOptions): Promise<Job<T> | null> {
-    const claimed = new Set<string>();
-    for await (const { key } of this.kv.scan({ prefix: this.#claims, limit: 1_000 }, read)) {
-      claimed.add(key.slice(this.#claims.length));
-    }
-    const skipped: [KvEntry<unknown>, Promise<unknown>][] = [];
-    const limit = Math.min(1_000, claimed.size + this.#claiming.size + 8);
-    for await (const entry of this.kv.scan({ prefix: this.#jobs, limit }, read)) {
-      const id = entry.key.slice(this.#jobs.length);
-      const sent = this.#claiming.get(id);
-      if (sent !== undefined) skipped.push([entry, sent]);
-      const job = sent !== undefined || claimed.has(id) ? null : await this.#claim(entry, read.signal);
-      if (job !== null) return job;
-    }
-    // A claim that fails with an error leaves its job free, and causes no event.
-    for (const [entry, sent] of skipped) {
-      const job = await sent.then(
-        () => null,
-        () => this.#claim(entry, read.signal),
-      );
-      if (job !== null) return job;
-    }
-    return null;
+  async counts(options?: ReadOptions): Promise<QueueCounts> {
+    const { waiting, delayed, active, dead } = await this.#status('counts', rules.counts.check(options, arguments[1]));
+    return { waiting, delayed, active, dead };
   }
 
-  /** A claim that was sent is not aborted: its job would be hidden until the claim ends. */
-  async #claim({ key, value }: KvEntry<unknown>, signal: AbortSignal | undefined): Promise<Job<T> | null> {
-    signal?.throwIfAborted();
-    using _claiming = this.kv.holdings.task();
-    const id = key.slice(this.#jobs.length);
-    const [claim, attempts] = [this.#claims + id, `${this.#prefix}attempts/${id}`];
-    const sent = this.kv.txn({
-      if: [
-        { key, exists: true },
-        { key: claim, exists: false },
-      ],
-      then: [
-        { type: 'increment', key: attempts },
-        { type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs },
-      ],
-    });
-    this.#claiming.set(id, sent);
-    const claimed = await sent.finally(() => this.#claiming.delete(id));
-    if (!claimed.ok) return null;
-    const { value: attempt, version } = claimed.results[0];
-    return this.#delivery({ id, value: value as T, attempt }, { key, claim, attempts }, version);
+  async status(options?: ReadOptions): Promise<QueueStatus> {
+    return this.#status('status', rules.status.check(options, arguments[1]));
   }
 
-  /** A delivery is known by the `version` of its attempt: a restore takes the number of attempts back, but no version. */
-  #delivery(
-    job: Pick<Job<T>, 'id' | 'value' | 'attempt'>,
-    keys: Record<'key' | 'claim' | 'attempts', string>,
-    version: number,
-  ): Job<T> {
-    const { claim, attempts } = keys;
-    const isCurrent = [
-      { key: attempts, version },
-      { key: claim, exists: true },
-      { key: claim, op: '!=', value: delayed },
-    ] as const;
-    const run = async (then: readonly KvOperation[], options: ApplyOptions | undefined): Promise<boolean> =>
-      (await this.kv.txn({ if: isCurrent, then }, options)).ok;
-    const remove = (key: string): KvOperation => ({ type: 'delete', key });
-    const { holdings } = this.kv;
-    const finish = (then: readonly KvOperation[], options: ApplyOptions | undefined): Promise<boolean> =>
-      run(then, options).finally(forget);
-    const holding: Holding = {
-      interrupt() {},
-      release: (timeoutMs) => finish([remove(claim)], { timeoutMs }),
-      abandon() {},
-    };
-    const forget = holdings.add(holding);
-    const delivery: Job<T> = {
-      ...job,
-      ack: async (options, surplus?: unknown) =>
-        finish(Object.values(keys).map(remove), rules.ack.check(options, surplus)),
-      extend: async (options, surplus?: unknown) =>
-        run(
-          [{ type: 'set', key: claim, value: thisProcess(), ttlMs: this.ackWithinMs }],
-          rules.extend.check(options, surplus),
-        ),
-      async nack(given, surplus?: unknown) {
-        const { delayMs = 0, ...options } = rules.nack.check(given, surplus) ?? {};
-        checkInteger('delayMs', delayMs, 0);
-        return finish(
-          [delayMs === 0 ? remove(claim) : { type: 'set', key: claim, value: delayed, ttlMs: delayMs }],
-          options,
-        );
-      },
-    };
-    this.#holdings.set(delivery, holding);
-    return delivery;
+  async list(state: JobState, options?: ListOptions): Promise<{ jobs: JobInfo<T>[]; next: string | null }> {
+    const { after, limit = 100, ...call } = rules.list.check(options, arguments[2]) ?? {};
+    const { kv, name } = this.#channel;
+    checkInteger('limit', limit, 1, 1_000);
+    const query = { read: 'jobs', queue: name, state: checkState(state), limit, after: after ?? '' } as const;
+    const { jobs, next } = (await readQueue<{ jobs: JobInfo<T>[]; next: string | null }>(kv, 'list', query, call))
+      .value;
+    return { jobs: jobs.map(fromWire), next };
   }
+
+  async get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null> {
+    const call = rules.get.check(options, arguments[2]);
+    const { kv, name } = this.#channel;
+    const query = { read: 'job', queue: name, id: checkId(id) } as const;
+    return fromWire((await readQueue<JobInfo<T> | null>(kv, 'get', query, call)).value);
+  }
+
+  async retry(id: string, options?: ApplyOptions): Promise<boolean> {
+    const call = rules.retry.check(options, arguments[2]);
+    return (await this.#channel.run('retry', { action: 'retry', id: checkId(id) }, call)).ok!;
+  }
+
+  async retryAll(options?: ApplyOptions): Promise<number> {
+    return this.#repeat({ action: 'retryAll' }, rules.retryAll.check(options, arguments[1]));
+  }
+
+  async remove(id: string, options?: ApplyOptions): Promise<boolean> {
+    const call = rules.remove.check(options, arguments[2]);
+    return (await this.#channel.run('remove', { action: 'remove', id: checkId(id) }, call)).ok!;
+  }
+
+  async removeAll(state: JobState, options?: ApplyOptions): Promise<number> {
+    const call = rules.removeAll.check(options, arguments[2]);
+    return this.#repeat({ action: 'removeAll', state: checkState(state) }, call);
+  }
+
+  async pause(options?: ApplyOptions): Promise<void> {
+    await this.#channel.run('pause', { action: 'configure', paused: true }, rules.pause.check(options, arguments[1]));
+  }
+
+  async resume(options?: ApplyOptions): Promise<void> {
+    await this.#channel.run(
+      'resume',
+      { action: 'configure', paused: false },
+      rules.resume.check(options, arguments[1]),
+    );
+  }
+
+  async setLimits(limits: Partial<QueueLimits>, options?: ApplyOptions): Promise<void> {
+    const call = rules.setLimits.check(options, arguments[2]);
+    const given = rules.limits.pick(rules.limits.required(limits));
+    const problem = queueSettingsProblem(given);
+    if (problem !== undefined) throw invalid(problem);
+    await this.#channel.run('setLimits', { action: 'configure', ...given }, call);
+  }
+
+  async #status(what: string, options: ReadOptions | undefined): Promise<QueueStatus> {
+    const { kv, name } = this.#channel;
+    const query = { read: 'status', queue: name, now: kv.clock.wallNow() } as const;
+    return (await readQueue<QueueStatus>(kv, what, query, options)).value;
+  }
+
+  /** It ends after as many jobs as there were at first, also if others keep coming. */
+  async #repeat(action: KvQueueAction, options: ApplyOptions | undefined): Promise<number> {
+    if (options?.session !== undefined && 'sequence' in options.session) {
+      throw invalid(`${action.action} can need several writes, and so takes no sequence number`);
+    }
+    for (let done = 0, most: number | undefined; ; ) {
+      const { count = 0, left = 0 } = await this.#channel.run(action.action, action, options);
+      done += count;
+      most ??= count + left;
+      if (left === 0 || done >= most) return done;
+    }
+  }
+}
+
+function checkId(id: string): string {
+  if (typeof id === 'string' && /^\d{16}$/.test(id)) return id;
+  throw invalid('the id of a job must be the string of 16 digits that push has returned');
+}
+
+function checkState(state: JobState): JobState {
+  if (states.includes(state)) return state;
+  throw invalid(`the state of a job must be one of ${states.join(', ')}`);
 }

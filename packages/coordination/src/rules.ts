@@ -17,15 +17,6 @@ const holding = signal.with({
 });
 const waiting = holding.with({ types: { timeoutMs: 'unknown' } });
 
-const ofQueue = [
-  { option: 'ackWithinMs', names: /^(ack\w*|visibility\w*|lockduration)$/, advice: 'give ackWithinMs to queue()' },
-  {
-    names:
-      /^(concurrency|batch(size)?|count|prefetch|autoack|jobid|dedup\w*|unique|[lf]ifo|repeat|deadletter\w*|requeue|max(size|length|deliveries))$/,
-  },
-];
-const onJob = apply.with({ requests: ofQueue });
-
 /** The rules for the options of each function and method. */
 export const rules = {
   lock: waiting.with({ call: 'lock' }),
@@ -58,29 +49,6 @@ export const rules = {
       { option: 'windowMs', names: /^(interval|period|duration|per)$/ },
       { names: /^(cost|weight|token|burst|key|block\w*|session)$/ },
     ],
-  }),
-
-  queue: none.with({
-    call: 'queue',
-    types: { ackWithinMs: 'unknown' },
-    requests: [{ option: 'ackWithinMs', names: /^(timeout|ttl)$/ }, ...ofQueue],
-  }),
-  push: onJob.with({
-    call: 'push',
-    requests: [{ names: /^(delay|runat|at)$/, advice: 'a job is due at once; only nack delays a delivery' }],
-  }),
-  take: call.with({ call: 'take', requests: [...ofQueue, { names: /^((non)?block(ing)?|nowait)$/ }] }),
-  jobs: call.with({ call: 'jobs', requests: ofQueue }),
-  size: read.with({ call: 'size', requests: [{ names: /^(state|status)$/ }] }),
-  ack: onJob.with({ call: 'ack' }),
-  nack: onJob.with({
-    call: 'nack',
-    types: { delayMs: 'unknown' },
-    requests: [{ option: 'delayMs', names: /^(after|retry(after|in))$/ }],
-  }),
-  extend: onJob.with({
-    call: 'extend',
-    requests: [{ names: /^(by|ms|duration)$/, advice: 'give ackWithinMs to queue()' }],
   }),
 
   cron: none.with({

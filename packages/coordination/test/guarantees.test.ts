@@ -115,18 +115,13 @@ describe('a queue', () => {
     expect(outcomes.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
   });
 
-  it('refuses a delivery whose time has passed, also before the next one', async () => {
+  it('lets a delivery whose time has passed only acknowledge, while nobody else has the job', async () => {
     await using cluster = await KvCluster.start(['a']);
     const jobs = queue(cluster.kv(), 'mail', { ackWithinMs: 100 });
     await jobs.push(1);
     const job = await jobs.take();
     await after(200);
-    expect([await job.extend(), await job.nack(), await job.ack(), await jobs.size()]).toEqual([
-      false,
-      false,
-      false,
-      1,
-    ]);
+    expect([await job.extend(), await job.nack(), await job.ack(), await jobs.size()]).toEqual([false, false, true, 0]);
   });
 });
 

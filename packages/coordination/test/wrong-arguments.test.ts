@@ -8,7 +8,7 @@ const { counter, cron, elect, lock, queue, rateLimit, tryLock } = recipes;
 const yearly = ['0 0 1 1 *', () => {}];
 
 /** The arguments between the client and the options. */
-const leading = { withLock: ['x', () => {}], cron: ['x', ...yearly], nodeCronCoordinator: [] };
+const leading = { withLock: ['x', () => {}], cron: ['x', ...yearly], nodeCronCoordinator: [], listQueues: [] };
 
 async function expectRejected(kv, call, message) {
   const before = await kv.revision();
@@ -37,10 +37,14 @@ it('every method does, and what it belongs to goes on', async () => {
   await jobs.push(1);
   const job = await jobs.take();
   const methods = [
-    ...['take', 'jobs', 'size'].map((name) => [jobs, name]),
+    ...['take', 'jobs', 'size', 'counts', 'status', 'pause', 'resume', 'retryAll'].map((name) => [jobs, name]),
     ...['ack', 'nack', 'extend'].map((name) => [job, name]),
     ...['get', 'reset'].map((name) => [count, name]),
+    ...['get', 'retry', 'remove', 'finished'].map((name) => [jobs, name, job.id]),
+    ...['list', 'removeAll'].map((name) => [jobs, name, 'dead']),
     [jobs, 'push', 1],
+    [jobs, 'pushMany', [1]],
+    [jobs, 'setLimits', { concurrency: 1 }],
     [count, 'add', 1],
   ];
   for (const [object, name, ...first] of methods) {
@@ -52,8 +56,8 @@ it('every method does, and what it belongs to goes on', async () => {
     await expectRejected(kv, () => object[name](...first, 60), 'must be an object');
     await expectRejected(kv, () => object[name](...first, {}, 60), 'too many');
   }
-  await expectRejected(kv, () => jobs.push(1, { delayMs: 1 }), 'only nack delays');
-  await expectRejected(kv, () => jobs.push(1, { priority: 1 }), "no option 'priority'");
+  await expectRejected(kv, () => jobs.push(1, { delay: 1 }), "did you mean 'delayMs'?");
+  await expectRejected(kv, () => jobs.push(1, { jobId: 'a' }), "did you mean 'dedupeKey'?");
   await expectRejected(kv, () => job.nack({ delay: 1 }), "did you mean 'delayMs'?");
   await expectRejected(kv, () => job.extend({ ackWithinMs: 1 }), 'give ackWithinMs to queue()');
   await expectRejected(kv, () => queue(kv, 'q', { visibilityTimeout: 1 }), "did you mean 'ackWithinMs'?");
@@ -73,6 +77,47 @@ it('every method does, and what it belongs to goes on', async () => {
   await expect(schedule.stop({ timeoutMs: 1 })).rejects.toThrow("stop has no option 'timeoutMs'");
   await expect(schedule.lastRun({ timeout: 1 })).rejects.toThrow("did you mean 'timeoutMs'?");
   expect(() => schedule.nextTick(new Date())).toThrow('too many');
+});
+
+it('a queue rejects a wrong value for each option, and writes nothing', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  const kv = cluster.kv();
+  const jobs = queue(kv, 'q');
+  for (const [options, message] of [
+    [{ delayMs: -1 }, 'delayMs must be an integer'],
+    [{ delayMs: '5s' }, 'delayMs must be an integer'],
+    [{ priority: 0.5 }, 'priority must be an integer'],
+    [{ attempts: 0 }, 'attempts must be an integer'],
+    [{ group: 7 }, 'group must be a string'],
+    [{ dedupeKey: '' }, 'dedupeKey must be a string'],
+    [{ backoff: 'exponential' }, 'backoff must be a delay'],
+    [{ backoff: { type: 'fixed', delay: 1 } }, "backoff has no field 'type'"],
+    [{ backoff: { delayMs: 9, maxDelayMs: 8 } }, 'backoff.maxDelayMs must be'],
+    [{ backoff: { delayMs: 1, jitter: 2 } }, 'backoff.jitter must be'],
+    [{ retries: 3 }, "did you mean 'attempts'?"],
+  ]) {
+    await expectRejected(kv, () => jobs.push(1, options), message);
+    await expectRejected(kv, () => jobs.pushStep(1, options), message);
+    await expectRejected(kv, () => jobs.pushMany([1, 2], { each: (value) => value === 2 && options }), message);
+  }
+  for (const [call, message] of [
+    [() => queue(kv, 'q', { attempts: 1.5 }), 'attempts must be'],
+    [() => queue(kv, 'q', { concurrency: 2 }), 'give concurrency to work()'],
+    [() => queue(kv, 'q', { keepResultsMs: -1 }), 'keepResultsMs must be'],
+    [() => jobs.pushMany('abc'), 'takes an array'],
+    [() => jobs.pushMany([1, 2], { dedupeKey: 'a' }), 'give each'],
+    [() => jobs.work({ concurrency: 2 }, () => {}), 'takes the handler first'],
+    [() => jobs.work(() => {}, { concurrency: 0 }), 'concurrency must be'],
+    [() => jobs.work(() => {}, { attempts: 2 }), 'give attempts to push()'],
+    [() => jobs.get(5), 'the id of a job must be'],
+    [() => jobs.list('failed'), 'one of waiting, delayed, active, dead'],
+    [() => jobs.list('dead', { limit: 1_001 }), 'limit must be'],
+    [() => jobs.setLimits({ concurrency: 0 }), 'concurrency must be'],
+    [() => jobs.setLimits({ rate: { max: 1, duration: 1 } }), "rate has no field 'max'"],
+    [() => jobs.setLimits({ paused: true }), "no field 'paused'"],
+  ]) {
+    await expectRejected(kv, call, message);
+  }
 });
 
 it('a harmless property gets one warning, from the call that was given it', async () => {

@@ -1,4 +1,5 @@
 export { maxKeyBytes, maxRangeLimit } from './checks/fields.js';
+export { fromWire } from './client/bytes.js';
 export {
   KvClient,
   type KvDeleteOptions,
@@ -23,6 +24,17 @@ export {
 export type { KvWatchOptions } from './client/watch.js';
 export { type JsonFields, type JsonValue, jsonEqual, type KvInput, maxJsonDepth } from './json.js';
 export type { KvLimitChanges, KvUsage } from './protocol.js';
+export { jobOptionsProblem, queueSettingsProblem } from './queue/checks.js';
+export type {
+  KvBackoff,
+  KvClaimedJob,
+  KvJobTrace,
+  KvPushStep,
+  KvQueueAction,
+  KvQueueQuery,
+  KvQueueResult,
+  KvQueueStatus,
+} from './queue/types.js';
 export { KvStateMachine } from './state-machine.js';
 export type { KvLimits, KvStateMachineOptions } from './store/limits.js';
 export type {

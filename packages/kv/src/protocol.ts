@@ -1,6 +1,7 @@
 /** What `KvClient` and `KvStateMachine` exchange beyond `KvCommand` and `KvQuery`. All of it is JSON. */
 import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
+import type { DeliveryCondition, KvQueueQuery, QueueStep } from './queue/types.js';
 import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';
@@ -13,8 +14,8 @@ export interface WireValue {
 
 export type WireEntry = KvEntry & WireValue;
 export type WireEvent = KvEvent & Pick<WireValue, 'encoding'>;
-export type WireCondition = KvCondition & Pick<WireValue, 'encoding'>;
-export type WireOperation = KvOperation & Pick<WireValue, 'encoding'>;
+export type WireCondition = (KvCondition | DeliveryCondition) & Pick<WireValue, 'encoding'>;
+export type WireOperation = (KvOperation | QueueStep) & Pick<WireValue, 'encoding'>;
 
 export interface TxnCommand {
   readonly type: 'txn';
@@ -91,6 +92,7 @@ export type MapQuery =
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
   | { readonly type: 'usage' }
+  | ({ readonly type: 'queue' } & KvQueueQuery)
   | EtcdQuery;
 
 const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
@@ -107,5 +109,18 @@ const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
   if (type === 'limit' || type === 'memberQuota') return 3;
+  if (type === 'txn') {
+    const { if: conditions, then, else: otherwise } = command as TxnCommand;
+    if (usesQueue(conditions) || usesQueue(then) || usesQueue(otherwise)) return 3;
+  }
   return version2Types.has(type) ? 2 : 1;
+}
+
+/** Only the conditions and steps of queues have this field. */
+export function isOfQueue<T>(item: T): item is Extract<T, { readonly queue: string }> {
+  return (item as { readonly queue?: unknown } | null | undefined)?.queue !== undefined;
+}
+
+function usesQueue(list: unknown): boolean {
+  return Array.isArray(list) && list.some(isOfQueue);
 }

@@ -23,11 +23,13 @@ import { applyNative, nativeAttachments } from './native/commands.js';
 import { invalid } from './native/errors.js';
 import { answerNative, watchKeys } from './native/queries.js';
 import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
+import { statusOf } from './queue/queries.js';
+import type { KvQueueStatus } from './queue/types.js';
+import { wake } from './queue/upkeep.js';
 import { decodeSnapshot } from './snapshot/decode.js';
 import { encodeRecords } from './snapshot/records.js';
 import { encodeVersion1 } from './snapshot/version-1.js';
 import type { KeySelector } from './store/key-range.js';
-import { expireLeases } from './store/lease-times.js';
 import type { KvStateMachineOptions } from './store/limits.js';
 import { Store } from './store/store.js';
 import type { KvAnswer, KvAnswerTo, KvCommand, KvQuery, KvResult } from './types.js';
@@ -40,7 +42,7 @@ const leastBytesForQuota = 1024 * 1024;
 const blocksPerTurn = 8;
 
 const notUpgraded = (version: number): string =>
-  `${version === 2 ? 'transactions, leases and bytes' : 'limits'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
+  `${version === 2 ? 'transactions, leases and bytes' : 'limits and the steps of queues'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
 
 /** Flattens the common command shape `{ type, payload: { key, … } }` to `{ type, key, … }`. */
 function withoutPayload(command: KvCommand & { readonly payload?: unknown }): unknown {
@@ -55,7 +57,7 @@ function withoutPayload(command: KvCommand & { readonly payload?: unknown }): un
  * Values are stored as immutable text, so callers never hold a reference into the state.
  */
 export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
-  /** Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits and the quota. */
+  /** Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits, the quota and queues. */
   readonly version: number = latestVersion;
   #store = this.#watched(new Store());
   readonly #watches = new Watches(this.#store);
@@ -131,6 +133,9 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   onVersionChange(entry: EntryContext): void {
     this.#advance(entry);
     this.#store.upgrade(entry.version ?? latestVersion, entry.index);
+    const { level, queues } = this.#store;
+    // The ids of jobs that are there already have followed the cluster time.
+    if (level >= 3 && queues.byPrefix.size > 0) queues.dates.note(0, entry.clusterTime * 1_000, entry.wallTime ?? 0);
   }
 
   /** @internal */
@@ -169,13 +174,20 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return { bytes: this.#store.bytes, quotaBytes: this.#store.limits.quotaBytes };
   }
 
+  /** @internal The figures of every queue, for metrics. Ages are counted up to the date `wallNow`. */
+  queueFigures(wallNow: number): KvQueueStatus[] {
+    return Array.from(this.#store.queues.byPrefix.entries(), ([, queue]) => statusOf(this.#store, queue, wallNow));
+  }
+
   nextWakeTime(): number | undefined {
-    return this.#store.leases.earliest?.deadline;
+    const { leases, queues, level } = this.#store;
+    const [ofLease, ofQueue] = [leases.earliest?.deadline, level >= 3 ? queues.earliest?.time : undefined];
+    return ofQueue === undefined ? ofLease : Math.min(ofQueue, ofLease ?? ofQueue);
   }
 
   onWake(entry: EntryContext): void {
     this.#advance(entry);
-    expireLeases(this.#store, entry);
+    wake(this.#store, entry);
   }
 
   /** In the format of the cluster's application version, so that every member can read it. */

@@ -1,4 +1,5 @@
 import type { JsonValue } from './json.js';
+import type { KvPushStep } from './queue/types.js';
 import type { KvCount, KvEntry, KvGet, KvKeys, KvPage, KvRange } from './types.js';
 
 /** How the stored side compares with the given one. */
@@ -31,6 +32,7 @@ export type KvOperation<V = JsonValue> =
   | ({ readonly type: 'increment'; readonly key: string; readonly by?: number } & KvExpiry)
   | { readonly type: 'delete'; readonly key: string }
   | ({ readonly type: 'deleteRange' } & KvKeys)
+  | KvPushStep<V>
   | Omit<KvGet, 'revision'>
   | Omit<KvRange, 'revision'>
   | Omit<KvCount, 'revision'>
@@ -52,6 +54,8 @@ interface Results<V> {
   readonly increment: { readonly value: number; readonly version: number };
   readonly delete: { readonly existed: boolean };
   readonly deleteRange: { readonly deleted: number };
+  /** For a `duplicate`, nothing was added, and `id` is that of the job with the same `dedupeKey`. */
+  readonly push: { readonly id: string; readonly duplicate: boolean };
   readonly get: KvEntry<V> | null;
   readonly range: KvPage<V>;
   readonly count: number;

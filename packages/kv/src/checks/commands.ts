@@ -1,4 +1,5 @@
 import { etcdWriteProblem } from '../etcd/checks.js';
+import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../queue/checks.js';
 import { limitRanges } from '../store/limits.js';
 import {
   type Fields,
@@ -106,6 +107,7 @@ function listProblem(name: string, list: unknown, problemOf: (item: Fields) => P
 function conditionProblem(condition: Fields): Problem {
   const { key, op } = condition;
   const having = (...known: readonly string[]): Problem => unknownFieldProblem('this condition', condition, known);
+  if (condition.queue !== undefined) return deliveryConditionProblem(condition);
   if (!comparisons.includes(op)) return `op must be one of ${comparisons.slice(1).join(' ')}`;
   if (condition.exists !== undefined) {
     const isFlag = typeof condition.exists === 'boolean';
@@ -148,6 +150,10 @@ function operationProblem(operation: Fields): Problem {
       return only(operation, 'prefix', 'start', 'end', 'after', 'limit', 'reverse') ?? queryProblem(operation);
     case 'count':
       return only(operation, 'prefix', 'start', 'end') ?? queryProblem(operation);
+    case 'push':
+      return pushProblem(operation);
+    case 'queue':
+      return queueStepProblem(operation);
     case 'timeToLive':
       if (typeof prefix === 'string') return only(operation, 'prefix');
       return only(operation, 'lease') ?? leaseProblem(operation.lease);

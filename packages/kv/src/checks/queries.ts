@@ -1,4 +1,5 @@
 import { etcdReadProblem } from '../etcd/checks.js';
+import { queueQueryProblem } from '../queue/checks.js';
 import {
   isObject,
   keyProblem,
@@ -29,6 +30,8 @@ export function queryProblem(query: unknown): Problem {
       return optionalTextProblem('after', query.after);
     case 'etcd':
       return etcdReadProblem(query.request);
+    case 'queue':
+      return queueQueryProblem(query);
     case 'history':
     case 'usage':
       return undefined;

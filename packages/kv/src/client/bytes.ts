@@ -11,7 +11,10 @@ export function toWire<T>(holder: T): T {
   return { ...holder, value: base64, encoding: 'base64' };
 }
 
-/** The reverse of `toWire`, for an entry or an event. Copying it parses a value that a member has left as text. */
+/**
+ * The reverse of `toWire`, for an entry, an event or a job. Copying it parses a value that a member has left as text.
+ * @internal
+ */
 export function fromWire<T>(holder: T): T {
   if (typeof holder !== 'object' || holder === null) return holder;
   if (!('encoding' in holder)) return { ...holder };

@@ -29,6 +29,7 @@ import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
 import { applyOnce, checked, inOrder, type KvNode, leaseExpired, notProposed, query, typedError } from './node.js';
 import { plainTxn, plainValue } from './plain-value.js';
+import { QueueAccess } from './queue-access.js';
 import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
@@ -79,11 +80,14 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   readonly clock: Clock;
   /** @internal What this process holds through the node, which hands it over when it stops. */
   readonly holdings: Holdings;
+  /** @internal */
+  readonly forQueues: QueueAccess;
   readonly #node: KvNode;
 
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
+    this.forQueues = new QueueAccess(node, this);
     this.holdings = node.holdings ?? new Holdings();
     this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
   }

@@ -1,5 +1,7 @@
 /** What both protocols compile to. Nothing here knows a protocol's syntax, results or error texts. */
 import type { JsonValue } from '../json.js';
+import type { PushAction } from '../queue/steps.js';
+import type { Delivery, KvQueueAction } from '../queue/types.js';
 import type { Scale } from '../store/change.js';
 import type { KeyRange } from '../store/key-range.js';
 import type { Pair } from '../store/record.js';
@@ -22,6 +24,8 @@ export type Condition = { readonly is: KvComparison } & (
   | { readonly on: 'bytes'; readonly keys: Keys; readonly operand: string }
   /** JSON equals only JSON, and bytes (a stored value) only bytes. Only `!=` holds for an absent key. */
   | { readonly on: 'value'; readonly key: string; readonly operand: { readonly json: JsonValue } | string }
+  /** Holds if the delivery, of the queue with this prefix, can be acknowledged. */
+  | { readonly on: 'delivery'; readonly prefix: string; readonly delivery: Delivery }
 );
 
 export interface Read {
@@ -61,6 +65,13 @@ export type Write =
   | { readonly op: 'append'; readonly prefix: string; readonly value: string; readonly expiry: Expiry }
   | { readonly op: 'increment'; readonly key: string; readonly by: number; readonly expiry: Expiry }
   | { readonly op: 'delete'; readonly keys: Keys; readonly returnsPrevious?: boolean }
+  /** Reads and writes only keys with the prefix, which is that of a queue. `value` is that of a job or a result. */
+  | {
+      readonly op: 'queue';
+      readonly prefix: string;
+      readonly step: KvQueueAction | PushAction;
+      readonly value: string | undefined;
+    }
   /** With the id '', the engine chooses one. */
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'renew'; readonly lease: string }
@@ -106,6 +117,8 @@ export interface Outcome {
   /** The sequence number of an `append`, the value after an `increment`, or the time to live after a `renew`. */
   readonly value: number;
   readonly lease: KvLeaseStatus | null;
+  /** Of a queue's step. */
+  readonly result: object | null;
 }
 
 /** Work that pauses at each `yield`. A query lets the event loop run there; a command goes straight on. */

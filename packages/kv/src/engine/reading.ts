@@ -1,3 +1,5 @@
+import { acknowledgeable } from '../queue/steps.js';
+import type { Delivery } from '../queue/types.js';
 import { contains, type KeyRange } from '../store/key-range.js';
 import { droppedRecord, type KvRecord, type Pair } from '../store/record.js';
 import type { ReadableStore } from '../store/store.js';
@@ -64,15 +66,19 @@ export class Reading {
       name = '',
       value = 0,
       lease = null,
+      result = null,
     } = fields;
-    return { pairs, count, more, number: this.number, held, outcomes, name, value, lease };
+    return { pairs, count, more, number: this.number, held, outcomes, name, value, lease, result };
   }
 
   protected *choose<Leaf extends Read | Write>(step: Step<Leaf>): Sliced<Chosen<Leaf>> {
     if (!isBranch(step)) return step;
     let held = true;
     for (const condition of step.conditions) {
-      held = yield* holds({ view: this.view }, condition, this.meter);
+      held =
+        condition.on === 'delivery'
+          ? this.#isAcknowledgeable(condition.prefix, condition.delivery)
+          : yield* holds({ view: this.view }, condition, this.meter);
       if (!held) break;
       if (this.meter.pauses()) yield;
     }
@@ -93,6 +99,12 @@ export class Reading {
       if (this.meter.pauses()) yield;
     }
     return this.outcome({ held: chosen.held, outcomes });
+  }
+
+  #isAcknowledgeable(prefix: string, delivery: Delivery): boolean {
+    const queue = this.store.queues.byPrefix.get(prefix);
+    this.meter.visit();
+    return queue !== undefined && acknowledgeable(queue, delivery) !== undefined;
   }
 
   /** What `read` does for the current value of one key, without the cost of its generators. */

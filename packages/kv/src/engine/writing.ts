@@ -1,4 +1,7 @@
 import { sequenceDigits } from '../checks/fields.js';
+import { QueueEditor } from '../queue/editor.js';
+import { runQueueStep } from '../queue/steps.js';
+import { settleQueues } from '../queue/upkeep.js';
 import { type Moment, newLeaseId, statusOf } from '../store/lease-times.js';
 import { leaseOf } from '../store/leases.js';
 import type { KvRecord, Pair } from '../store/record.js';
@@ -37,14 +40,18 @@ export function runCommand(store: Store, program: Program, moment: Moment, meter
   const { bytes, sequence } = store;
   const { data } = store.sizes;
   try {
-    const outcome = new Writing(store, meter, moment, program).run();
-    if (store.bytes > store.quotaBytes) checkQuota(store, bytes, data);
+    const writing = new Writing(store, meter, moment, program);
+    const outcome = writing.run();
+    if (store.bytes > store.quotaBytes) checkQuota(store, bytes + writing.exemptBytes, data + writing.exemptData);
+    settleQueues(store, moment, sequence);
     store.commit();
     return outcome;
   } catch (error) {
     store.rollBack();
     store.sequence = sequence;
     throw error;
+  } finally {
+    store.queues.flush();
   }
 }
 
@@ -59,6 +66,9 @@ function checkQuota({ bytes, sizes, quotaBytes }: Store, bytesBefore: number, da
 class Writing extends Reading {
   /** The number of steps that have begun. */
   #steps = 0;
+  /** The growth that the quota does not refuse, because a full map must still work off its jobs. It is bounded for each job. */
+  exemptBytes = 0;
+  exemptData = 0;
 
   constructor(
     protected override readonly store: Store,
@@ -112,6 +122,8 @@ class Writing extends Reading {
         return this.#increment(step, place);
       case 'delete':
         return yield* this.#delete(step);
+      case 'queue':
+        return this.#queue(step, place);
       case 'grant':
         return this.#grant(step);
       case 'renew':
@@ -144,12 +156,22 @@ class Writing extends Reading {
   }
 
   #append({ prefix, value, expiry }: Of<'append'>, place: number): Outcome {
-    const { store } = this;
-    // Cluster time does not go back when a backup is restored.
-    store.sequence = Math.max(store.sequence + 1, Math.floor(this.moment.clusterTime * 1_000));
-    const key = prefix + String(store.sequence).padStart(sequenceDigits, '0');
+    const sequence = this.store.nextSequence(this.moment.clusterTime);
+    const key = prefix + String(sequence).padStart(sequenceDigits, '0');
     this.#write(key, value, this.#leaseFor(expiry, key, place));
-    return this.outcome({ name: key, value: store.sequence });
+    return this.outcome({ name: key, value: sequence });
+  }
+
+  #queue({ prefix, step, value }: Of<'queue'>, place: number): Outcome {
+    const { store } = this;
+    const [bytes, data] = [store.bytes, store.sizes.data];
+    const editor = new QueueEditor(store, store.queues.open(prefix), this.moment, this.meter);
+    const result = runQueueStep(editor, step, value, place);
+    if (step.action !== 'push') {
+      this.exemptBytes += Math.max(0, store.bytes - bytes);
+      this.exemptData += Math.max(0, store.sizes.data - data);
+    }
+    return this.outcome({ result });
   }
 
   #increment({ key, by, expiry }: Of<'increment'>, place: number): Outcome {

@@ -111,6 +111,9 @@ function stepResultOf(operation: WireOperation, outcome: Outcome, version: numbe
       return { existed: outcome.count > 0 };
     case 'deleteRange':
       return { deleted: outcome.count };
+    case 'push':
+    case 'queue':
+      return outcome.result;
     case 'timeToLive':
       return outcome.lease;
     default:
@@ -125,8 +128,9 @@ export function nativeAttachments(command: Fields): Attachment[] {
   return ['if', 'then', 'else'].flatMap((name) => {
     const list: unknown = command[name];
     if (!Array.isArray(list) || list.length > maxOperations) return [];
-    // A condition needs its JSON parsed.
-    const isAttached = (item: Fields | null): boolean => name !== 'if' || item?.encoding !== undefined;
+    // A condition needs its JSON parsed, and the result of a job is read to see whether there is one.
+    const isAttached = (item: Fields | null): boolean =>
+      name === 'if' ? item?.encoding !== undefined : item?.type !== 'queue';
     return list.flatMap((item: Fields | null, i) =>
       isAttached(item) ? attachmentOf(item, [name, i], item?.encoding) : [],
     );

@@ -1,6 +1,7 @@
 /** Compiles the commands and queries of `KvClient`, which have been checked, to the engine's operations. */
 import type { Condition, Expiry, Keys, Read, Step, Write } from '../engine/operations.js';
-import type { TxnCommand, WireCondition, WireOperation } from '../protocol.js';
+import { isOfQueue, type TxnCommand, type WireCondition, type WireOperation, type WireValue } from '../protocol.js';
+import { queuePrefix } from '../queue/layout.js';
 import { endingAt, keyAfter, rangeOf } from '../store/key-range.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';
@@ -67,6 +68,8 @@ function pageKeys({ prefix, start, end, after, reverse }: KvRange): Keys {
 }
 
 function conditionOf(condition: WireCondition): Condition {
+  if (isOfQueue(condition))
+    return { on: 'delivery', prefix: queuePrefix(condition.queue), delivery: condition, is: '=' };
   if ('exists' in condition)
     return { on: 'count', keys: one(condition.key), is: '=', operand: Number(condition.exists) };
   const { op: is = '=' } = condition;
@@ -93,6 +96,16 @@ function stepOf(operation: WireOperation): Step {
       return { op: 'delete', keys: one(operation.key) };
     case 'deleteRange':
       return { op: 'delete', keys: all(operation) };
+    case 'push': {
+      const { delayMs, priority, dedupeKey, group, attempts, backoff } = operation;
+      const step = { action: 'push', delayMs, priority, dedupeKey, group, attempts, backoff } as const;
+      return { op: 'queue', prefix: queuePrefix(operation.queue), step, value: storedValue(operation) };
+    }
+    case 'queue': {
+      const hasValue = operation.action === 'ack' && operation.value !== undefined;
+      const value = hasValue ? storedValue(operation as WireValue) : undefined;
+      return { op: 'queue', prefix: queuePrefix(operation.queue), step: operation, value };
+    }
     case 'timeToLive':
       return { op: 'timeLeft', of: 'lease' in operation ? operation.lease : all(operation) };
     default:

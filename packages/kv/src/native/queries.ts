@@ -3,6 +3,7 @@ import { Meter } from '../engine/meter.js';
 import type { Outcome, Sliced } from '../engine/operations.js';
 import { Reading } from '../engine/reading.js';
 import type { KvUsage, MapQuery, WireEntry, WireEvent } from '../protocol.js';
+import { answerQueue } from '../queue/queries.js';
 import type { Change } from '../store/change.js';
 import { contains, type KeySelector, keyAfter, rangeOf, sharedPrefix } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
@@ -29,6 +30,8 @@ export function* answerNative(
       const restored = restoredRevision > 0 && { restoredRevision };
       return { oldestRevision: history.complete.watch, changes: history.length, maxChanges, maxBytes, ...restored };
     }
+    case 'queue':
+      return answerQueue(store, query);
     case 'usage':
       return { keys: tree.size, leases: leases.size, bytes: store.bytes, limits: store.limits } satisfies KvUsage;
   }

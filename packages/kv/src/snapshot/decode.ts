@@ -1,5 +1,7 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { RaftError } from '@raft/core';
+import { queuesPrefix } from '../queue/layout.js';
 import type { Store } from '../store/store.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
@@ -11,7 +13,22 @@ import { Version1Decoder } from './version-1.js';
 export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<Store> {
   const decoder = new SnapshotDecoder();
   for await (const chunk of chunks) decoder.push(chunk);
-  return decoder.finish();
+  const store = decoder.finish();
+  await indexQueues(store);
+  return store;
+}
+
+/** Number of keys to index before yielding to the event loop: some tens of milliseconds. */
+const keysPerTurn = 20_000;
+
+async function indexQueues({ tree, queues }: Store): Promise<void> {
+  let count = 0;
+  for (const [key, record] of tree.peek().entries(queuesPrefix)) {
+    if (!key.startsWith(queuesPrefix)) break;
+    queues.replace(key, undefined, record);
+    if (++count % keysPerTurn === 0) await nextTurn();
+  }
+  queues.flush();
 }
 
 class SnapshotDecoder {

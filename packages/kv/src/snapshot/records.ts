@@ -7,12 +7,13 @@
  *     3 change   key, version, change number, 0, or 1 and previous value, or 2 if that was dropped; oldest first
  *     4 etcd     compacted change number, count, and that many member ids with their client URLs; only if there are any
  *     5 limits   the start of all changes (read, watch, number), how many come before the shared ones, and the JSON of the cluster's
- *                limits and the members' quotas; only in format 3
+ *                limits, the members' quotas and the dates of job ids; only in format 3
  *
  * A key is 0 and UTF-8, or 1 and UTF-16 if it is not well-formed. A value is text, version, lease, modified, created, writes. A
  * change's new value is not written: it is the previous value of the key's next change, or its current one. Bytes are in their
  * portable form in format 2, and as stored in format 3.
  */
+import type { DateMark } from '../queue/dates.js';
 import type { Change } from '../store/change.js';
 import { History, type HistoryStart, raise, raisePast } from '../store/history.js';
 import { type Lease, Leases } from '../store/leases.js';
@@ -41,7 +42,8 @@ export function encodeRecords(store: Store): Generator<Uint8Array> {
   const [keyView, leaseView, changes] = [tree.view(), leases.view(), history.sharedChanges()];
   const candidates = history.olderChanges(Math.ceil(older.maxBytes / older.overheadBytes) + 1);
   const reach = { ...history.reach };
-  const settings = JSON.stringify([store.clusterLimits, [...store.memberQuotas]]);
+  const { marks } = store.queues.dates;
+  const settings = JSON.stringify([store.clusterLimits, [...store.memberQuotas], ...(marks.length > 0 ? [marks] : [])]);
   const writer = new SnapshotWriter();
 
   function* blocks(): Generator<Uint8Array> {
@@ -203,7 +205,12 @@ export class RecordsDecoder implements RecordDecoder {
     history.raiseStart(reach.read, reach.watch, reach.number);
     for (const start of [history.shared, history.complete]) raise(start, shared.read, shared.watch, shared.number);
     const store = new Store(tree, this.#leases, history);
-    const [clusterLimits, quotas] = JSON.parse(settings) as [Partial<KvLimits>, [string, number][]];
+    const [clusterLimits, quotas, marks = []] = JSON.parse(settings) as [
+      Partial<KvLimits>,
+      [string, number][],
+      DateMark[]?,
+    ];
+    store.queues.dates.marks = marks;
     store.level = this.format;
     store.changeNumber = changeNumber;
     store.sequence = sequence;

@@ -6,6 +6,7 @@ import type { Store } from './store.js';
 export interface Moment {
   readonly index: number;
   readonly clusterTime: number;
+  readonly wallTime?: number;
 }
 
 /** A wake-up ends about this many leases or keys, and leaves the rest to the next, so that it does not block the node. */

@@ -3,8 +3,11 @@ import { type KvRecord, recordOverheadBytes } from './record.js';
 /** What the heap needs for a lease, or for the entry of a key in its lease. */
 export const leaseOverheadBytes = 250;
 
-/** The keys of recipes, apart from jobs and rate limits, of which there can be any number. */
-const recipeKey = /^_coordination\/(?!rate\/|queue\/[^/]*\/jobs\/)/;
+/** What the indexes of a queue need for a job, and for its options or its result. */
+const jobOverheadBytes = 200;
+
+/** The keys of recipes, apart from jobs and rate limits, of which there can be any number. The group is set for those of jobs. */
+const recipeKey = /^_coordination\/(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|results)\/)?/;
 
 /**
  * The size of the keys, as the quota counts it. Those of recipes are counted apart: they have a reserve above the quota, since a
@@ -16,8 +19,10 @@ export class KeySizes {
 
   replace(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     const growth = sizeOf(record) - sizeOf(previous);
-    if (key.charCodeAt(0) === 0x5f && recipeKey.test(key)) this.recipes += growth;
-    else this.data += growth;
+    const match = key.charCodeAt(0) === 0x5f ? recipeKey.exec(key) : null;
+    if (match === null) this.data += growth;
+    else if (match[1] === undefined) this.recipes += growth;
+    else this.data += growth + jobOverheadBytes * (Number(record !== undefined) - Number(previous !== undefined));
   }
 }
 

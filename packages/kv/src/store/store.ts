@@ -1,3 +1,4 @@
+import { Queues } from '../queue/queues.js';
 import { Tree } from '../tree/tree.js';
 import type { Change } from './change.js';
 import { defaultSharedLimits, History, type ReadableHistory } from './history.js';
@@ -10,7 +11,10 @@ type WorkLimits = Pick<KvLimits, keyof typeof defaultWork>;
 
 /** What a query gets: nothing in it changes the replicated state. */
 export interface ReadableStore
-  extends Readonly<Pick<Store, 'changeNumber' | 'restoredRevision' | 'bytes' | 'limits' | 'queryLimits'>> {
+  extends Readonly<
+    Pick<Store, 'level' | 'changeNumber' | 'sequence' | 'restoredRevision' | 'bytes' | 'limits' | 'queryLimits'>
+  > {
+  readonly queues: Pick<Queues, 'byPrefix' | 'dates'>;
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
   readonly leases: Pick<Leases, 'size' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
   readonly history: ReadableHistory;
@@ -25,6 +29,7 @@ export class Store {
   /** The application version that the state has reached. */
   level = 1;
   readonly sizes = new KeySizes();
+  readonly queues = new Queues();
   /** The limits that were set for the cluster, from application version 3. */
   clusterLimits: Partial<KvLimits> = {};
   /** The size that each member can hold, of those that have said it. */
@@ -178,6 +183,12 @@ export class Store {
     this.history.raiseStart(index, index + 1, this.changeNumber);
   }
 
+  /** Cluster time does not go back when a backup is restored. */
+  nextSequence(clusterTime: number): number {
+    this.sequence = Math.max(this.sequence + 1, Math.floor(clusterTime * 1_000));
+    return this.sequence;
+  }
+
   /** Returns the previous record. */
   put(key: string, text: string, version: number, lease = ''): KvRecord | undefined {
     const number = this.#nextNumber;
@@ -186,7 +197,7 @@ export class Store {
         ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
         : plainRecord(key, text, version);
       this.#pending.push({ key, version, number, record, previous });
-      this.sizes.replace(key, previous, record);
+      this.#replace(key, previous, record);
       return record;
     });
     return this.#pending.at(-1)!.previous;
@@ -197,7 +208,7 @@ export class Store {
     const previous = this.tree.delete(key);
     if (previous === undefined) return undefined;
     this.#pending.push({ key, version, number: this.#nextNumber, record: undefined, previous });
-    this.sizes.replace(key, previous, undefined);
+    this.#replace(key, previous, undefined);
     return previous;
   }
 
@@ -237,11 +248,16 @@ export class Store {
 
   rollBack(): void {
     for (const { key, record, previous } of this.#pending.splice(0).reverse()) {
-      this.sizes.replace(key, record, previous);
+      this.#replace(key, record, previous);
       if (previous === undefined) this.tree.delete(key);
       else this.tree.set(key, previous);
     }
     for (const { id } of this.#pendingLeases.splice(0)) this.leases.delete(id);
+  }
+
+  #replace(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
+    this.sizes.replace(key, previous, record);
+    this.queues.replace(key, previous, record);
   }
 
   get #nextNumber(): number {

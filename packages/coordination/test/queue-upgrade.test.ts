@@ -1,0 +1,127 @@
+import { KvStateMachine } from '@raft/kv';
+import { expect, it } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { queue } from '../src/index.ts';
+import { alone, drain, outcomeOf, quiet, times } from './queues.ts';
+
+const prefix = '_coordination/queue/q/';
+
+/** The reads and transactions of a worker of the release 7892fd8. Gives null if it finds no job. */
+async function takeAsRelease(kv, ttlMs = 30_000) {
+  for (const { key, value } of (await kv.range({ prefix: `${prefix}jobs/` })).entries) {
+    const [claim, attempts] = ['claims', 'attempts'].map((folder) => key.replace('jobs', folder));
+    const { ok, results } = await kv.txn({
+      if: [
+        { key, exists: true },
+        { key: claim, exists: false },
+      ],
+      then: [
+        { type: 'increment', key: attempts },
+        { type: 'set', key: claim, value: 'old:1', ttlMs },
+      ],
+    });
+    if (!ok) continue;
+    const isCurrent = [
+      { key: attempts, value: results[0].value },
+      { key: claim, exists: true },
+      { key: claim, op: '!=', value: false },
+    ];
+    const run = async (then) => (await kv.txn({ if: isCurrent, then })).ok;
+    const ack = () => run([key, claim, attempts].map((one) => ({ type: 'delete', key: one })));
+    return { value, ack, delay: (ms) => run([{ type: 'set', key: claim, value: false, ttlMs: ms }]) };
+  }
+  return null;
+}
+
+it('workers of the release and new ones share a queue, and nothing stays behind', async () => {
+  await using one = await alone({ keepResultsMs: 0 });
+  const { jobs, kv } = one;
+  const seen = [];
+  const worker = jobs.work((job) => after(seen.push(['new', job.value]) && 10));
+  await jobs.pushMany(
+    times(20, (i) => i),
+    { each: (i) => i % 2 === 1 && { dedupeKey: `${i}`, attempts: 2 } },
+  );
+  for (let job = await takeAsRelease(kv); job !== null; job = await takeAsRelease(kv)) {
+    await after(seen.push(['old', job.value]) && 10);
+    expect(await job.ack()).toBe(true);
+  }
+  await worker.stop();
+  expect(seen.map(([, value]) => value).sort((a, b) => a - b)).toEqual(times(20, (i) => i));
+  expect([new Set(seen.map(([who]) => who)).size, await kv.count()]).toEqual([2, 0]);
+});
+
+it('a worker of the release sees a delayed job when it is due, and never a grouped or dead one', async () => {
+  await using one = await alone();
+  const { jobs, kv } = one;
+  await jobs.push('dead', { attempts: 1 });
+  await (await jobs.take()).nack();
+  await Promise.all([jobs.push('grouped', { group: 'g', priority: -1 }), jobs.push('delayed', { delayMs: 1_000 })]);
+  expect(await takeAsRelease(kv)).toBeNull();
+  await after(1_100);
+  await (await takeAsRelease(kv)).delay(1_000);
+  expect(await jobs.counts()).toEqual({ waiting: 1, delayed: 1, active: 0, dead: 1 });
+  expect(await drain(jobs, 2)).toEqual(['grouped', 'delayed']);
+});
+
+it('the timeouts of a worker of the release end only a job that has a number of attempts', async () => {
+  await using one = await alone();
+  await one.jobs.pushMany([2, 0], { each: (attempts) => attempts > 0 && { attempts } });
+  for (let i = 0; i < 9; i++) await takeAsRelease(one.kv, 10).then(() => after(50));
+  expect([(await one.jobs.counts()).dead, await one.jobs.take()]).toMatchObject([1, { value: 0, attempt: 8 }]);
+});
+
+it('a cluster at version 2 works off jobs and rejects new options, and its workers go on when it rises', async () => {
+  await using cluster = new KvCluster(['a', 'b', 'c']);
+  const older = Object.assign(new KvStateMachine(), { version: 2 });
+  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', older)]);
+  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 2);
+  const [jobs, other] = ['q', 'other'].map((name) => queue(cluster.kv('a'), name, { ackWithinMs: 2_000 }));
+  const seen = [];
+  const handler = async ({ value, attempt }) => {
+    seen.push(`${value}${attempt}`);
+    await after(value === 'slow' ? 3_000 : 0);
+    if (value === 'fails' && attempt === 1) throw new Error('once');
+    return value;
+  };
+  await using _ = jobs.work(handler, { concurrency: 2, ...quiet });
+  await jobs.pushMany(['slow', 'fails', 'plain']);
+  await other.pushMany([1, 2]);
+  const [held, taken] = [await other.take(), await other.take()];
+  expect([await taken.extend(), await taken.nack({ delayMs: 10 }), await drain(other, 1)]).toEqual([true, true, [2]]);
+  const calls = [
+    jobs.push(1, { delayMs: 1 }),
+    jobs.pause(),
+    held.ack({ result: 1 }),
+    held.ack({ then: [jobs.pushStep(1)] }),
+  ];
+  for (const error of await Promise.all(calls.map(outcomeOf))) {
+    expect(error).toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION', message: expect.stringContaining('version 3') });
+  }
+  expect(await held.ack({ then: [{ type: 'set', key: 'k', value: 1 }] })).toBe(true);
+  await after(3_500);
+  expect([seen, await jobs.size(), await other.size()]).toEqual([['slow1', 'fails1', 'plain1', 'fails2'], 0, 0]);
+
+  const pushedAt = clock.now();
+  await other.push('waits');
+  await cluster.crash('c');
+  await cluster.start('c');
+  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 3);
+  expect(await jobs.finished(await jobs.push('grouped', { group: 'g' }))).toBe('grouped');
+  expect(Math.abs((await other.status()).oldestAgeMs - (clock.now() - pushedAt))).toBeLessThan(1_000);
+});
+
+it('after a restore, jobs keep their states and ages', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  const jobs = queue(cluster.followingKv(), 'q');
+  const [first] = await jobs.pushMany([1, 2], { group: 'g' });
+  await jobs.pause();
+  await after(2_000);
+  await cluster.restore(await cluster.backup());
+  const third = await jobs.push(3);
+  await after(1_000);
+  const ages = await Promise.all([first, third].map(async (id) => clock.wallNow() - (await jobs.get(id)).pushedAt));
+  expect([ages[0] >= 3_000 && ages[0] < 5_000, Math.round(ages[1] / 1_000)]).toEqual([true, 1]);
+  expect((await Promise.all([drain(jobs, 3), after(100).then(() => jobs.resume())]))[0]).toEqual([1, 2, 3]);
+});

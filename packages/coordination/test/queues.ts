@@ -1,0 +1,26 @@
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { queue } from '../src/index.ts';
+
+/** One member with few timers, so that a long virtual time costs little, and its queue `q`. */
+export async function alone(options = {}) {
+  const timing = { heartbeatIntervalMs: 10_000, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 100_000 };
+  const cluster = await KvCluster.start(['a'], timing);
+  const kv = cluster.kv();
+  const dispose = () => cluster[Symbol.asyncDispose]();
+  return { cluster, kv, machines: cluster.machines, jobs: queue(kv, 'q', options), [Symbol.asyncDispose]: dispose };
+}
+
+/** Takes and acknowledges so many jobs, and gives their values. */
+export async function drain(jobs, count) {
+  const values = [];
+  while (values.length < count) {
+    const job = await jobs.take();
+    if (await job.ack()) values.push(job.value);
+  }
+  return values;
+}
+
+export const quiet = { onError() {} };
+export const never = () => new Promise(() => {});
+export const outcomeOf = (call) => call.catch((error) => error);
+export const times = (length, make) => Array.from({ length }, (_, i) => make(i));

@@ -1,0 +1,135 @@
+import type { KvRecord } from '../store/record.js';
+import { maxPriority } from './checks.js';
+import { sortable, type ValueFolder, valueFolders } from './layout.js';
+import { type Meta, metaOf, noMeta } from './records.js';
+import { Sorted } from './sorted.js';
+import type { KvJobState } from './types.js';
+
+/** What the keys of one job say. */
+export class Job {
+  /** One bit for each of `valueFolders` that has the job. */
+  folders = 0;
+  claim: 'none' | 'held' | 'delay' = 'none';
+  /** The version of `attempts/ID`; 0 before the first delivery. */
+  token = 0;
+  meta: Meta = noMeta;
+
+  constructor(readonly id: string) {}
+
+  get folder(): ValueFolder | undefined {
+    return valueFolders[31 - Math.clz32(this.folders & -this.folders)];
+  }
+
+  /** Undefined if only the job's other keys are left. */
+  get state(): KvJobState | undefined {
+    const { folder, claim } = this;
+    if (folder === undefined || folder === 'dead' || folder === 'delayed') return folder;
+    if (claim === 'none') return 'waiting';
+    return claim === 'held' ? 'active' : 'delayed';
+  }
+}
+
+/** Sorts after every due time. A worker of application version 2 has delayed such a job, with a lease. */
+const noDueTime = '~';
+
+/**
+ * The jobs of one queue, in the orders in which they are needed. Invariant: the content follows from the keys alone, whatever the
+ * order of their changes. So it is equal on a member that applied the log and one that restored a snapshot, and a rollback needs nothing.
+ */
+export class JobIndex {
+  readonly #byId = new Map<string, Job>();
+  /** Waiting jobs by the time since which they are due, delayed ones by their due time, and the others by id. */
+  readonly byState: Readonly<Record<KvJobState, Sorted<Job>>> = {
+    waiting: new Sorted(),
+    delayed: new Sorted(),
+    active: new Sorted(),
+    dead: new Sorted(),
+  };
+  /** The waiting jobs that no other job of their group holds up, in the order of delivery. */
+  readonly ready = new Sorted<Job>();
+  /** Jobs without a value whose other keys are left, as after the acknowledgement of a worker of version 2. */
+  readonly orphans = new Sorted<Job>();
+  /** Unfinished jobs by group, an active one first, and then by id. */
+  readonly #byGroup = new Sorted<Job>();
+  readonly #byDedupeKey = new Sorted<Job>();
+
+  get(id: string): Job | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** The cluster time at which the next delayed job is due. */
+  get nextDue(): number {
+    const [key, job] = this.byState.delayed.first() ?? [];
+    return job === undefined || key!.startsWith(noDueTime) ? Number.POSITIVE_INFINITY : (job.meta.due ?? 0);
+  }
+
+  withDedupeKey(dedupeKey: string): Job | undefined {
+    return firstOf(this.#byDedupeKey, dedupeKey);
+  }
+
+  /** The job of the group that runs, or runs next. */
+  headOf(group: string): Job | undefined {
+    return firstOf(this.#byGroup, group);
+  }
+
+  changed(folder: string, id: string, record: KvRecord | undefined): void {
+    let job = this.#byId.get(id);
+    if (job === undefined) {
+      job = new Job(id);
+      this.#byId.set(id, job);
+    } else this.#place(job, false);
+    const bit = valueFolders.indexOf(folder as ValueFolder);
+    if (bit >= 0) job.folders = record === undefined ? job.folders & ~(1 << bit) : job.folders | (1 << bit);
+    else if (folder === 'meta') job.meta = metaOf(record);
+    else if (folder === 'attempts') job.token = record?.version ?? 0;
+    else if (folder === 'claims') job.claim = claimOf(record);
+    if (job.folders === 0 && job.claim === 'none' && !hasLeftovers(job)) this.#byId.delete(id);
+    else this.#place(job, true);
+  }
+
+  #place(job: Job, isPresent: boolean): void {
+    const { id, state, meta } = job;
+    if (state === undefined) {
+      if (hasLeftovers(job)) this.orphans.toggle(id, job, isPresent);
+      return;
+    }
+    this.byState[state].toggle(stateKey(job, state), job, isPresent);
+    if (state === 'dead') return;
+    if (meta.dedupeKey !== undefined) this.#byDedupeKey.toggle(JSON.stringify(meta.dedupeKey) + id, job, isPresent);
+    if (meta.group === undefined) {
+      this.#setReady(job, isPresent);
+      return;
+    }
+    this.#setReady(this.headOf(meta.group), false);
+    this.#byGroup.toggle(`${JSON.stringify(meta.group)}${state === 'active' ? 0 : 1}${id}`, job, isPresent);
+    this.#setReady(this.headOf(meta.group), true);
+  }
+
+  #setReady(job: Job | undefined, isReady: boolean): void {
+    if (job?.state === 'waiting') this.ready.toggle(readyKey(job), job, isReady);
+  }
+}
+
+function claimOf(record: KvRecord | undefined): Job['claim'] {
+  if (record === undefined) return 'none';
+  return record.text === 'false' ? 'delay' : 'held';
+}
+
+const hasLeftovers = ({ token, meta }: Job): boolean => token > 0 || meta !== noMeta;
+
+/** The JSON of a string is the prefix of no other. */
+function firstOf(jobs: Sorted<Job>, name: string): Job | undefined {
+  const prefix = JSON.stringify(name);
+  const [key, job] = jobs.first(prefix) ?? [];
+  return key?.startsWith(prefix) === true ? job : undefined;
+}
+
+function stateKey({ id, meta, folder }: Job, state: KvJobState): string {
+  if (state === 'delayed') return (folder === 'delayed' ? sortable(meta.due ?? 0) : noDueTime) + id;
+  return state === 'waiting' && meta.since !== undefined ? sortable(meta.since) + id : id;
+}
+
+/** `!` sorts before the digits of an id, and `~` after them, so the usual job needs no string of its own. */
+function readyKey({ id, meta: { priority = 0 } }: Job): string {
+  return priority === 0 ? id : `${priority > 0 ? '!' : '~'}${sortable(maxPriority - priority)}${id}`;
+}

@@ -1,0 +1,38 @@
+/**
+ * All state of a queue is ordinary keys under `_coordination/queue/NAME/`. A job's value is in one of four folders:
+ *
+ *     jobs/ID      waiting or active. Workers of application version 2 see only these, and claim them with plain transactions.
+ *     grouped/ID   the same, for a job with a group
+ *     delayed/ID   until it is due
+ *     dead/ID      after its last attempt
+ *
+ *     meta/ID      its options and failures; absent if it has none
+ *     attempts/ID  the number of its deliveries
+ *     claims/ID    who has it, with a lease. Workers of version 2 write a string, and `false` to delay the next delivery.
+ *     results/ID   what it gave, for a while. `results/removed` is written whenever jobs are removed.
+ *     waiters/W    an idle worker. It is woken by a change of that key.
+ *     settings     pause and limits
+ *     window       the recent claims, while there is a rate limit
+ *     failures     the number of failed attempts
+ */
+export const queuesPrefix = '_coordination/queue/';
+
+/** If hand-edited keys put a job into several, the first one counts. */
+export const valueFolders = ['jobs', 'grouped', 'delayed', 'dead'] as const;
+export type ValueFolder = (typeof valueFolders)[number];
+
+export const removalMarker = 'removed';
+
+/** `/` is escaped, so that the keys of one name never lie under another's prefix. */
+export function queuePrefix(name: string): string {
+  return `${queuesPrefix}${name.replace(/[%/]/g, encodeURIComponent)}/`;
+}
+
+export function queueName(prefix: string): string {
+  return prefix.slice(queuesPrefix.length, -1).replace(/%2[5F]/g, decodeURIComponent);
+}
+
+export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);
+
+/** Text that sorts as the safe, non-negative integer does. */
+export const sortable = (number: number): string => String(number).padStart(16, '0');

@@ -1,0 +1,109 @@
+import { keyAfter } from '../store/key-range.js';
+import type { KvRecord } from '../store/record.js';
+import type { ReadableStore } from '../store/store.js';
+import type { Job } from './job-index.js';
+import { queueName, queuePrefix } from './layout.js';
+import { QueueIndex } from './queue-index.js';
+import { countOf, workerOf } from './records.js';
+import type { KvJobInfo, KvJobTrace, KvQueueQuery, KvQueueStatus } from './types.js';
+import { withValue } from './values.js';
+
+const queuesPerPage = 1_000;
+/** A page of jobs ends after the one with which it exceeds this size. */
+const bytesPerPage = 2 * 1024 * 1024;
+
+/** Each answer is bounded, and is made in one slice, because the indexes have no immutable views. */
+export function answerQueue(store: ReadableStore, query: KvQueueQuery): unknown {
+  const named = ({ queue }: { readonly queue: string }): QueueIndex =>
+    store.queues.byPrefix.get(queuePrefix(queue)) ?? new QueueIndex(queuePrefix(queue));
+  switch (query.read) {
+    case 'version':
+      return store.level;
+    case 'queues':
+      return statusPage(store, query.now, query.after);
+    case 'status':
+      return statusOf(store, named(query), query.now);
+    case 'jobs':
+      return jobPage(store, named(query), query);
+    case 'trace':
+      return traceOf(store, named(query), query.id);
+    case 'job': {
+      const queue = named(query);
+      const job = queue.jobs.get(query.id);
+      return job?.state === undefined ? null : infoOf(store, queue, job);
+    }
+  }
+}
+
+export function statusOf({ queues }: ReadableStore, queue: QueueIndex, now: number): KvQueueStatus {
+  const { waiting, delayed, active, dead } = queue.jobs.byState;
+  const { paused, concurrency, rate } = queue.settings;
+  const oldest = waiting.first()?.[1];
+  const since = oldest && queues.dates.dateOf(oldest.meta.since ?? Number(oldest.id));
+  return {
+    name: queueName(queue.prefix),
+    waiting: waiting.size,
+    delayed: delayed.size,
+    active: active.size,
+    dead: dead.size,
+    paused,
+    limits: { concurrency, rate: rate && { ...rate } },
+    idleWorkers: queue.asleep.size,
+    failures: queue.failures,
+    oldestAgeMs: Math.max(0, Math.round(now - (since ?? now))),
+  };
+}
+
+function statusPage(store: ReadableStore, now: number, after = ''): { queues: KvQueueStatus[]; next: string | null } {
+  const queues: KvQueueStatus[] = [];
+  for (const [prefix, queue] of store.queues.byPrefix.entries(keyAfter(after))) {
+    if (queues.push(statusOf(store, queue, now)) === queuesPerPage) return { queues, next: prefix };
+  }
+  return { queues, next: null };
+}
+
+function jobPage(
+  store: ReadableStore,
+  queue: QueueIndex,
+  { state, limit, after = '' }: KvQueueQuery & { readonly read: 'jobs' },
+): { jobs: KvJobInfo[]; next: string | null } {
+  const jobs: KvJobInfo[] = [];
+  let [bytes, last] = [0, ''];
+  for (const [key, job] of queue.jobs.byState[state].entries(keyAfter(after))) {
+    if (jobs.length === limit || bytes > bytesPerPage) return { jobs, next: last };
+    jobs.push(infoOf(store, queue, job));
+    bytes += recordOf(store, queue, job.folder!, job)!.bytes + (job.meta.error?.length ?? 0);
+    last = key;
+  }
+  return { jobs, next: null };
+}
+
+function recordOf({ tree }: ReadableStore, { prefix }: QueueIndex, folder: string, { id }: Job): KvRecord | undefined {
+  return tree.peek().get(`${prefix}${folder}/${id}`);
+}
+
+function infoOf(store: ReadableStore, queue: QueueIndex, job: Job): KvJobInfo {
+  const { id, meta } = job;
+  const { failures = 0, priority = 0, attempts, group, dedupeKey, error, dueAt, failedAt } = meta;
+  const worker = workerOf(recordOf(store, queue, 'claims', job));
+  const optional = Object.entries({ attempts, group, dedupeKey, error, worker, dueAt, failedAt });
+  const fields = {
+    id,
+    state: job.state!,
+    attempt: countOf(recordOf(store, queue, 'attempts', job)),
+    failures,
+    priority,
+    pushedAt: store.queues.dates.dateOf(Number(id)) ?? 0,
+    ...Object.fromEntries(optional.filter(([, value]) => value !== undefined)),
+  };
+  return withValue(fields, recordOf(store, queue, job.folder!, job)!);
+}
+
+function traceOf(store: ReadableStore, queue: QueueIndex, id: string): KvJobTrace {
+  const job = queue.jobs.get(id);
+  if (job?.folder !== undefined) {
+    return { key: `${queue.prefix}${job.folder}/${id}`, isDead: job.state === 'dead', error: job.meta.error };
+  }
+  const pushedAt = store.queues.dates.dateOf(Number(id));
+  return pushedAt !== undefined && queue.results.size === 0 && Number(id) <= store.sequence ? { pushedAt } : {};
+}

@@ -1,0 +1,33 @@
+import { Tree } from '../tree/tree.js';
+
+/** An ordered map that takes no memory until it is used: a queue has many, and most stay empty. */
+export class Sorted<V> {
+  #tree: Tree<V> | undefined;
+
+  get size(): number {
+    return this.#tree?.size ?? 0;
+  }
+
+  get(key: string): V | undefined {
+    return this.#tree?.get(key);
+  }
+
+  /** Adds the pair, or with `isPresent` false removes it. */
+  toggle(key: string, value: V, isPresent: boolean): void {
+    if (!isPresent) this.#tree?.delete(key);
+    else {
+      this.#tree ??= new Tree();
+      this.#tree.set(key, value);
+    }
+  }
+
+  /** The first pair whose key is `from` or comes after it. */
+  first(from = ''): readonly [key: string, value: V] | undefined {
+    return this.size === 0 ? undefined : this.entries(from).next().value;
+  }
+
+  /** Valid until the next change. */
+  entries(from = ''): IterableIterator<readonly [key: string, value: V]> {
+    return this.#tree?.peek().entries(from) ?? [].values();
+  }
+}

@@ -1,0 +1,130 @@
+/** What the state machine does for queues by itself: after each command that changes their keys, and when their time has come. */
+import { maxOperations } from '../checks/fields.js';
+import { expireLeases, type Moment } from '../store/lease-times.js';
+import type { Store } from '../store/store.js';
+import { QueueEditor } from './editor.js';
+import type { QueueIndex } from './queue-index.js';
+import type { Lapse } from './queues.js';
+import { waiterOf, workerOf } from './records.js';
+
+/** A woken worker has this long to claim. After that it is taken for dead, and others are woken. */
+const answerWithinMs = 500;
+/** How many are woken for each that did not answer, so that a few rounds get past any number of dead workers. */
+const wokenPerLapse = 4;
+/** An entry does about this much, and leaves the rest to a wake-up, so that it does not block the node. */
+const perEntry = { steps: 5_000, bytes: 16 * 1024 * 1024 };
+const maxWindowParts = 32;
+
+class Upkeep {
+  #steps = 0;
+  #bytes = 0;
+  #lease: string | undefined;
+
+  constructor(
+    private readonly store: Store,
+    private readonly moment: Moment,
+  ) {}
+
+  get hasTime(): boolean {
+    return this.#steps < perEntry.steps && this.#bytes < perEntry.bytes;
+  }
+
+  /** `extra` waiters are woken beyond those that the jobs need. */
+  settle(queue: QueueIndex, extra = 0): void {
+    const editor = new QueueEditor(this.store, queue, this.moment);
+    const { orphans } = queue.jobs;
+    for (; orphans.size > 0 && this.hasTime; this.#steps++) editor.erase(orphans.first()![1]);
+    for (let left = extra; queue.asleep.size > 0 && queue.available > 0 && this.hasTime; left--, this.#steps++) {
+      const needed = queue.available - queue.promised;
+      if (needed <= 0 && left <= 0) return;
+      const { name, wants } = queue.asleep.first()![1];
+      this.#lease ??= editor.grant(answerWithinMs, maxOperations - 1);
+      editor.put(
+        `waiters/${name}`,
+        JSON.stringify({ wants, woken: Math.max(1, Math.min(wants, needed)) }),
+        this.#lease,
+      );
+    }
+  }
+
+  runDue(queue: QueueIndex): void {
+    const editor = new QueueEditor(this.store, queue, this.moment);
+    const { jobs, results } = queue;
+    const now = this.moment.clusterTime;
+    this.#steps++;
+    if (queue.windowOpens <= now) countInWindow(editor, 0);
+    for (; jobs.nextDue <= now && this.hasTime; this.#steps++) {
+      this.#bytes += editor.makeDue(jobs.byState.delayed.first()![1]);
+    }
+    for (; results.size > 0 && results.first()![1].until <= now && this.hasTime; this.#steps++) {
+      editor.delete(`results/${results.first()![1].name}`);
+    }
+    this.settle(queue);
+  }
+}
+
+/** Ends a command, before it commits. It is never refused. `sequence` is the store's from before the command. */
+export function settleQueues(store: Store, moment: Moment, sequence: number): void {
+  const { touched, dates } = store.queues;
+  if (touched.size === 0 || store.level < 3) return;
+  const upkeep = new Upkeep(store, moment);
+  for (const queue of touched) upkeep.settle(queue);
+  if (store.sequence > sequence) dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
+}
+
+/** Ends the leases that are due, counts the deliveries that ended with them, and does what else is due in queues. */
+export function wake(store: Store, moment: Moment): void {
+  const { queues, sequence } = store;
+  const lapses: Lapse[] = [];
+  queues.lapses = lapses;
+  expireLeases(store, moment);
+  queues.lapses = null;
+  if (store.level >= 3) {
+    const upkeep = new Upkeep(store, moment);
+    const unanswered = new Map<QueueIndex, number>();
+    for (const lapse of lapses) {
+      const { queue, path, record } = lapse;
+      if (path.startsWith('claims/')) countTimeout(new QueueEditor(store, queue, moment), lapse);
+      else if (path.startsWith('waiters/') && waiterOf(record).woken > 0) {
+        unanswered.set(queue, (unanswered.get(queue) ?? 0) + 1);
+      }
+    }
+    for (const queue of queues.touched) upkeep.settle(queue, wokenPerLapse * (unanswered.get(queue) ?? 0));
+    for (queues.flush(); upkeep.hasTime && (queues.earliest?.time ?? Infinity) <= moment.clusterTime; queues.flush()) {
+      upkeep.runDue(queues.open(queues.earliest!.queue.prefix));
+    }
+    if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
+    store.commit();
+  }
+  queues.flush();
+}
+
+function countTimeout(editor: QueueEditor, { path, record }: Lapse): void {
+  const job = editor.queue.jobs.get(path.slice('claims/'.length));
+  if (job?.state !== 'waiting' || record.text === 'false') return;
+  // A program of application version 2 knows no dead letters, so its jobs are repeated until it acknowledges them.
+  if (!record.text.startsWith('{') && job.meta.attempts === undefined) return;
+  editor.countFailure(job, `the worker ${workerOf(record) ?? 'that had it'} did not acknowledge the job in time`);
+}
+
+/**
+ * Drops the claims that have left the window of the rate limit, and adds new ones. Claims that are close in time share one part, with
+ * the time of the latest, so the window has a bounded size and never allows too many.
+ */
+export function countInWindow(editor: QueueEditor, claims: number): void {
+  const { settings, window } = editor.queue;
+  if (settings.rate === null) return;
+  const { windowMs } = settings.rate;
+  const now = editor.moment.clusterTime;
+  const parts = window.filter(([time]) => time + windowMs > now);
+  if (claims === 0 && parts.length === window.length) return;
+  const partOf = (time: number): number => Math.floor((time * maxWindowParts) / windowMs);
+  if (claims > 0) {
+    const time = Math.ceil(now);
+    const isShared =
+      parts.length > 0 && (partOf(parts.at(-1)![0]) === partOf(time) || parts.length > 2 * maxWindowParts);
+    parts.push([time, claims + (isShared ? parts.pop()![1] : 0)]);
+  }
+  if (parts.length > 0) editor.put('window', JSON.stringify(parts));
+  else editor.delete('window');
+}

@@ -1,0 +1,13 @@
+import { defineJsonText } from '@raft/core';
+import { leastUnparsedLength } from '../native/values.js';
+import type { KvRecord } from '../store/record.js';
+import { base64Of, isBytes } from '../store/value.js';
+
+/** Adds a job's value in the form of an entry's: bytes as base64, and large JSON unparsed until it is read. */
+export function withValue<T extends object>(fields: T, { text }: KvRecord): T & { readonly value: unknown } {
+  if (isBytes(text)) return { ...fields, value: base64Of(text), encoding: 'base64' };
+  if (text.length < leastUnparsedLength) return { ...fields, value: JSON.parse(text) };
+  const job = { ...fields, value: null };
+  defineJsonText(job, 'value', text);
+  return job;
+}
