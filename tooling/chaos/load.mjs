@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HistoryRecorder } from '@raft/testing/linearizability';
 import { until } from '../processes/until.mjs';
+import { Jobs } from './jobs.mjs';
 import { lostWrites } from './judge.mjs';
 import { Recipes } from './recipes.mjs';
 
@@ -38,6 +39,7 @@ export class Load {
   constructor(dice) {
     this.dice = dice;
     this.recipes = new Recipes(dice);
+    this.jobs = new Jobs(dice);
   }
 
   /** @param {NodeProcess[]} nodes */
@@ -46,6 +48,7 @@ export class Load {
     this.#isRunning = true;
     this.#clients = nodes.flatMap((node) => Array.from({ length: CLIENTS_PER_NODE }, () => this.#client(node)));
     this.#clients.push(...nodes.map((node) => this.#useRecipes(node)));
+    this.#clients.push(...nodes.map((node) => this.#pushJobs(node)));
   }
 
   async stop() {
@@ -53,9 +56,15 @@ export class Load {
     await Promise.all([...this.#clients, ...this.#appends]);
   }
 
-  /** Begins a history on new keys, from a backup that holds the first `kept` writes of the ledger. @param {number} kept */
+  /** How many writes of the ledger and how many jobs are acknowledged. */
+  acknowledged() {
+    return { writes: this.ledger.length, jobs: this.jobs.pushed.length };
+  }
+
+  /** Begins a history on new keys, from a backup that holds what was acknowledged before it. @param {{ writes: number, jobs: number }} kept */
   beginEpoch(kept) {
-    this.ledger.length = kept;
+    this.ledger.length = kept.writes;
+    this.jobs.beginEpoch(kept.jobs);
     this.#nextKey();
     this.epoch = { leaders: [], uuids: new Set() };
     this.epochs.push(this.epoch);
@@ -122,6 +131,14 @@ export class Load {
     while (this.#isRunning) {
       if (node.isUp) await this.recipes.step(node, this.epochs.length);
       await sleep(20 + this.dice.int(150));
+    }
+  }
+
+  /** @param {NodeProcess} node */
+  async #pushJobs(node) {
+    while (this.#isRunning) {
+      if (node.isUp) await this.jobs.step(node);
+      await sleep(50 + this.dice.int(300));
     }
   }
 

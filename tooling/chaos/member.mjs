@@ -7,6 +7,7 @@ import { createNode, createStorage } from '@raft/config';
 import { RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { failureOf, notify, serve } from '../processes/serve.mjs';
+import { jobMethods } from './member-jobs.mjs';
 import { recipeMethods } from './member-recipes.mjs';
 
 /**
@@ -53,6 +54,7 @@ function methodsOf(node) {
   const origin = () => (node.state === 'running' ? node.configuration().configuration.origin : undefined);
   return {
     ...recipeMethods(kv, origin, (violation) => notify({ violation })),
+    ...jobMethods(kv, (violation) => notify({ violation })),
     /** @param {string} key */
     get: (key) => kv.get(key, options),
     /** @param {string} key @param {number} value */

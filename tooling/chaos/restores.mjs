@@ -7,7 +7,7 @@ import { until } from '../processes/until.mjs';
 /** Takes a backup, and then writes a key that the backup lacks. @param {Scene} scene @param {string} name */
 async function takeBackup({ cluster, load, victim }, name) {
   const path = join(cluster.options.folder, name);
-  const kept = load.ledger.length;
+  const kept = load.acknowledged();
   await until('a backup is taken', async () => (await victim.call('backup', [path])).value);
   const marker = `after/${name}/${load.round}`;
   await until('a write follows the backup', async () => (await victim.call('set', [marker, 1])).value);
@@ -24,14 +24,14 @@ async function takeBackup({ cluster, load, victim }, name) {
 /**
  * Audits the cluster a last time, and kills it.
  * @param {Scene} scene
- * @param {number | undefined} kept How many writes of the ledger a backup holds. Without one, the victim keeps its data.
+ * @param {{ writes: number, jobs: number } | undefined} kept What a backup holds. Without one, the victim keeps its data.
  */
 async function destroy({ cluster, load, victim }, kept) {
   await load.stop();
   await load.audit(victim);
   await Promise.all(cluster.nodes.map((node) => node.kill()));
   for (const node of cluster.nodes) if (kept !== undefined || node !== victim) cluster.wipe(node);
-  load.beginEpoch(kept ?? load.ledger.length);
+  load.beginEpoch(kept ?? load.acknowledged());
   cluster.note('the cluster is destroyed');
   load.start(cluster.nodes);
 }

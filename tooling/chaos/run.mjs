@@ -130,6 +130,7 @@ async function run() {
     await load.stop();
     for (const node of cluster.nodes) await load.audit(node);
     await load.recipes.auditLeases(await cluster.leader());
+    await load.jobs.audit(await cluster.leader());
   });
 }
 
@@ -171,6 +172,7 @@ const report = {
   indeterminate: history.filter(({ outcome }) => outcome === 'indeterminate').length,
   auditedWrites: load.ledger.length,
   ...load.recipes.counts,
+  ...load.jobs.counts,
   elections: load.epochs.flatMap(({ leaders }) => leaders).length,
   installedSnapshots: cluster.nodes.reduce((sum, node) => sum + node.installedSnapshots, 0),
   replacements: cluster.replacements,
@@ -190,7 +192,7 @@ else {
 }
 const summary = [
   `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.installedSnapshots} snapshots installed, ${report.replacements} nodes replaced`,
-  `${report.transfers} transfers, ${report.leases} leases, ${report.locks} locks, ${report.fencedWrites} stale holders refused, ${report.watchAudits} audits of watches`,
+  `${report.transfers} transfers, ${report.leases} leases, ${report.locks} locks, ${report.jobs} jobs, ${report.fencedWrites} stale holders refused, ${report.watchAudits} audits of watches`,
   `slowest heal ${report.slowestHealMs} ms, limit ${HEAL_LIMIT_MS} ms${limits.allowCpuWait ? ' plus CPU wait' : ''}`,
   ...(report.notReached.length > 0 ? [`not reached in this run: ${report.notReached.join(', ')}`] : []),
   ...(aborted.length > 0

@@ -1,5 +1,6 @@
 import { Bank } from './bank.mjs';
 import { Holders } from './holders.mjs';
+import { Jobs } from './jobs.mjs';
 import { Pipelines } from './pipelines.mjs';
 import { clusterError, Process } from './process.mjs';
 import { Watcher } from './watcher.mjs';
@@ -8,12 +9,14 @@ import { Watcher } from './watcher.mjs';
 
 const pollMs = 500;
 
-/** The workload: a bank, watchers, holders of leases and locks, and clients that pipeline their commands. */
+/** The workload: a bank, watchers, holders of leases and locks, jobs, and clients that pipeline their commands. */
 export class Clients {
   pending = 0;
   calls = 0;
   /** @type {Bank} */
   bank;
+  /** @type {Jobs} */
+  jobs;
   /** @type {Watcher[]} */
   watchers;
   #isStopped = false;
@@ -31,6 +34,7 @@ export class Clients {
     this.rng = world.rng.stream('clients');
     this.bank = new Bank(oracle, lost?.bank);
     this.holders = new Holders(oracle);
+    this.jobs = new Jobs(oracle, lost?.jobs);
     this.pipelines = new Pipelines(world, () => this.#follower());
     this.watchers = ['', 'bank/account/', 'resource'].map(
       (prefix, i) => new Watcher(oracle, prefix, lost?.watchers[i]),
@@ -70,7 +74,8 @@ export class Clients {
   verdict() {
     const { plan, coverage } = this.world;
     const problems = [this.bank, ...this.watchers].map((part) => part.problem());
-    return [...problems, this.holders.problem(!plan.beyondBudget && coverage.lostQuorums === 0)].find(Boolean) ?? null;
+    const isHealthy = !plan.beyondBudget && coverage.lostQuorums === 0;
+    return [...problems, this.holders.problem(isHealthy), this.jobs.problem(isHealthy)].find(Boolean) ?? null;
   }
 
   #poll() {
@@ -115,6 +120,7 @@ export class Clients {
     const process = new Process(host);
     this.#processes.set(process.run, process);
     this.holders.start(process);
+    this.jobs.start(process);
     return process;
   }
 

@@ -10,6 +10,8 @@ export class Oracle {
   transfers = new Map();
   /** The first revision of a restored or recovered cluster; otherwise -1. */
   restoredIndex = -1;
+  /** Is called for each step. @type {(before: readonly Entry[], state: readonly Entry[], index: number) => void} */
+  onStep = () => {};
   #last = 0;
   #token = 0;
 
@@ -46,6 +48,7 @@ export class Oracle {
       ),
     ];
     if (events.length === 0) return;
+    this.onStep(this.stateAt(index), state, index);
     this.steps.push({ index, events, state });
     for (const { key } of isWake ? events : []) this.expiredAt.set(key, this.world.now);
     for (const event of events) this.#check(event, state);
@@ -76,7 +79,7 @@ export class Oracle {
       if (this.transfers.has(value)) world.violate('no duplicate', `transfer ${value} is applied again at ${version}`);
       this.transfers.set(value, version);
     } else if (key === 'resource') {
-      const holder = state.find((entry) => entry.key.startsWith('_coordination/'))?.key;
+      const holder = state.find((entry) => entry.key.startsWith('_coordination/election/'))?.key;
       if (Number(value) < this.#token || !holder?.endsWith(String(value).padStart(16, '0'))) {
         world.violate('fencing', `token ${value} writes at ${version}, after ${this.#token} and while ${holder} holds`);
       }

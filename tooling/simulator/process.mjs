@@ -21,6 +21,14 @@ export class Process {
     this.node = /** @type {import('@raft/kv').KvNode & { term: number }} */ (run.node);
     /** @type {KvClient} */
     this.kv = new KvClient(this.node, { clock });
+    // A claim names its worker by host name and process id, on which a seed must not depend.
+    const txn = this.kv.txn.bind(this.kv);
+    /** @param {import('@raft/kv').KvTxn} given @param {import('@raft/core').ApplyOptions} [options] */
+    const named = (given, options) => {
+      const then = (given.then ?? []).map((step) => ('worker' in step ? { ...step, worker: host.id } : step));
+      return txn({ ...given, then }, options);
+    };
+    Object.assign(this.kv, { txn: named });
   }
 
   get isRunning() {

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { jobProblems } from '../chaos/jobs.mjs';
 import { judge, lostWrites } from '../chaos/judge.mjs';
 import { Load } from '../chaos/load.mjs';
 import { Dice, plan } from '../chaos/plan.mjs';
@@ -89,4 +90,20 @@ it('a chaos schedule follows from its seed, and gives every fault a turn before 
   expect(first(1)).toEqual(first(1));
   expect(first(1)).not.toEqual(first(2));
   expect(new Set(first(1).map(([name]) => name))).toEqual(new Set(names));
+});
+
+it.each([
+  [{}, undefined],
+  [{ 'effects/2': undefined }, 'job 2 was pushed, and is lost'],
+  [{ 'effects/2': 0 }, 'the effect of job 2 was applied 0 times'],
+  [{ 'effects/2': 2 }, 'the effect of job 2 was applied 2 times'],
+  [{ 'effects/3': 1 }, 'the push of job 3 was reported as not applied, but the job is there'],
+  [{ 'order/g/a': 2, 'order/g/b': 1 }, 'the 2 jobs of group g finished in the order 2,1'],
+  [{ 'order/g/b': undefined }, 'the 2 jobs of group g finished in the order 1'],
+])('the audit of jobs finds in a map with %j: %s', (changes, problem) => {
+  const map = { 'effects/1': 1, 'effects/2': 1, 'order/g/a': 1, 'order/g/b': 2, 'pushed/g': 2, ...changes };
+  const entries = Object.entries(map).flatMap(([key, value]) =>
+    value === undefined ? [] : { key: `jobs/${key}`, value },
+  );
+  expect(jobProblems(entries, ['1', '2'], new Set('3'))[0]).toBe(problem);
 });

@@ -80,6 +80,8 @@ export const coverageNames = [
   'leasesExpired',
   'locksAcquired',
   'fencedWrites',
+  'jobsAcknowledged',
+  'staleAcknowledgements',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];
