@@ -5,6 +5,7 @@ import { kubeApiserver } from './servers/kube-apiserver.mjs';
 import { pgbouncer } from './servers/pgbouncer.mjs';
 import { postgres } from './servers/postgres.mjs';
 import { prometheus } from './servers/prometheus.mjs';
+import { redis } from './servers/redis.mjs';
 
 /**
  * Where an instance runs.
@@ -63,6 +64,13 @@ export const catalog = Object.freeze({
   dns: { packages: ['bind9'], suite: 'bookworm', executable: 'usr/sbin/named', server: dns },
   prometheus: { packages: ['prometheus'], suite: 'bookworm', executable: 'usr/bin/prometheus', server: prometheus },
   promtool: { packages: ['prometheus'], suite: 'bookworm', executable: 'usr/bin/promtool' },
+  // For the benchmark of jobs.
+  redis: {
+    packages: ['redis-server', 'redis-tools'],
+    suite: 'bookworm',
+    executable: 'usr/bin/redis-server',
+    server: redis,
+  },
   'kube-apiserver': { ...kubernetes, executable: 'bin/kube-apiserver', server: kubeApiserver },
   'kube-controller-manager': { ...kubernetes, executable: 'bin/kube-controller-manager' },
   kubectl: { ...kubernetes, executable: 'bin/kubectl' },
