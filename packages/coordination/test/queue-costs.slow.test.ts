@@ -45,7 +45,7 @@ describe.each(Object.keys(styles))('workers that use %s', (style) => {
     expect(await entriesOf(oneByOne)).toBeLessThanOrEqual(3 * 30);
     const burst = () => Promise.all([...times(300, (i) => jobs.push(i)), until(() => done === 330)]);
     expect(await entriesOf(burst)).toBeLessThanOrEqual(3 * 300);
-    stop.abort();
+    expect(await entriesOf(() => stop.abort())).toBeLessThanOrEqual(3);
   });
 });
 

@@ -1,10 +1,12 @@
-import type { KvQueueAction, KvQueueResult } from '@raft/kv';
+import type { Holdings } from '@raft/core';
+import type { KvQueueResult } from '@raft/kv';
 import { thisProcess } from '../keys.js';
 import { nextEvent } from '../waiting.js';
 import type { Channel } from './channel.js';
 
 /** A waiter that cannot leave in this time stays in the line, where it delays one job a little. */
 export const leaveWithinMs = 1_000;
+const leavesPerCommand = 200;
 
 /**
  * One place in the line of a queue's idle workers. A claim that gets too few jobs takes the place, and the state machine wakes the waiter
@@ -65,7 +67,26 @@ export class Waiter {
   async leave(): Promise<void> {
     if (!this.#isInLine || this.channel.kv.holdings.hasEnded) return;
     this.#isInLine = false;
-    const action: KvQueueAction = { action: 'wait', waiter: this.#name!, count: 0 };
-    await this.channel.run('take', action, { timeoutMs: leaveWithinMs }).catch(() => {});
+    await leaveTogether(this.channel, this.wait(0)!);
   }
+}
+
+/** The command that is being collected, for each node or connection. */
+const leaving = new WeakMap<Holdings, { readonly then: object[]; readonly sent: Promise<unknown> }>();
+
+/** Waiters that leave at the same time, as when they share a signal, share one log entry. */
+function leaveTogether(channel: Channel, step: object): Promise<unknown> {
+  const { holdings, clock } = channel.kv;
+  let batch = leaving.get(holdings);
+  if (batch === undefined || batch.then.length === leavesPerCommand) {
+    const then: object[] = [];
+    const sent = new Promise<void>((resolve) => clock.defer(resolve)).then(() => {
+      if (leaving.get(holdings)?.then === then) leaving.delete(holdings);
+      return channel.send('take', { then }, { timeoutMs: leaveWithinMs }).catch(() => {});
+    });
+    batch = { then, sent };
+    leaving.set(holdings, batch);
+  }
+  batch.then.push(step);
+  return batch.sent;
 }
