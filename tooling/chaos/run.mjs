@@ -12,10 +12,12 @@ import { Load } from './load.mjs';
 import { Dice, plan } from './plan.mjs';
 import { Records } from './records.mjs';
 import { catalog, runRound } from './rounds.mjs';
+import { ServiceChaos, serviceFaults } from './service.mjs';
 
+const allFaults = Object.keys({ ...catalog, ...serviceFaults });
 const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb] [--json]
          [--transport grpc|tcp] [--faults NAME,...] [--allow-cpu-wait]
-faults: ${Object.keys(catalog).join(', ')}`;
+faults: ${allFaults.join(', ')}`;
 const HEAL_LIMIT_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
 /** A stage that takes longer is stuck. */
 const STAGE_LIMIT_MS = 300_000;
@@ -45,7 +47,7 @@ function readOptions() {
   if (!['sqlite', 'level', 'rocksdb', 'lmdb'].includes(values.storage)) reject(`unknown storage '${values.storage}'`);
   if (!['grpc', 'tcp'].includes(values.transport)) reject('--transport must be grpc or tcp');
   const faults = values.faults?.split(',');
-  for (const name of faults ?? []) if (!Object.hasOwn(catalog, name)) reject(`unknown fault '${name}'`);
+  for (const name of faults ?? []) if (!allFaults.includes(name)) reject(`unknown fault '${name}'`);
   return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
 }
 
@@ -65,7 +67,11 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
 const options = readOptions();
 const { seed, seconds, nodes: size, storage, transport } = options;
 if (process.platform !== 'linux') reject('chaos needs Linux, where all of 127.0.0.0/8 is loopback');
-const names = options.faults ?? Object.keys(catalog);
+const selected = options.faults ?? allFaults;
+// The faults of services have a cluster of their own, and their share of the time after that of the nodes.
+const names = selected.filter((name) => name in catalog);
+const serviceNames = selected.filter((name) => name in serviceFaults);
+const nodeSeconds = (seconds * names.length) / selected.length;
 const needsDisks = names.some((name) => diskFaults.includes(name));
 const noMount = needsDisks ? whyNoMount() : undefined;
 if (noMount !== undefined)
@@ -117,10 +123,10 @@ async function run() {
     await cluster.settle();
   });
   load.start(cluster.nodes);
-  const end = performance.now() + seconds * 1_000;
+  const end = performance.now() + nodeSeconds * 1_000;
   for (const faults of plan(seed, names)) {
     // Explicitly selected faults all run, however slow the machine is.
-    if (performance.now() >= end && rounds.length >= (options.faults?.length ?? 1)) break;
+    if (performance.now() >= end && rounds.length >= (options.faults === undefined ? 1 : names.length)) break;
     const name = `round ${rounds.length + 1} (${faults.join(' + ')})`;
     const round = await stage(name, () => runRound(cluster, load, faults, `${seed}/${rounds.length}`));
     rounds.push(round);
@@ -134,11 +140,32 @@ async function run() {
   });
 }
 
+const services = new ServiceChaos(new Dice(`${seed}/services`), records);
+let serviceWrites = 0;
+
+async function runServices() {
+  await stage('start of the services', () => services.start(folder, options));
+  const end = performance.now() + (seconds - nodeSeconds) * 1_000;
+  do {
+    for (const name of services.dice.shuffle(serviceNames)) {
+      await stage(name, () => services.runRound(name));
+      progress(`services, round ${services.rounds.length} (${name})`);
+    }
+  } while (performance.now() < end);
+  serviceWrites = await stage('final audit of the services', () => services.finish());
+}
+
+/** Returns the reason for an early end, if any. @param {string[]} faults @param {() => Promise<void>} part */
+const outcomeOf = async (faults, part) =>
+  faults.length === 0
+    ? []
+    : part().then(
+        () => [],
+        (/** @type {Error} */ error) => [error.message],
+      );
+
 progress(`seed ${seed}, ${size} nodes, ${transport}, ${storage}, ${seconds} s; logs in ${records.folder}`);
-const aborted = await run().then(
-  () => [],
-  (/** @type {Error} */ error) => [error.message],
-);
+const aborted = await outcomeOf(names, run);
 void load.stop();
 const statuses = await Promise.all(
   cluster.nodes.map(async (node) => ({
@@ -148,6 +175,8 @@ const statuses = await Promise.all(
   })),
 );
 await Promise.all(cluster.nodes.map((node) => node.kill()));
+services.violations.push(...(await outcomeOf(serviceNames, runServices)));
+await Promise.all(services.services.map((service) => service.end('kill')));
 
 const history = load.recorder.history();
 // Before the checker runs, so that the history survives it.
@@ -158,7 +187,8 @@ const violations = [
   ...cluster.violations,
   ...cluster.nodes.flatMap((node) => node.violations),
   ...load.recipes.violations(),
-  ...judge({ history, epochs: load.epochs, rounds }, limits),
+  ...(names.length === 0 ? [] : judge({ history, epochs: load.epochs, rounds }, limits)),
+  ...services.violations,
 ];
 const ok = violations.length === 0;
 const report = {
@@ -180,6 +210,8 @@ const report = {
   ...limits,
   notReached: names.filter((name) => !rounds.some(({ faults }) => faults.includes(name))),
   rounds,
+  serviceRounds: services.rounds,
+  serviceWrites,
   violations,
   records: ok ? undefined : records.folder,
 };
@@ -194,6 +226,7 @@ const summary = [
   `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.installedSnapshots} snapshots installed, ${report.replacements} nodes replaced`,
   `${report.transfers} transfers, ${report.leases} leases, ${report.locks} locks, ${report.jobs} jobs, ${report.fencedWrites} stale holders refused, ${report.watchAudits} audits of watches`,
   `slowest heal ${report.slowestHealMs} ms, limit ${HEAL_LIMIT_MS} ms${limits.allowCpuWait ? ' plus CPU wait' : ''}`,
+  ...(serviceNames.length > 0 ? [`services: ${services.rounds.length} rounds, ${serviceWrites} audited writes`] : []),
   ...(report.notReached.length > 0 ? [`not reached in this run: ${report.notReached.join(', ')}`] : []),
   ...(aborted.length > 0
     ? statuses.map(({ id, value, refusal }) => `${id}: ${value?.why ?? refusal?.message ?? 'down'}`)

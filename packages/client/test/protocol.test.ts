@@ -481,7 +481,7 @@ describe('the options', () => {
     expect(settingsOf({ endpoints: 'a, a:8080,b/ops/,c:90/ops,::1,https://d//' })).toEqual({
       endpoints: ['http://a:8080', 'http://b:8080/ops', 'http://c:90/ops', 'http://[::1]:8080', 'https://d'],
       ...{ connectTimeoutMs: 10_000, applyTimeoutMs: 30_000, readTimeoutMs: 10_000, pingTimeoutMs: 5_000 },
-      ...{ maxPendingCalls: 100_000, maxPendingBytes: 2 ** 28, followRestores: false },
+      ...{ maxPendingCalls: 100_000, maxPendingBytes: 2 ** 28, followRestores: false, isLocal: false },
     });
     expect(settingsOf({ endpoints: ['a', 'http://b'], tls: {} }).endpoints).toEqual(['https://a:8080', 'http://b']);
   });

@@ -23,13 +23,13 @@ export function gettingStartedProgram() {
 }
 
 /**
- * A program of the README's quick start.
+ * A program that a page prints below a comment with its name.
  * @param {string} name
  */
-export function quickStartProgram(name) {
-  const blocks = page('../README.md').split('```js\n');
+export function printedProgram(name, pageName = '../README.md') {
+  const blocks = page(pageName).split('```js\n');
   const program = blocks.find((block) => block.startsWith(`// ${name}\n`))?.split('```')[0];
-  if (program === undefined) throw new Error(`README.md has no block that begins with "// ${name}"`);
+  if (program === undefined) throw new Error(`${pageName} has no block that begins with "// ${name}"`);
   return program;
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { freeBaseFor } from '@raft/cli/launcher';
 import { until } from '../../processes/until.mjs';
 import { layout } from './getting-started.mjs';
-import { quickStartProgram } from './manual.mjs';
+import { printedProgram } from './manual.mjs';
 
 /** @typedef {import('./project.mjs').Project} Project */
 /** @typedef {ReturnType<Project['start']>} Instance */
@@ -37,7 +37,7 @@ export async function runQuickStart(project) {
  * @param {(instances: Instance[]) => Promise<void>} check
  */
 async function withInstances(project, name, check) {
-  const program = quickStartProgram(name);
+  const program = printedProgram(name);
   if (program.trim().split('\n').length > maxLines) throw new Error(`${name} has more than ${maxLines} lines`);
   const base = await freeBaseFor(layout, ids.length);
   project.writeProgram(

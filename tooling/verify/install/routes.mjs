@@ -22,7 +22,7 @@ const add = (manager) => (manager === 'npm' ? 'npm install' : 'pnpm add');
  * @param {Route} route
  * @param {string} name
  */
-function projectWithTarballs({ site, node, manager }, name) {
+export function projectWithTarballs({ site, node, manager }, name) {
   const project = new Project(site, `${name}-${manager}`, node);
   cpSync(site.vendor, join(project.folder, 'vendor'), { recursive: true });
   return project;

@@ -1,0 +1,25 @@
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { root } from '../../scripts/lib/workspace.mjs';
+import { Project } from '../../verify/install/project.mjs';
+import { thisNode } from '../../verify/install/site.mjs';
+import { oneMachine, replicas, threeMachines } from '../../verify/service/shapes.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'raft-deploying-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const project = new Project({ folder, registry: '', tools: '' }, 'service', thisNode);
+symlinkSync(join(root, 'tooling', 'node_modules'), join(project.folder, 'node_modules'));
+
+it('the example of one machine keeps its count, and exits with 0 at SIGTERM', async () => {
+  await expect(oneMachine(project)).resolves.toBeUndefined();
+});
+
+it('the example of three machines has one consumer throughout a rolling restart', async () => {
+  expect(await threeMachines(project)).toHaveLength(3);
+}, 120_000);
+
+it('a function and a replica share a queue through the members', async () => {
+  await expect(replicas(project)).resolves.toBeUndefined();
+}, 120_000);

@@ -1,0 +1,41 @@
+/**
+ * Runs the examples of docs/deploying.md from installed packages, also under the real pm2 and Next.js.
+ *
+ *   npm run verify -- service           every check
+ *   npm run verify -- service NAME…     some of them
+ */
+import { printedLines } from '../install/manual.mjs';
+import { linkDriver, projectWithTarballs } from '../install/routes.mjs';
+import { openSite, thisNode } from '../install/site.mjs';
+import { oneMachine, replicas, threeMachines } from '../service/shapes.mjs';
+import { next, pm2, watchAndBundle } from '../service/tools.mjs';
+
+const checks = { oneMachine, threeMachines, replicas, pm2, watchAndBundle, next };
+const handOverLimitMs = 1_000;
+
+/** @param {{ args: string[], log: (line: string) => void }} context */
+export async function run({ args, log }) {
+  const unknown = args.filter((name) => !Object.hasOwn(checks, name));
+  if (unknown.length > 0) return { passed: false, unknown, checks: Object.keys(checks) };
+  const site = await openSite(['esbuild@0.28']);
+  const project = projectWithTarballs({ site, manager: 'npm', node: thisNode }, 'service');
+  await project.run(`${printedLines('map npm')}npm install pm2@6 next@16 react@19 react-dom@19`);
+  if (thisNode.major === 20) linkDriver(project);
+  /** @type {Record<string, unknown>} */
+  const figures = {};
+  const failed = [];
+  for (const [name, check] of Object.entries(checks)) {
+    if (args.length > 0 && !args.includes(name)) continue;
+    try {
+      const figure = await check(project);
+      figures[name] = figure;
+      if (Array.isArray(figure) && Math.max(...figure) >= handOverLimitMs)
+        throw new Error(`hand-overs took ${figure} ms`);
+      log(`ok     ${name}`);
+    } catch (error) {
+      failed.push(name);
+      log(`FAILED ${name}\n${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+  return { passed: failed.length === 0, failed, ...figures };
+}
