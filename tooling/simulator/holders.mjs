@@ -85,7 +85,8 @@ export class Holders {
     if (other === null || delayingFaults.some((name) => world.plan.faults.includes(name))) return;
     if (held.token <= other.held.token)
       world.violate('locks exclude', `token ${held.token} follows ${other.held.token}`);
-    if (other.process.run.dead || other.held.signal.aborted) return;
+    // The fault `handovers`, which every seed has, may pause the leader too.
+    if (other.process.run.dead || other.process.host.isPaused || other.held.signal.aborted) return;
     world.violate(
       'locks exclude',
       `${process.host.id} gets the lock while ${other.process.host.id} believes it holds it`,

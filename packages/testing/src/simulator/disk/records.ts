@@ -95,14 +95,18 @@ export function sameBlock(copy: Uint8Array, original: Uint8Array): void {
   decoded.set(copy, blockOf(original));
 }
 
-/** The boot epoch in a node's identity record or in a peer's copy of it; 0 if unreadable. */
-export function bootOf(record: Uint8Array | undefined): number {
-  if (record === undefined) return 0;
+/**
+ * Whether a peer's record of a node is of a later boot than that node's identity record; false if either is unreadable. A peer that
+ * was replaced may know only an earlier incarnation, whose boot epochs say nothing about this one.
+ */
+export function knowsLaterBoot(peerRecord: Uint8Array | undefined, identity: Uint8Array | undefined): boolean {
+  if (peerRecord === undefined || identity === undefined) return false;
   try {
-    const { life, boot } = jsonOf(record) as { life: { boot: number }; boot?: number };
-    return boot ?? life.boot;
+    const known = jsonOf(peerRecord) as { life: string; boot: number };
+    const own = jsonOf(identity) as { incarnation: string; life: { boot: number } };
+    return known.life.startsWith(`${own.incarnation}.`) && known.boot > own.life.boot;
   } catch {
-    return 0;
+    return false;
   }
 }
 

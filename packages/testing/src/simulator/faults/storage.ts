@@ -1,4 +1,4 @@
-import { bootOf } from '../disk/records.js';
+import { knowsLaterBoot } from '../disk/records.js';
 import { hasIntactQuorum, isBeyondBudget } from '../fault-budget.js';
 import type { Host, World } from '../model.js';
 import type { FaultContext, FaultKind } from './kind.js';
@@ -142,9 +142,9 @@ export const oldCopies: FaultKind = {
 
 /** Whether every majority includes a node that knows a later boot epoch. */
 function isKnownToBeOld({ id, copy, world }: Host): boolean {
-  const boot = bootOf(copy!.image.get('i'));
   const knowing = world.hosts.filter(
-    (other) => other.id !== id && other.harm === null && bootOf(other.disk.durably(`p${id}`)) > boot,
+    (other) =>
+      other.id !== id && other.harm === null && knowsLaterBoot(other.disk.durably(`p${id}`), copy!.image.get('i')),
   );
   return knowing.length >= Math.ceil(world.hosts.length / 2);
 }
