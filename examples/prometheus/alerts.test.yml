@@ -197,3 +197,113 @@ tests:
               runbook_url: "docs/operations.md#writes-are-not-synced"
               summary: "a acknowledges writes that a power cut can lose"
               next: "Set storage.sync_writes to true"
+  - name: RaftQueueBacklog fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_queue_jobs{cluster="c",node="a",queue="mail",state="waiting"}', values: "10001x60" }
+      - { series: 'raft_queue_jobs{cluster="c",node="a",queue="fine",state="waiting"}', values: "10000x60" }
+      - { series: 'raft_queue_jobs{cluster="c",node="b",queue="fine",state="waiting"}', values: "10001x60" }
+      - { series: 'raft_is_leader{cluster="c",node="b"}', values: "0x60" }
+      - { series: 'raft_is_leader{cluster="c",node="a"}', values: "1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQueueBacklog
+        exp_alerts:
+          - exp_labels: { cluster: c, queue: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "Queue mail has more than 10,000 waiting jobs"
+              next: "Add workers, or raise the limits that raft queue show prints"
+  - name: RaftQueueStalled fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_queue_oldest_job_age_seconds{cluster="c",node="a",queue="mail"}', values: "601x60" }
+      - { series: 'raft_queue_oldest_job_age_seconds{cluster="c",node="a",queue="fine"}', values: "600x60" }
+      - { series: 'raft_queue_oldest_job_age_seconds{cluster="c",node="b",queue="fine"}', values: "601x60" }
+      - { series: 'raft_is_leader{cluster="c",node="b"}', values: "0x60" }
+      - { series: 'raft_is_leader{cluster="c",node="a"}', values: "1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQueueStalled
+        exp_alerts:
+          - exp_labels: { cluster: c, queue: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "A job of queue mail has waited for more than 10 minutes"
+              next: "Check that its workers run, with raft queue show"
+  - name: RaftQueueFailing fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_queue_failures_total{cluster="c",node="a",queue="mail"}', values: "0+3x60" }
+      - { series: 'raft_queue_failures_total{cluster="c",node="a",queue="fine"}', values: "0+1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQueueFailing
+        exp_alerts:
+          - exp_labels: { cluster: c, queue: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "Jobs of queue mail keep failing"
+              next: "raft queue list NAME --state delayed shows the errors of those that will be retried"
+  - name: RaftQueueDeadLetters fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_queue_jobs{cluster="c",node="a",queue="mail",state="dead"}', values: "1x60" }
+      - { series: 'raft_queue_jobs{cluster="c",node="a",queue="fine",state="dead"}', values: "0x60" }
+      - { series: 'raft_queue_jobs{cluster="c",node="b",queue="fine",state="dead"}', values: "1x60" }
+      - { series: 'raft_is_leader{cluster="c",node="b"}', values: "0x60" }
+      - { series: 'raft_is_leader{cluster="c",node="a"}', values: "1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftQueueDeadLetters
+        exp_alerts:
+          - exp_labels: { cluster: c, queue: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "Queue mail has jobs that have used up their attempts"
+              next: "See raft queue list NAME --state dead, then retry or remove them"
+  - name: RaftCronOverdue fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_cron_overdue_seconds{cluster="c",node="a",schedule="mail"}', values: "301x60" }
+      - { series: 'raft_cron_overdue_seconds{cluster="c",node="a",schedule="fine"}', values: "300x60" }
+      - { series: 'raft_cron_overdue_seconds{cluster="c",node="b",schedule="fine"}', values: "301x60" }
+      - { series: 'raft_is_leader{cluster="c",node="b"}', values: "0x60" }
+      - { series: 'raft_is_leader{cluster="c",node="a"}', values: "1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftCronOverdue
+        exp_alerts:
+          - exp_labels: { cluster: c, schedule: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "A tick of schedule mail is more than 5 minutes overdue"
+              next: "Check that an instance runs it, and that no run hangs. If it is no longer used, run raft cron remove"
+  - name: RaftCronMissedTicks fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_cron_missed_ticks_total{cluster="c",node="a",schedule="mail"}', values: "0x30 1x30" }
+      - { series: 'raft_cron_missed_ticks_total{cluster="c",node="a",schedule="fine"}', values: "4x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftCronMissedTicks
+        exp_alerts:
+          - exp_labels: { cluster: c, schedule: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "Schedule mail has left out ticks"
+              next: "No instance was running, or a run took longer than the interval. raft cron run makes up for one"
+  - name: RaftCronFailing fires, and only for its case
+    interval: 15s
+    input_series:
+      - { series: 'raft_cron_failures_total{cluster="c",node="a",schedule="mail"}', values: "0x30 1x30" }
+      - { series: 'raft_cron_failures_total{cluster="c",node="a",schedule="fine"}', values: "4x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftCronFailing
+        exp_alerts:
+          - exp_labels: { cluster: c, schedule: mail, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              summary: "A run of schedule mail has failed"
+              next: "raft cron show has the error"

@@ -100,3 +100,59 @@ groups:
           runbook_url: "docs/operations.md#writes-are-not-synced"
           summary: "{{ $labels.node }} acknowledges writes that a power cut can lose"
           next: "Set storage.sync_writes to true"
+  # Every member reports these. A member that is cut off has old figures, so gauges are taken from the leader.
+  - name: raft-jobs
+    rules:
+      - alert: RaftQueueBacklog
+        expr: max by (cluster, queue) (raft_queue_jobs{state="waiting"} and on (cluster, node) raft_is_leader == 1) > 10000
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "Queue {{ $labels.queue }} has more than 10,000 waiting jobs"
+          next: "Add workers, or raise the limits that raft queue show prints"
+      - alert: RaftQueueStalled
+        expr: max by (cluster, queue) (raft_queue_oldest_job_age_seconds and on (cluster, node) raft_is_leader == 1) > 600
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "A job of queue {{ $labels.queue }} has waited for more than 10 minutes"
+          next: "Check that its workers run, with raft queue show"
+      - alert: RaftQueueFailing
+        expr: max by (cluster, queue) (rate(raft_queue_failures_total[5m])) > 0.1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "Jobs of queue {{ $labels.queue }} keep failing"
+          next: "raft queue list NAME --state delayed shows the errors of those that will be retried"
+      - alert: RaftQueueDeadLetters
+        expr: max by (cluster, queue) (raft_queue_jobs{state="dead"} and on (cluster, node) raft_is_leader == 1) > 0
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "Queue {{ $labels.queue }} has jobs that have used up their attempts"
+          next: "See raft queue list NAME --state dead, then retry or remove them"
+      - alert: RaftCronOverdue
+        expr: max by (cluster, schedule) (raft_cron_overdue_seconds and on (cluster, node) raft_is_leader == 1) > 300
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "A tick of schedule {{ $labels.schedule }} is more than 5 minutes overdue"
+          next: "Check that an instance runs it, and that no run hangs. If it is no longer used, run raft cron remove"
+      - alert: RaftCronMissedTicks
+        expr: max by (cluster, schedule) (increase(raft_cron_missed_ticks_total[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "Schedule {{ $labels.schedule }} has left out ticks"
+          next: "No instance was running, or a run took longer than the interval. raft cron run makes up for one"
+      - alert: RaftCronFailing
+        expr: max by (cluster, schedule) (increase(raft_cron_failures_total[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/jobs.md#metrics-and-alerts"
+          summary: "A run of schedule {{ $labels.schedule }} has failed"
+          next: "raft cron show has the error"

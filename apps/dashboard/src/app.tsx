@@ -3,8 +3,11 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { type Access, get, hasToken, messageOf, Rejection, setToken } from './api.js';
 import { ConsoleContext } from './context.js';
-import { DataPage } from './data/page.js';
+import { DataPage, MapPage } from './data/page.js';
 import { Headline, NoAnswer } from './headline.js';
+import { QueuePage } from './jobs/queue.js';
+import { Queues } from './jobs/queues.js';
+import { Schedules } from './jobs/schedules.js';
 import { MemberPage } from './member/page.js';
 import { Overview } from './overview/page.js';
 import { Failure } from './parts.js';
@@ -71,7 +74,7 @@ interface ConsoleProps {
 }
 
 function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
-  const [page = '', part = ''] = useRoute();
+  const [page = '', part = '', detail = ''] = useRoute();
   const [notice, setNotice] = useState<{ readonly text: string } | null>(null);
   const { value: view, error, receivedAt = 0 } = usePoll(() => get<ClusterView>('cluster'), 750, '', notice);
   const hasMap = usePoll(() => get<{ available: boolean }>('map'), 60_000, '', view?.nodeId).value?.available;
@@ -92,9 +95,12 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
       {label}
     </a>
   );
+  const ofMap = (content: VNode): VNode => <MapPage hasMap={hasMap}>{content}</MapPage>;
   const pages = new Map([
     ['members', <MemberPage key={part} id={part} />],
-    ['data', <DataPage key="data" hasMap={hasMap} />],
+    ['data', ofMap(<DataPage key="data" />)],
+    ['queues', ofMap(part === '' ? <Queues key="queues" /> : <QueuePage key={part} name={part} state={detail} />)],
+    ['schedules', ofMap(<Schedules key="schedules" />)],
     ['runbook', <Runbook key="runbook" section={part} />],
   ]);
   return (
@@ -106,6 +112,8 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
         <nav aria-label="Pages">
           {link('', 'Overview')}
           {hasMap && link('data', 'Data')}
+          {hasMap && link('queues', 'Queues')}
+          {hasMap && link('schedules', 'Schedules')}
           {link('runbook', 'Runbook')}
         </nav>
         <span class="muted">

@@ -59,6 +59,27 @@ export function Table({ label, head, empty, children }: TableProps): VNode {
   );
 }
 
+interface PagerProps {
+  /** Where each page before this one ended. */
+  readonly afters: readonly string[];
+  readonly next: string | null | undefined;
+  onChange(afters: readonly string[]): void;
+}
+
+export function Pager({ afters, next, onChange }: PagerProps): VNode | null {
+  if (afters.length === 0 && !next) return null;
+  return (
+    <div class="buttons grow end">
+      <button type="button" disabled={afters.length === 0} onClick={() => onChange(afters.slice(0, -1))}>
+        Previous
+      </button>
+      <button type="button" disabled={!next} onClick={() => onChange([...afters, next!])}>
+        Next
+      </button>
+    </div>
+  );
+}
+
 export function Figures({ values }: { readonly values: Readonly<Record<string, ComponentChildren>> }): VNode {
   return (
     <dl class="figures">

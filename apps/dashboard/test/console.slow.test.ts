@@ -57,6 +57,19 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await button(html).click();
     expect([await button('Save').isDisabled(), await button('New key').isDisabled()]).toEqual([true, true]);
     await page.keyboard.press('Escape');
+    for (const [hash, text] of [
+      ['queues/mail%2Feu/dead', 'Retry all'],
+      ['queues', 'Pause'],
+      ['schedules', 'Run now'],
+    ]) {
+      await go(hash);
+      await shows('main button', text);
+      await shows('main small', 'needs the role write, and you have read');
+      expect(await page.locator('main button:enabled:not(.link)').allTextContents()).toEqual(
+        text === 'Retry all' ? ['Find'] : [],
+      );
+    }
+    await go('data');
     const reader = adminClient({ url: home.url, token: 'read-token' });
     for (const change of [() => reader.stepDown(), () => reader.apply({ type: 'delete', key: html })])
       await expect(change()).rejects.toMatchObject({ code: 'RAFT_FORBIDDEN' });
@@ -64,10 +77,51 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await signIn('admin-token');
   });
 
+  it('jobs are paged, shown as text, retried, added and removed, and a queue is paused', async () => {
+    const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+    const tabs = page.getByLabel('States');
+    await go('queues');
+    await press('Pause queue mail/eu');
+    await shows(row('mail/eu'), 'paused');
+    await page.getByRole('link', { name: 'mail/eu' }).click();
+    await button('Next').click();
+    await shows('td', '{"number":29}');
+    await tabs.getByText('dead letters 2').click();
+    await shows('td', '<img');
+    await press(/^\d{16}$/);
+    expect(JSON.parse(await page.getByLabel('Value').inputValue())).toEqual({ to: html });
+    await button('Copy to a new job').click();
+    await page.getByLabel('Delay in seconds').fill('3600');
+    await button('Add').click();
+    await press(/^Retry job/);
+    await shows(tabs, /waiting 31.*delayed 1.*dead letters 1/);
+    expect(await violationsOn(page)).toEqual([]);
+    await press('Retry all');
+    await tabs.getByText('waiting 32').click();
+    await press('Remove all waiting jobs');
+    await button('Confirm').click();
+    await shows('.notice', 'Removed 32 jobs');
+    await press('Resume queue');
+    await shows(card('Queue mail/eu'), 'idle');
+  });
+
+  it('a schedule shows its next runs, and is run, paused and resumed', async () => {
+    await go('schedules');
+    await shows(card('Schedules'), /report0 7 \* \* \* Asia\/Tokyo.*, in \d/);
+    await button('Run now').click();
+    await shows(card('Schedules'), /failed.*no paper/);
+    await button('Pause').click();
+    await shows('.badge', 'paused');
+    expect(await entryOf('_coordination/cron/report/control')).toMatchObject({ value: { paused: true } });
+    await button('Resume').click();
+    await shows('.badge', 'idle');
+    expect(await violationsOn(page)).toEqual([]);
+    await go('data');
+  });
+
   it('keys are text, change live, and are not overwritten after somebody else has changed them', async () => {
     await shows(card('Locks'), /deploy\/eu.*lease.*lease/);
     await shows(card('Leases'), '10 min');
-    await shows(card('Cron jobs'), /report.*(succeeded|running)/);
     await page.getByLabel('Prefix').fill('<img');
     await button(html).click();
     await home.client.apply({ type: 'set', key: html, value: 'theirs' });

@@ -11,6 +11,7 @@ const readOnly = [
   ...['status', 'members', 'health', 'why', 'events', 'metrics', 'read', 'completion', 'leader show', 'context list'],
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
   ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv watch', 'lease ttl', 'lease list'],
+  ...['queue list', 'queue show', 'cron list', 'cron show'],
 ];
 
 const asReader = 'the same with the role read';
@@ -32,6 +33,14 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['lease keep-alive', '$lease', '999999', /no lease/],
   ['lease revoke', '$lease', asReader, /role/],
   ['lock', 'job touch @/ran', asReader, /role/],
+  ['queue pause', 'mail', asReader, /role/],
+  ['queue resume', 'mail', asReader, /role/],
+  ['queue retry', 'mail --all', 'mail 0000000000000001', /has no job/],
+  ['queue remove', 'mail --state waiting', asReader, /role/],
+  ['cron pause', 'report', asReader, /role/],
+  ['cron resume', 'report', 'other', /no schedule/],
+  ['cron run', 'report', asReader, /role/],
+  ['cron remove', 'report', asReader, /role/],
   ['snapshot', '', asReader, /role/],
   ['check perf', '', asReader, /role/],
   ['check disk', '@', '@/missing', /missing/],
@@ -88,7 +97,12 @@ beforeAll(async () => {
     'certs init --dir @/certs',
     'certs issue a --dir @/certs',
   ];
-  for (const line of [...files, ...contexts, 'apply set {"key":"kept","value":1}']) {
+  for (const line of [
+    ...files,
+    ...contexts,
+    'apply set {"key":"kept","value":1}',
+    'kv put _coordination/cron/report/tick 0',
+  ]) {
     expect(await run(line), line).toMatchObject({ code: 0 });
   }
   lease = (await run('lease grant 1h')).out.trim();

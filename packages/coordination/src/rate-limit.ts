@@ -1,77 +1,94 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import type { CallOptions } from '@raft/core';
-import type { KvCondition } from '@raft/kv';
+import { type CallOptions, RaftError } from '@raft/core';
+import { maxRangeLimit } from '@raft/kv';
 import { type Kv, prefixOf } from './keys.js';
 import { checkInteger, checkKv } from './options.js';
+import { countWithKeys, maxCostInKeys } from './rate-limit-version-2.js';
 import { rules } from './rules.js';
 
 export interface RateLimitOptions extends CallOptions {
-  /** The most calls that are allowed within any `windowMs`. */
+  /** The most calls that are allowed within any `windowMs`. A call counts as its `cost`. */
   readonly limit: number;
   readonly windowMs: number;
+  /** From 0 to `limit`. Default 1. With 0, nothing is counted, and `allowed` says whether anything remains. */
+  readonly cost?: number;
+  /** Default 2 000, because a request usually waits for the answer. */
+  readonly timeoutMs?: number;
 }
 
 export interface RateLimitResult {
   readonly allowed: boolean;
-  /** How many more calls would be allowed now. */
+  /** How many more calls with a cost of 1 would be allowed now. */
   readonly remaining: number;
-  /** If not allowed, the milliseconds until the oldest counted call leaves the window; otherwise 0. */
+  /** If not allowed, the milliseconds until enough counted calls have left the window for this one; otherwise 0. */
   readonly retryAfterMs: number;
 }
 
-/** Earlier releases append their calls directly to the prefix of the name, so those keys continue with a digit. */
-const digits = [...'0123456789'];
+const defaultTimeoutMs = 2_000;
+
+/** The clients whose cluster is known to have application version 3, in which the state machine counts the calls. */
+const upgraded = new WeakSet<Kv>();
 
 /**
  * Counts one call against a sliding window that all processes share. Calls with another `limit` or `windowMs` have their own
- * count. Each allowed call is a key until it leaves the window.
+ * count. A call that is not allowed counts nothing.
  */
 export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions): Promise<RateLimitResult> {
   checkKv(kv);
-  const { limit, windowMs, ...call } = rules.rateLimit.required(options, arguments[3]);
+  const { limit, windowMs, cost = 1, ...call } = rules.rateLimit.required(options, arguments[3]);
   checkInteger('limit', limit, 1);
   checkInteger('windowMs', windowMs, 1);
+  checkInteger('cost', cost, 0, limit);
   // All keys stay under the name's prefix, where processes of earlier releases count them. The calls of those processes do
   // not say which limit they belong to, so they count towards each.
-  const all = prefixOf('rate', name);
-  const labelled = `${all}limit-`;
-  const own = `${labelled}${limit}-per-${windowMs}ms/`;
-  const counts = [count(all), count(labelled), count(own)] as const;
-  const then = [{ type: 'append', prefix: own, value: 1, ttlMs: windowMs }, ...counts] as const;
-  const otherwise = [{ type: 'timeToLive', prefix: all }, { type: 'timeToLive', prefix: own }, ...counts] as const;
-  const startedAt = kv.clock.now();
-
-  // The first condition suffices while the name has one limit. A condition cannot add counts, so later ones bound each part.
-  let conditions: KvCondition<never>[] = [{ prefix: all, op: '<', count: limit }];
-  let parts: string[] = [];
-  for (let limits = call; ; limits = remainderOf(call, kv.clock.now() - startedAt)) {
-    const taken = await kv.txn({ if: conditions, then, else: [...otherwise, ...parts.map(count)] }, limits);
-    if (taken.ok) {
-      const [, total, withLabel, counted] = taken.results;
-      return { allowed: true, remaining: limit - counted - (total - withLabel), retryAfterMs: 0 };
-    }
-    const [oldestOfAll, oldest, total, withLabel, counted, ...sizes] = taken.results;
-    const unlabelled = total - withLabel;
-    if (counted + unlabelled >= limit) {
-      const leaving = unlabelled > 0 ? [oldestOfAll, oldest] : [oldest];
-      const times = leaving.flatMap((lease) => lease?.remainingMs ?? []);
-      return { allowed: false, remaining: 0, retryAfterMs: times.length > 0 ? Math.min(...times) : 1 };
-    }
-    parts = digits.map((digit) => all + digit);
-    const known = sizes.reduce((sum, size) => sum + size, 0);
-    conditions = [
-      ...parts.map((prefix, i) => ({ prefix, op: '<=', count: sizes[i] ?? 0 }) as const),
-      { prefix: own, op: '<', count: limit - known },
-    ];
+  const shared = prefixOf('rate', name);
+  const counted = { shared, prefix: `${shared}limit-${limit}-per-${windowMs}ms/`, limit, windowMs, cost };
+  const remainder = budgetOf(kv, call);
+  if (!upgraded.has(kv) && cost <= maxCostInKeys && !(await isUpgraded(kv, remainder()))) {
+    const result = await countWithKeys(kv, counted, remainder);
+    if (result !== null) return result;
   }
+  const result = await kv.forRates.count(counted, remainder());
+  upgraded.add(kv);
+  return result;
 }
 
-function count(prefix: string): { readonly type: 'count'; readonly prefix: string } {
-  return { type: 'count', prefix };
+/** Forgets the counted calls of a name, for all its limits, as after a successful login. */
+rateLimit.reset = async function reset(kv: Kv, name: string, options?: CallOptions): Promise<void> {
+  checkKv(kv);
+  const prefix = prefixOf('rate', name);
+  const remainder = budgetOf(kv, rules.resetRateLimit.check(options, arguments[3]) ?? {});
+  try {
+    await kv.deleteRange({ prefix }, remainder());
+  } catch (error) {
+    const { code, details } = RaftError.from(error);
+    if (code !== 'RAFT_LIMIT_EXCEEDED') throw error;
+    // With a key per call, there can be more than one command may delete. Deleting one with a lease counts as several visits.
+    const limit = Math.min(maxRangeLimit, Math.ceil(Number(details.max) / 10));
+    for (let end: string | null = ''; end !== null; ) {
+      end = (await kv.range({ prefix, limit }, remainder())).next;
+      await kv.deleteRange(end === null ? { prefix } : { prefix, end }, remainder());
+    }
+  }
+};
+
+/** Gives the options for each request of one call, which share its time. */
+function budgetOf({ clock }: Kv, call: CallOptions): () => CallOptions {
+  const timeoutMs = call.timeoutMs ?? defaultTimeoutMs;
+  const startedAt = clock.now();
+  // A timeout that is not positive is passed on as it is, to be rejected.
+  return () => ({
+    ...call,
+    timeoutMs: timeoutMs > 0 ? Math.max(1, Math.ceil(timeoutMs - (clock.now() - startedAt))) : timeoutMs,
+  });
 }
 
-function remainderOf(call: CallOptions, elapsedMs: number): CallOptions {
-  return call.timeoutMs === undefined
-    ? call
-    : { ...call, timeoutMs: Math.max(1, Math.ceil(call.timeoutMs - elapsedMs)) };
+/** It asks instead of trying the command, which would hold up the node's other writes while a member is down for its upgrade. */
+async function isUpgraded(kv: Kv, call: CallOptions): Promise<boolean> {
+  try {
+    return (await kv.forQueues.read<number>({ read: 'version' }, { ...call, consistency: 'local' })).value >= 3;
+  } catch (error) {
+    if (RaftError.from(error).code === 'RAFT_INVALID_COMMAND') return false;
+    throw error;
+  }
 }

@@ -43,12 +43,18 @@ export const rules = {
 
   rateLimit: call.with({
     call: 'rateLimit',
-    types: { limit: 'unknown', windowMs: 'unknown' },
+    types: { limit: 'unknown', windowMs: 'unknown', cost: 'unknown' },
     requests: [
       { option: 'limit', names: /^(max|point)$/ },
       { option: 'windowMs', names: /^(interval|period|duration|per)$/ },
-      { names: /^(cost|weight|token|burst|key|block\w*|session)$/ },
+      { option: 'cost', names: /^(weight|token|amount|count|n)$/ },
+      { names: /^reset$/, advice: 'call rateLimit.reset(kv, name)' },
+      { names: /^(burst|key|block\w*|session)$/ },
     ],
+  }),
+  resetRateLimit: call.with({
+    call: 'rateLimit.reset',
+    requests: [{ names: /^(limit|window|cost|session)$/, advice: 'it resets all limits of the name' }],
   }),
 
   cron: none.with({

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
-import { cron, cronSchedule, listSchedules } from '../src/index.ts';
+import { cron, cronSchedule, listSchedules, queue } from '../src/index.ts';
 import { alone, keyOf, Machine, short } from './calendar.ts';
 
 const everySecond = '* * * * * *';
@@ -98,13 +98,13 @@ describe('a job', () => {
 });
 
 describe('steps', () => {
-  it('are applied with the claim of their tick, in one entry', async () => {
+  it('push a job with the claim of their tick, in one entry', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
-    const steps = ({ tick }) => [{ type: 'append', prefix: 'ticks/', value: short(tick) }];
+    const steps = ({ tick }) => [queue(machine.kv, 'ticks').pushStep(short(tick))];
     for (const _ of [1, 2]) await machine.start('@hourly', { missed: 'all' }, { steps });
     await machine.set('01-01T02:00');
-    const { entries } = await machine.kv.range({ prefix: 'ticks/' });
+    const { entries } = await machine.kv.range({ prefix: '_coordination/queue/ticks/jobs/' });
     expect(entries.map(({ value }) => value)).toEqual(['01-01T01:00', '01-01T02:00']);
     expect(entries[1].version).toBe((await machine.kv.get(keyOf('tick'))).version);
   });

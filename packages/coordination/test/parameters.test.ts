@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { counter, elect, leaderOf, queue, rateLimit, semaphore, tryLock } from '../src/index.ts';
+import { atVersion2 } from './earlier-member.ts';
 
 describe('the permits of a semaphore', () => {
   const ask = (kv, permits) =>
@@ -88,7 +89,8 @@ describe('the permits of a semaphore', () => {
   });
 });
 
-describe('rate limits on one name', () => {
+describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
+  const start = version === 2 ? atVersion2 : KvCluster.start;
   const allowedOf = async (kv, count, options) => {
     const results = await Promise.all(Array.from({ length: count }, () => rateLimit(kv, 'ann', options)));
     return results.filter(({ allowed }) => allowed).length;
@@ -101,7 +103,7 @@ describe('rate limits on one name', () => {
   };
 
   it('each count their own calls, with another window or another limit', async () => {
-    await using cluster = await KvCluster.start();
+    await using cluster = await start(['a', 'b', 'c']);
     const limits = [
       { limit: 3, windowMs: 200 },
       { limit: 3, windowMs: 60_000 },
@@ -117,7 +119,7 @@ describe('rate limits on one name', () => {
   });
 
   it('share one count with the earlier release', async () => {
-    await using cluster = await KvCluster.start(['a']);
+    await using cluster = await start(['a']);
     const [kv, options] = [cluster.kv(), { limit: 3, windowMs: 1_000 }];
     await callAsRelease(kv, options);
     await after(400);
@@ -127,7 +129,7 @@ describe('rate limits on one name', () => {
   });
 
   it('count the keys of the earlier release beside another limit, whatever their sequence numbers', async () => {
-    await using cluster = await KvCluster.start(['a']);
+    await using cluster = await start(['a']);
     const kv = cluster.kv();
     await allowedOf(kv, 9, { limit: 9, windowMs: 60_000 });
     for (const sequence of ['0999999999999999', '1000000000000000'])
@@ -135,17 +137,18 @@ describe('rate limits on one name', () => {
     expect(await allowedOf(kv, 9, { limit: 5, windowMs: 1_000 })).toBe(3);
   });
 
-  it('count a call of the earlier release that comes between two of their transactions', async () => {
-    await using cluster = await KvCluster.start(['a']);
-    const [kv, late] = [cluster.kv(), cluster.kv()];
-    await allowedOf(kv, 2, { limit: 2, windowMs: 60_000 });
-    vi.spyOn(late, 'txn').mockImplementationOnce(async (...call) => {
-      const outcome = await kv.txn(...call);
-      await callAsRelease(kv, { limit: 9, windowMs: 1_000 });
-      return outcome;
+  if (version === 2)
+    it('count a call of the earlier release that comes between two of their transactions', async () => {
+      await using cluster = await start(['a']);
+      const [kv, late] = [cluster.kv(), cluster.kv()];
+      await allowedOf(kv, 2, { limit: 2, windowMs: 60_000 });
+      vi.spyOn(late, 'txn').mockImplementationOnce(async (...call) => {
+        const outcome = await kv.txn(...call);
+        await callAsRelease(kv, { limit: 9, windowMs: 1_000 });
+        return outcome;
+      });
+      expect(await allowedOf(late, 1, { limit: 1, windowMs: 1_000 })).toBe(0);
     });
-    expect(await allowedOf(late, 1, { limit: 1, windowMs: 1_000 })).toBe(0);
-  });
 });
 
 it('each delivery of a queue has the ackWithinMs of the worker that took it', async () => {

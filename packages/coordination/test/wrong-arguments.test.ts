@@ -65,7 +65,9 @@ it('every method does, and what it belongs to goes on', async () => {
   await expectRejected(kv, () => lock(kv, 'l', { permits: 2 }), "no option 'permits'");
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { tz: 'UTC' }), "did you mean 'timeZone'?");
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { onError: 'log' }), 'must be a function');
-  await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, cost: 2 }), "no option 'cost'");
+  await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, cost: 2 }), 'cost must be');
+  await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, weight: 1 }), "did you mean 'cost'?");
+  await expectRejected(kv, () => rateLimit.reset(kv, 'r', { limit: 1 }), 'all limits of the name');
   await expectRejected(kv, () => jobs.size({ state: 'due' }), "no option 'state'");
   await expectRejected(kv, () => queue(kv, 'q', { deadLetterQueue: 'd' }), "no option 'deadLetterQueue'");
   expect(await job.ack()).toBe(true);

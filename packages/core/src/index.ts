@@ -105,6 +105,7 @@ export {
   TimeoutError,
 } from './contracts/errors.js';
 export type { Gate } from './contracts/gate.js';
+export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/job-figures.js';
 export { type Logger, type LoggerLike, type LogMethod, silentLogger, toLogger } from './contracts/logger.js';
 export type {
   AppendRequest,

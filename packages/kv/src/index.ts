@@ -35,6 +35,7 @@ export type {
   KvQueueResult,
   KvQueueStatus,
 } from './queue/types.js';
+export type { KvRateCall, KvRateResult } from './rate/command.js';
 export { KvStateMachine } from './state-machine.js';
 export type { KvLimits, KvStateMachineOptions } from './store/limits.js';
 export type {

@@ -2,6 +2,7 @@
 import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
 import type { DeliveryCondition, KvQueueQuery, QueueStep } from './queue/types.js';
+import type { KvRateResult, RateCommand } from './rate/command.js';
 import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';
@@ -45,6 +46,7 @@ export type KvLimitChanges = { readonly [Name in keyof KvLimits]?: number | null
 /** The commands of application version 3. */
 export type Version3Command =
   | ({ readonly type: 'limit' } & KvLimitChanges)
+  | RateCommand
   /** What a member says about itself. */
   | {
       readonly type: 'memberQuota';
@@ -66,6 +68,7 @@ export interface CommandResults {
   readonly compact: { readonly ok: true };
   readonly limitHistory: { readonly ok: true };
   readonly limit: { readonly ok: true };
+  readonly rate: KvRateResult;
   readonly memberQuota: { readonly ok: true };
 }
 
@@ -108,7 +111,7 @@ const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
 /** New behaviour needs a new type: version 1 ignores the fields of `set`, `cas` and `delete` that it does not know. */
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
-  if (type === 'limit' || type === 'memberQuota') return 3;
+  if (type === 'limit' || type === 'rate' || type === 'memberQuota') return 3;
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise } = command as TxnCommand;
     if (usesQueue(conditions) || usesQueue(then) || usesQueue(otherwise)) return 3;

@@ -4,6 +4,7 @@ import {
   type AppliedEntry,
   type Attachment,
   type EntryContext,
+  type JobFigures,
   RaftError,
   type SnapshotContext,
   type StateMachine,
@@ -26,6 +27,7 @@ import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
 import { statusOf } from './queue/queries.js';
 import type { KvQueueStatus } from './queue/types.js';
 import { wake } from './queue/upkeep.js';
+import { scheduleFigures } from './schedule-figures.js';
 import { decodeSnapshot } from './snapshot/decode.js';
 import { encodeRecords } from './snapshot/records.js';
 import { encodeVersion1 } from './snapshot/version-1.js';
@@ -177,6 +179,11 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   /** @internal The figures of every queue, for metrics. Ages are counted up to the date `wallNow`. */
   queueFigures(wallNow: number): KvQueueStatus[] {
     return Array.from(this.#store.queues.byPrefix.entries(), ([, queue]) => statusOf(this.#store, queue, wallNow));
+  }
+
+  /** @internal */
+  jobFigures(wallNow: number): JobFigures {
+    return { queues: this.queueFigures(wallNow), schedules: scheduleFigures(this.#store.tree.peek(), wallNow) };
   }
 
   nextWakeTime(): number | undefined {

@@ -90,6 +90,20 @@ export const metrics = {
     labels: ['check'],
   },
   build_info: { type: 'gauge', help: 'Always 1; the version is a label.', labels: ['version'] },
+  queue_jobs: { type: 'gauge', help: 'Jobs that are waiting, delayed, active or dead.', labels: ['queue', 'state'] },
+  queue_oldest_job_age_seconds: {
+    type: 'gauge',
+    help: 'For how long the oldest waiting job has been due; 0 while the queue is paused.',
+    labels: ['queue'],
+  },
+  queue_failures_total: { type: 'counter', help: 'Attempts that have failed.', labels: ['queue'] },
+  cron_overdue_seconds: {
+    type: 'gauge',
+    help: 'For how long a tick has been due without being claimed; 0 while the schedule is paused.',
+    labels: ['schedule'],
+  },
+  cron_missed_ticks_total: { type: 'counter', help: 'Ticks that were left out.', labels: ['schedule'] },
+  cron_failures_total: { type: 'counter', help: 'Runs that have failed or were interrupted.', labels: ['schedule'] },
 } as const satisfies Record<string, MetricDefinition>;
 
 export type MetricName = keyof typeof metrics;

@@ -1,4 +1,4 @@
-import type { RaftNode } from '@raft/core';
+import type { JobFigures, RaftNode } from '@raft/core';
 
 /** The part of a node that instrumentation uses. */
 export type ObservedNode = Pick<
@@ -13,4 +13,7 @@ export type ObservedNode = Pick<
   | 'health'
   | 'latestSnapshot'
   | 'observe'
->;
+> & {
+  /** @internal */
+  jobFigures?(): JobFigures | null;
+};

@@ -1,6 +1,7 @@
 import type { Stats, Traffic } from '@raft/core';
 import { aliases, type MetricDefinition, type MetricName, metrics } from './catalogue.js';
 import type { Instruments, Reading } from './instruments.js';
+import { jobReadings } from './jobs.js';
 import type { ObservedNode } from './observed-node.js';
 
 type Read = (node: ObservedNode, stats: Stats) => readonly Reading[];
@@ -106,6 +107,13 @@ export function observeReadings(node: ObservedNode, instruments: Instruments, op
     instruments.observe(name, definition, () => (isReported() ? read(node, statistics()) : []));
   };
   for (const [name, read] of Object.entries(readings)) add(name, metrics[name as ReadMetric], read);
+  const jobs = oncePerScrape(() => ({ figures: node.jobFigures?.() }));
+  for (const [name, read] of Object.entries(jobReadings)) {
+    add(name, metrics[name as MetricName], () => {
+      const { figures } = jobs();
+      return figures ? read(figures) : [];
+    });
+  }
   if (!options.goNames) return;
   for (const [name, read] of Object.entries(aliasReadings)) add(name, aliases[name as keyof typeof aliases], read);
 }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { messageOf } from '../api.js';
-import { duration, time, unknown } from '../format.js';
-import { Badge, Card, Table, type Tone } from '../parts.js';
+import { duration, unknown } from '../format.js';
+import { Card, Table } from '../parts.js';
 import type { Polled } from '../use-poll.js';
 import { type Entry, type Page, preview, useQuery } from './map.js';
 
@@ -89,45 +89,6 @@ export function Leases(): VNode {
             <td>{keys}</td>
           </tr>
         ))}
-      </Table>
-    </Card>
-  );
-}
-
-const runTones = new Map<unknown, Tone>([
-  ['succeeded', 'good'],
-  ['failed', 'bad'],
-  ['interrupted', 'warn'],
-]);
-
-export function CronJobs(): VNode {
-  const { named, polled } = useRecipes('cron');
-  return (
-    <Card title="Cron jobs" note={noteOf([polled])}>
-      <Table
-        label="Table of cron jobs"
-        head={['Name', 'Last run', 'Started', 'Took', 'Instance']}
-        empty="There are no cron jobs."
-      >
-        {named.map(([name, entries]) => {
-          const part = (suffix: string): Entry | undefined => entries.find(({ key }) => key.endsWith(`/${suffix}`));
-          const { state = 'none yet', startedAt, finishedAt, error, instance = unknown } = fieldsOf(part('last'));
-          const outcome = state === 'running' && part('running') === undefined ? 'interrupted' : state;
-          return (
-            <tr key={name}>
-              <th scope="row" class="wrap">
-                {name}
-              </th>
-              <td class="wrap">
-                <Badge tone={runTones.get(outcome) ?? 'plain'}>{String(outcome)}</Badge>
-                {typeof error === 'string' && <small>{error}</small>}
-              </td>
-              <td>{startedAt ? time(String(startedAt)) : unknown}</td>
-              <td>{finishedAt ? duration(Date.parse(String(finishedAt)) - Date.parse(String(startedAt))) : unknown}</td>
-              <td>{String(instance)}</td>
-            </tr>
-          );
-        })}
       </Table>
     </Card>
   );

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { useConsole, whyNot } from '../context.js';
 import { counted, unknown } from '../format.js';
-import { Badge, Card, Failure, Table } from '../parts.js';
+import { Badge, Card, Failure, Pager, Table } from '../parts.js';
 import { Editor } from './editor.js';
 import { type Entry, type Page, preview, useQuery } from './map.js';
 import { useWatch } from './use-watch.js';
@@ -68,24 +68,7 @@ export function Keys(): VNode {
             </tr>
           ))}
         </Table>
-        {(afters.length > 0 || page?.next) && (
-          <div class="buttons end">
-            <button
-              type="button"
-              disabled={afters.length === 0}
-              onClick={() => setPlace({ prefix, afters: afters.slice(0, -1) })}
-            >
-              Previous
-            </button>
-            <button
-              type="button"
-              disabled={!page?.next}
-              onClick={() => setPlace({ prefix, afters: [...afters, page!.next!] })}
-            >
-              Next
-            </button>
-          </div>
-        )}
+        <Pager afters={afters} next={page?.next} onChange={(changed) => setPlace({ prefix, afters: changed })} />
         {edited && <Editor entry={edited} blocked={blocked} onClose={close} />}
       </Card>
       <Card title="Latest changes" note={isLive ? 'live, under the prefix' : 'interrupted'}>

@@ -15,11 +15,11 @@ export interface Page {
   readonly next: string | null;
 }
 
-/** Repeats a query. Without a quorum only the node's own state can be read. */
-export function useQuery<T>(query: object, revision = 0): Polled<T> {
+/** Repeats a query. Without a quorum only the node's own state can be read. `more` gives fields that differ in each request. */
+export function useQuery<T>(query: object, revision = 0, more?: () => object): Polled<T> {
   const { hasQuorum } = useConsole().view;
-  const body = { query, consistency: hasQuorum ? 'linearizable' : 'local' };
-  const read = async (): Promise<T> => (await post<{ value: T }>('read?timeout=3s', body)).value;
+  const body = (): object => ({ query: { ...query, ...more?.() }, consistency: hasQuorum ? 'linearizable' : 'local' });
+  const read = async (): Promise<T> => (await post<{ value: T }>('read?timeout=3s', body())).value;
   return usePoll(read, 3_000, JSON.stringify(query), `${revision} ${hasQuorum}`);
 }
 

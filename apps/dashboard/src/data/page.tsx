@@ -1,10 +1,17 @@
 import type { VNode } from 'preact';
 import { useConsole } from '../context.js';
 import { Card } from '../parts.js';
-import { CronJobs, Leases, Locks } from './coordination.js';
+import { Leases, Locks } from './coordination.js';
 import { Keys } from './keys.js';
 
-export function DataPage({ hasMap }: { readonly hasMap: boolean | undefined }): VNode | null {
+/** The frame of every page that shows a part of the map. */
+export function MapPage({
+  hasMap,
+  children,
+}: {
+  readonly hasMap: boolean | undefined;
+  readonly children: VNode;
+}): VNode | null {
   const { hasQuorum, nodeId } = useConsole().view;
   if (hasMap === undefined) return null;
   if (!hasMap) return <Card title="No data to show">The state machine of this node is not the replicated map.</Card>;
@@ -15,12 +22,19 @@ export function DataPage({ hasMap }: { readonly hasMap: boolean | undefined }): 
           Without a quorum, this is the local state of {nodeId}. It may be stale, and leases do not expire.
         </p>
       )}
+      {children}
+    </>
+  );
+}
+
+export function DataPage(): VNode {
+  return (
+    <>
       <Keys />
       <div class="split">
         <Locks />
         <Leases />
       </div>
-      <CronJobs />
     </>
   );
 }

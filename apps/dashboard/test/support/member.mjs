@@ -1,6 +1,6 @@
 /** One node with the map and its admin API. */
 import { adminServer } from '@raft/admin-http';
-import { cron, lock } from '@raft/coordination';
+import { cron, lock, queue } from '@raft/coordination';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { accessControl, tokenAuthenticator } from '@raft/security';
@@ -33,7 +33,14 @@ async function populate(added) {
   const kv = new KvClient(node);
   await lock(kv, 'deploy/eu', { ttlMs: 600_000 });
   lock(kv, 'deploy/eu', { ttlMs: 600_000 }).catch(() => {});
-  cron(kv, 'report', '* * * * * *', () => {}, { onError() {} });
+  cron(kv, 'report', '0 7 * * *', () => Promise.reject(new Error('no paper')), {
+    timeZone: 'Asia/Tokyo',
+    onError() {},
+  });
+  const mails = queue(kv, 'mail/eu');
+  await mails.pushMany([{ to: added.metadata.zone }, { to: 'bob' }], { attempts: 1 });
+  for (const _ of [1, 2]) await (await mails.take()).nack();
+  await mails.pushMany(Array.from({ length: 30 }, (_, i) => ({ number: i })));
 }
 
 serve({ start, populate });

@@ -1,5 +1,5 @@
 import type { CronFieldCollection } from 'cron-parser';
-import { loadCronParser } from '../../load-cron-parser.cjs';
+import { loadCronParser } from './load-parser.cjs';
 
 /** What an expression selects, without a time zone. The numbers are in ascending order. */
 export interface Fields {

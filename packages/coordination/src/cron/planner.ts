@@ -124,7 +124,11 @@ export class Planner {
     const { expression, timeZone } = schedule;
     const position = state.gaps.find(({ isOpen }) => isOpen)?.after ?? state.claimed;
     const due = next ?? schedule.after(Math.max(position, since));
-    return [stored.set('state', { ...state, expression, timeZone, due }), stored.set('since', since)];
+    return [stored.set('state', { ...state, expression, timeZone, ...this.#dueAt(due) }), stored.set('since', since)];
+  }
+
+  #dueAt(due: number): Pick<State, 'due' | 'following'> {
+    return { due, following: this.setup.schedule.list(due, 3) };
   }
 
   /** The latest of these times. One that a wrong clock has put in the future counts from when that was noticed. */
@@ -156,7 +160,7 @@ export class Planner {
     const isRunning = stored.entries.running !== undefined;
     if (tick <= now && !isRunning) return this.#claim({ ...place, state: counted }, tick, gap);
     if (isOwn && tick > state.due && (skipped > 0 || state.due <= floor))
-      return { kind: 'write', steps: [stored.set('state', { ...counted, due: tick })] };
+      return { kind: 'write', steps: [stored.set('state', { ...counted, ...this.#dueAt(tick) })] };
     const next = tick > now ? tick : Infinity;
     if (isRunning) return { kind: 'wait', until: Math.min(next, this.#watchRun(stored, first, now)) };
     if (isOwn || state.due <= (gap?.after ?? state.claimed)) return { kind: 'wait', until: next };
@@ -187,7 +191,7 @@ export class Planner {
           gaps: closed(state.gaps, hasJumped ? { after: claimed, before: tick } : undefined),
         };
     const steps: Step[] = gap ? [] : [stored.set('tick', tick)];
-    if (isOwn) steps.push(stored.set('state', { ...next, due: schedule.after(tick) }));
+    if (isOwn) steps.push(stored.set('state', { ...next, ...this.#dueAt(schedule.after(tick)) }));
     else if (Math.abs(now - (stored.number('since') ?? 0)) < rolloutMs) steps.push(stored.set('state', next));
     else steps.push(...this.#store(stored, next, this.#since!));
     return { kind: 'claim', tick, token, isManual: false, steps };
@@ -214,7 +218,9 @@ export class Planner {
     const after = Math.max(gap?.after ?? now, floor);
     const due = schedule.after(after);
     if (gap !== undefined && due < gap.before && stored.entries.running === undefined) {
-      const steps = [stored.set('state', { ...state, gaps: opened(state.gaps, gap, after), ...(isOwn && { due }) })];
+      const steps = [
+        stored.set('state', { ...state, gaps: opened(state.gaps, gap, after), ...(isOwn && this.#dueAt(due)) }),
+      ];
       const next = `The schedule continues by this clock, which says ${iso(now)}, and repeats no tick`;
       return { kind: 'doubt', steps, notice: invalid(`${what}, and no instance agrees with that. ${next}`) };
     }

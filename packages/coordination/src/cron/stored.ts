@@ -32,12 +32,14 @@ type Part =
 
 export type Step = KvOperation<NonNullable<unknown> | null>;
 
-/** The metrics of `@raft/kv` read `due` and `missedTicks`. */
+/** The metrics of `@raft/kv` and the console read it too. */
 export interface State {
   readonly expression: string;
   readonly timeZone: string;
   /** The first tick of that expression that has been neither claimed nor counted as missed. */
   readonly due: number;
+  /** The ticks after `due`, for readers that cannot parse an expression. */
+  readonly following?: readonly number[];
   readonly missedTicks: number;
   /** The value of `tick` when this was written. If that differs, an earlier release or an operator has changed it since. */
   readonly claimed: number;

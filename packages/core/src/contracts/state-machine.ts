@@ -1,3 +1,5 @@
+import type { JobFigures } from './job-figures.js';
+
 /** The position and times of a committed entry. They are identical on every node. */
 export interface EntryContext {
   /** Log index. Strictly increasing from call to call, with gaps for core's own entries. */
@@ -180,6 +182,8 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
   memberCommand?(member: { readonly nodeId: string; readonly members: readonly string[] }): unknown;
   /** The size of the state, and the size above which it refuses to grow, for status, health and metrics. Must be cheap. */
   quotaUsage?(): { readonly bytes: number; readonly quotaBytes: number };
+  /** @internal For the metrics of `@raft/kv`. Ages are counted up to the date `wallNow`. */
+  jobFigures?(wallNow: number): JobFigures;
 }
 
 /**

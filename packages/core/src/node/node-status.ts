@@ -7,6 +7,7 @@ import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '.
 import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
+import type { JobFigures } from '../contracts/job-figures.js';
 import type { TransportStats } from '../contracts/transport.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
@@ -116,6 +117,12 @@ export abstract class ReportingNode {
     return () => {
       if (sections.get(name) === provide) sections.delete(name);
     };
+  }
+
+  /** @internal Null unless the state machine is the map. */
+  jobFigures(): JobFigures | null {
+    const { stateMachine, clock } = this.parts.options;
+    return stateMachine.jobFigures?.(clock.wallNow()) ?? null;
   }
 
   /** The transport's metrics since its start; null if it collects none. */

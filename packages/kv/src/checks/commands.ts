@@ -1,5 +1,6 @@
 import { etcdWriteProblem } from '../etcd/checks.js';
 import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../queue/checks.js';
+import { rateProblem } from '../rate/command.js';
 import { limitRanges } from '../store/limits.js';
 import {
   type Fields,
@@ -57,6 +58,8 @@ export function commandProblem(command: unknown): Problem {
       );
     case 'limit':
       return only(command, ...Object.keys(limitRanges)) ?? limitsProblem(command);
+    case 'rate':
+      return rateProblem(command);
     case 'memberQuota':
       return only(command, 'member', 'quotaBytes', 'members') ?? memberQuotaProblem(command);
     default:

@@ -30,6 +30,7 @@ import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
 import { applyOnce, checked, inOrder, type KvNode, leaseExpired, notProposed, query, typedError } from './node.js';
 import { plainTxn, plainValue } from './plain-value.js';
 import { QueueAccess } from './queue-access.js';
+import { RateAccess } from './rate-access.js';
 import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
@@ -82,12 +83,15 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   readonly holdings: Holdings;
   /** @internal */
   readonly forQueues: QueueAccess;
+  /** @internal */
+  readonly forRates: RateAccess;
   readonly #node: KvNode;
 
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
     this.forQueues = new QueueAccess(node, this);
+    this.forRates = new RateAccess(node);
     this.holdings = node.holdings ?? new Holdings();
     this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
   }

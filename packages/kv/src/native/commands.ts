@@ -5,6 +5,7 @@ import { atOnce, type Outcome, type Program } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import { commandMeter, runCommand } from '../engine/writing.js';
 import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
+import { applyRate } from '../rate/window.js';
 import type { Moment } from '../store/lease-times.js';
 import type { Store } from '../store/store.js';
 import type { KvCommand, KvResult } from '../types.js';
@@ -57,6 +58,8 @@ function resultOf(store: Store, command: NativeCommand, moment: Moment): NativeR
       store.setLimits(changes);
       return { ok: true };
     }
+    case 'rate':
+      return applyRate(store, command, moment);
     case 'memberQuota':
       store.setMemberQuota(command.member, command.quotaBytes, command.members);
       return { ok: true };

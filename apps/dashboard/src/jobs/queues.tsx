@@ -1,0 +1,85 @@
+import type { QueueStatus } from '@raft/coordination';
+import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
+import { messageOf } from '../api.js';
+import { counted, duration, number, unknown } from '../format.js';
+import { Badge, Card, Failure, Pager, Table } from '../parts.js';
+import { type Change, useChanges } from './changes.js';
+import { act, queueLink, states, useQueues } from './requests.js';
+
+export function pauseOrResume({ name, paused }: QueueStatus): Change {
+  return {
+    label: paused ? 'Resume' : 'Pause',
+    subject: `queue ${name}`,
+    async run() {
+      await act(name, { action: 'configure', paused: !paused });
+      return paused ? `${name} was resumed.` : `${name} is paused. Its active jobs go on.`;
+    },
+  };
+}
+
+export function QueueState({ status }: { readonly status: QueueStatus }): VNode {
+  const { paused, active, waiting, idleWorkers } = status;
+  if (paused) return <Badge tone="warn">paused</Badge>;
+  if (active > 0) return <Badge tone="good">working</Badge>;
+  return waiting > 0 && idleWorkers === 0 ? <Badge tone="warn">no worker</Badge> : <Badge tone="plain">idle</Badge>;
+}
+
+export const oldestOf = ({ waiting, oldestAgeMs }: QueueStatus): string =>
+  waiting > 0 ? duration(oldestAgeMs) : unknown;
+
+export function Queues(): VNode {
+  const changes = useChanges();
+  const [afters, setAfters] = useState<readonly string[]>([]);
+  const [filter, setFilter] = useState('');
+  const { value: page, error } = useQueues<{ queues: QueueStatus[]; next: string | null }>(
+    { read: 'queues', after: afters.at(-1) },
+    changes.revision,
+  );
+  const shown = page?.queues.filter(({ name }) => name.toLowerCase().includes(filter.toLowerCase())) ?? [];
+  const empty = filter === '' ? 'No queue has jobs or workers.' : 'No name on this page contains that.';
+  return (
+    <Card title="Queues" note={page ? counted(shown.length, 'queue') : ''}>
+      <label>
+        Name contains
+        <input type="search" onInput={({ currentTarget }) => setFilter(currentTarget.value)} />
+      </label>
+      {changes.notes}
+      <Failure>
+        {error !== undefined &&
+          `The queues could not be read: ${messageOf(error)}. Every member must have this release.`}
+      </Failure>
+      <Table
+        label="Table of queues"
+        head={['Name', 'State', 'Waiting', 'Delayed', 'Active', 'Dead', 'Oldest waiting', 'Failed attempts', 'Actions']}
+        empty={page ? empty : 'Loading…'}
+      >
+        {shown.map((status) => (
+          <tr key={status.name}>
+            <th scope="row" class="wrap">
+              <a href={queueLink(status.name)}>{status.name}</a>
+            </th>
+            <td>
+              <QueueState status={status} />
+            </td>
+            {states.map((state) => (
+              <td key={state}>
+                {status[state] === 0 ? (
+                  <span class="muted">0</span>
+                ) : (
+                  <a href={queueLink(status.name, state)} class={state === 'dead' ? 'failure' : undefined}>
+                    {number(status[state])}
+                  </a>
+                )}
+              </td>
+            ))}
+            <td>{oldestOf(status)}</td>
+            <td>{number(status.failures)}</td>
+            <td class="row-actions">{changes.button(pauseOrResume(status))}</td>
+          </tr>
+        ))}
+      </Table>
+      <Pager afters={afters} next={page?.next} onChange={setAfters} />
+    </Card>
+  );
+}

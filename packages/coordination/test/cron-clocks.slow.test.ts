@@ -1,0 +1,139 @@
+import { describe, expect, it } from 'vitest';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { alone, keyOf, Machine, short } from './calendar.ts';
+
+const [monthly, daily, hourly] = ['0 6 1 * *', '0 6 * * *', '0 * * * *'];
+const all = { missed: 'all' };
+const isGrowing = (numbers) => numbers.every((number, i) => i === 0 || number > numbers[i - 1]);
+
+describe('after an earlier release', () => {
+  async function upgrade(cluster, before, dates, expression) {
+    const machine = new Machine(cluster, dates[0]);
+    for (const date of dates.slice(0, -1)) await machine.set(date).then(() => machine.actAsRelease(before));
+    await machine.set(dates.at(-1));
+    machine.ticks.length = 0;
+    await machine.start(expression, all);
+    return machine;
+  }
+
+  it.each([
+    [monthly, ['01-01T05:59', '01-01T06:00', '01-20T15:30'], hourly, 0],
+    [monthly, ['01-01T05:59', '01-01T06:00', '01-01T15:30'], '0 7 * * *', 0],
+    [daily, ['01-01T05:59', '01-01T06:00', '01-02T06:00', '01-02T07:30'], hourly, 0],
+    [daily, ['01-01T05:59', '01-01T06:00', '01-02T09:00'], daily, 1],
+    [hourly, ['01-01T05:59', '01-01T06:00', '01-01T07:00', '01-01T10:30'], hourly, 3],
+  ])('ran %s at %j, %s makes up for %i ticks, or says how to', async (before, dates, expression, count) => {
+    await using cluster = await alone();
+    const { ticks, errors } = await upgrade(cluster, before, dates, expression);
+    expect(ticks).toHaveLength(count);
+    expect(errors).toEqual(count > 0 ? [] : [expect.stringContaining(`set ${keyOf('since')} to 0`)]);
+  });
+
+  it('skipped ticks run as advised', async () => {
+    await using cluster = await alone();
+    const { kv, ticks } = await upgrade(cluster, hourly, ['01-01T05:59', '01-01T06:00', '01-01T08:30'], hourly);
+    await kv.set(keyOf('since'), 0);
+    await after(10);
+    expect(ticks).toEqual(['01-01T07:00', '01-01T08:00']);
+  });
+
+  it('had a wrong clock, the schedule continues', async () => {
+    await using cluster = await alone();
+    const dates = ['01-01T05:59', '01-01T06:00', '2028-01-01T01:00', '2028-01-01T02:00', '01-01T06:30'];
+    const machine = await upgrade(cluster, hourly, dates, hourly);
+    await machine.set('01-01T06:40', '01-01T07:00');
+    expect(machine.ticks).toEqual(['01-01T07:00']);
+  });
+
+  it('its instances never get a tick again, even from a new one whose clock is behind', async () => {
+    await using cluster = await alone();
+    const [right, behind] = [new Machine(cluster, '01-02T05:59'), new Machine(cluster, '01-02T05:59')];
+    await behind.start(hourly);
+    await right.set('01-02T06:00').then(() => right.actAsRelease(hourly));
+    await behind.set('01-02T06:00', '01-01T06:30', '01-01T07:00');
+    await right.actAsRelease(hourly);
+    await behind.set('01-02T07:00');
+    await right.set('01-02T07:00').then(() => right.actAsRelease(hourly));
+    expect([right.ticks, behind.ticks]).toEqual([['01-02T06:00'], ['01-01T07:00', '01-02T07:00']]);
+  });
+});
+
+describe('a clock', () => {
+  it.each(['skip', 'once'])(
+    'that was ahead does not stop a schedule with %s, and no tick runs twice',
+    async (missed) => {
+      await using cluster = await alone();
+      const machine = new Machine(cluster, '01-01T00:30');
+      const job = await machine.start(hourly, { missed });
+      await machine.set('2028-01-01T01:00', '01-01T00:50', '01-01T01:00');
+      expect((await job.status()).nextTicks.slice(0, 1).map(short)).toEqual(['01-01T02:00']);
+      await job.stop();
+      await machine.start(hourly, { missed });
+      await machine.set('02-01T02:00', '2028-01-01T00:00', '2028-01-01T01:00', '2028-01-01T02:00');
+      expect(machine.ticks).toEqual([
+        '2028-01-01T01:00',
+        '01-01T01:00',
+        '02-01T02:00',
+        '2028-01-01T00:00',
+        '2028-01-01T02:00',
+      ]);
+      expect([isGrowing(machine.tokens), machine.errors]).toEqual([true, [expect.stringContaining('continues')]]);
+    },
+  );
+
+  it('that was ahead when the schedule began, changed or was resumed does not stop it', async () => {
+    await using cluster = await alone();
+    const machine = new Machine(cluster, '2028-01-01T00:30');
+    await (await machine.start(daily)).stop();
+    const job = await machine.start(hourly, all);
+    await job.pause().then(() => job.resume());
+    await machine.set('01-01T00:30', '01-01T02:00');
+    expect(machine.ticks).toEqual(['01-01T01:00', '01-01T02:00']);
+  });
+
+  it('that has run all ticks early is reported every hour, shows in nextTick, and is undone as advised', async () => {
+    await using cluster = await alone();
+    const machine = new Machine(cluster, '01-01T00:30');
+    const job = await machine.start(hourly, all);
+    await machine.set('01-01T05:00', '01-01T00:40', '01-01T01:00', '01-01T02:00');
+    expect([machine.ticks.length, machine.errors.length, short(job.nextTick())]).toEqual([5, 2, '01-01T06:00']);
+    await machine.kv.delete(/delete (\S+)$/.exec(machine.errors[0])[1]);
+    await after(10);
+    await machine.set('01-01T03:00');
+    expect(machine.ticks.slice(5)).toEqual(['01-01T03:00']);
+  });
+
+  it('that is behind runs nothing beside one that is right', async () => {
+    await using cluster = await alone();
+    const [right, behind] = [new Machine(cluster, '01-02T05:30'), new Machine(cluster, '01-01T05:30')];
+    await right.start(hourly);
+    await behind.start(hourly);
+    await behind.set('01-01T05:40', '01-01T06:00');
+    await right.set('01-02T06:00');
+    expect([right.ticks, right.errors]).toEqual([['01-02T06:00'], []]);
+    expect([behind.ticks, behind.errors]).toEqual([[], [expect.stringContaining('in the future')]]);
+  });
+
+  it('that was unset at the start does not make decades of ticks due', async () => {
+    await using cluster = await alone();
+    const machine = new Machine(cluster, '1970-01-01T00:30');
+    await machine.start(hourly, all);
+    await machine.set('01-01T05:30');
+    expect(machine.ticks).toEqual(['01-01T05:00']);
+  });
+
+  it.each([1, 2, 3])('that jumps at random on two machines never gets a tick twice (seed %i)', async (seed) => {
+    await using cluster = await alone();
+    const machines = [new Machine(cluster, '01-02T00:30'), new Machine(cluster, '01-02T00:30')];
+    const runs = [];
+    for (const [i, machine] of machines.entries())
+      await machine.start(hourly, { missed: ['skip', 'once', 'all'][(seed + i) % 3] }, (run) => runs.push(run));
+    for (let round = 0, random = seed; round < 12; round++) {
+      random = (random * 48_271) % 2_147_483_647;
+      const date = short(Date.UTC(2027, 0, 1, 16 + (random % 20)));
+      await Machine.set(machines.slice(round % 3 === 0 ? 1 : 0), date);
+    }
+    expect(new Set(runs.map(({ tick }) => +tick)).size).toBe(runs.length);
+    expect([runs.length > 2, isGrowing(runs.map(({ token }) => token))]).toEqual([true, true]);
+  });
+});

@@ -1,0 +1,45 @@
+import {
+  type Fields,
+  integerProblem,
+  keyProblem,
+  type Problem,
+  sequenceDigits,
+  ttlProblem,
+  unknownFieldProblem,
+} from '../checks/fields.js';
+
+/**
+ * Counts a call against a sliding window, for `rateLimit` of `@raft/coordination`. It needs application version 3.
+ * @internal
+ */
+export interface KvRateCall {
+  /** Of the keys of this window. */
+  readonly prefix: string;
+  /** Each key that continues this prefix with a digit counts as one call too. Earlier releases write them. */
+  readonly shared: string;
+  readonly limit: number;
+  readonly windowMs: number;
+  /** With 0, nothing is counted, and the result is that of a cost of 1 before it is counted. */
+  readonly cost: number;
+}
+
+export type RateCommand = { readonly type: 'rate' } & KvRateCall;
+
+/** @internal */
+export interface KvRateResult {
+  readonly allowed: boolean;
+  readonly remaining: number;
+  readonly retryAfterMs: number;
+}
+
+export function rateProblem(command: Fields): Problem {
+  const { prefix, shared, limit, windowMs, cost } = command;
+  if (typeof prefix !== 'string' || typeof shared !== 'string') return 'prefix and shared must be strings';
+  return (
+    unknownFieldProblem('rate', command, ['type', 'prefix', 'shared', 'limit', 'windowMs', 'cost']) ??
+    keyProblem(prefix + '0'.repeat(sequenceDigits)) ??
+    integerProblem('limit', limit, 1) ??
+    ttlProblem(windowMs) ??
+    integerProblem('cost', cost, 0, limit as number)
+  );
+}
