@@ -191,7 +191,7 @@ export class ServiceChaos {
   async terms() {
     const termAt = async (/** @type {number} */ port) => {
       const response = await fetch(`http://127.0.0.1:${port}/consensus/status`);
-      const { term } = /** @type {{ term: number }} */ (await response.json());
+      const { term } = /** @type {import("@raft/admin-http").NodeStatus} */ (await response.json()).stats;
       if (!(term > 0)) throw new Error(`the member at ${port} has not reported its term`);
       return term;
     };
