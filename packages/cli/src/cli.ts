@@ -1,5 +1,7 @@
 #!/usr/bin/env node
+import { fstatSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
+import { addAbortSignal } from 'node:stream';
 import { run } from './program.js';
 
 const stop = new AbortController();
@@ -11,6 +13,9 @@ process.stderr.on('error', () => {});
 
 process.exitCode = await run(process.argv.slice(2), {
   out: (text) => void process.stdout.write(text),
+  outBytes: (bytes) => new Promise((resolve) => process.stdout.write(bytes, () => resolve())),
+  input: () => addAbortSignal(stop.signal, process.stdin),
+  isInputRedirected: () => !fstatSync(0).isCharacterDevice(),
   note: (text) => void process.stderr.write(text),
   progress: (line) => {
     if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${line}`);

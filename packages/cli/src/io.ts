@@ -2,6 +2,12 @@
 export interface Io {
   /** Standard output: data. */
   readonly out: (text: string) => void;
+  /** Standard output, for exact bytes. Resolves when more may be written. Default: `out`, which can take only UTF-8. */
+  readonly outBytes?: (bytes: Uint8Array) => Promise<void>;
+  /** Opens standard input, for the commands that are told to read it. Default: there is none. */
+  readonly input?: () => AsyncIterable<Uint8Array>;
+  /** Whether standard input is a pipe or a file, and not a terminal or the null device. */
+  readonly isInputRedirected?: () => boolean;
   /** Standard error: diagnostics. */
   readonly note: (text: string) => void;
   /** Shows a progress line, on a terminal only. Each call replaces the line; an empty one removes it. */

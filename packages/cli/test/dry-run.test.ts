@@ -10,7 +10,7 @@ import { StartedCluster, tokens } from './support/started.js';
 const readOnly = [
   ...['status', 'members', 'health', 'why', 'events', 'metrics', 'read', 'completion', 'leader show', 'context list'],
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
-  ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv watch', 'lease ttl', 'lease list'],
+  ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv export', 'kv watch', 'lease ttl', 'lease list'],
   ...['queue list', 'queue show', 'cron list', 'cron show'],
 ];
 
@@ -27,6 +27,7 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['leader stepdown', '', asReader, /role/],
   ['apply', 'set {"key":"kept","value":2}', asReader, /role/],
   ['kv put', 'kept 2', 'kept 2 --if-version 0', /has version/],
+  ['kv import', '@/export.jsonl', '@/empty.json', /not valid in line 1/],
   ['kv del', 'kept', asReader, /role/],
   ['kv limits', '--quota 1MiB', '--max-keys-visited 1', /from 100/],
   ['lease grant', '1h', asReader, /role/],
@@ -71,7 +72,7 @@ function run(line: string, env: Record<string, string> = {}) {
   const words = line.replace('$lease', lease).replaceAll('$c', String(spare.nodes[0]!.port)).split(' ').filter(Boolean);
   const args = words.map((word) => word.replace('@', cluster.folder));
   // These read a configuration, which RAFT_… variables would override.
-  return raft([...args, '--yes'], line.includes(' -c ') ? {} : { ...cluster.env, ...env });
+  return raft(['--yes', ...args], line.includes(' -c ') ? {} : { ...cluster.env, ...env });
 }
 
 beforeAll(async () => {
@@ -90,6 +91,7 @@ beforeAll(async () => {
     };
     writeFileSync(join(cluster.folder, `${name}.json`), JSON.stringify({ consensus }));
   }
+  writeFileSync(join(cluster.folder, 'export.jsonl'), '{"key":"kept","value":2}');
   const contexts = ['first', 'second'].map((name) => `context add ${name} --endpoint http://127.0.0.1:9`);
   const files = [
     'backup @/backup',
@@ -147,11 +149,11 @@ it.each(table)(
   '%s --dry-run changes nothing, and fails as the command would',
   async (command, good, bad, error) => {
     const before = await everything();
-    const passed = await run(`${command} ${good} --dry-run`);
+    const passed = await run(`${command} --dry-run ${good}`);
     expect(passed, passed.notes).toMatchObject({ code: command === 'recover' ? 2 : 0 });
     const wrong = (flag: string) =>
       bad === asReader
-        ? run(`${command} ${good} ${flag}`, { RAFT_TOKEN: tokens.read })
+        ? run(`${command} ${flag} ${good}`, { RAFT_TOKEN: tokens.read })
         : run(`${command} ${bad} ${flag}`);
     const rejected = { code: 1, notes: expect.stringMatching(error) };
     expect(await wrong('--dry-run')).toMatchObject(rejected);
@@ -164,8 +166,7 @@ it.each(table)(
 it('the table has every command that changes something', async () => {
   const commands = allCommands();
   expect(commands.length).toBeGreaterThan(table.length);
-  // `kv import` needs an etcd: see etcd.test.ts.
-  const known = [...table.map(([command]) => command), ...readOnly, 'kv import'];
+  const known = [...table.map(([command]) => command), ...readOnly];
   expect(commands.filter((command) => !known.includes(command) && !command.startsWith('log '))).toEqual([]);
 });
 

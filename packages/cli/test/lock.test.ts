@@ -70,6 +70,40 @@ it('runs nothing when the wait ends, or the program is missing', async () => {
   await expectFree('busy');
 });
 
+it('with --wait 0 runs the command only if the lock is free', async () => {
+  const held = await lock(kv, 'once');
+  expect(await locked('once', ['--wait', '0'], 'touch $OUT')).toMatchObject({
+    code: 1,
+    notes: expect.stringContaining('somebody else'),
+  });
+  expect(existsSync(join(folder, 'once'))).toBe(false);
+  await held.release();
+  expect((await locked('once', ['--wait', '0s'], 'exit 7')).code).toBe(7);
+});
+
+it('without -- gives the command all its words, or runs nothing', async () => {
+  const env = { PATH: process.env.PATH, OUT: join(folder, 'words') };
+  const start = [
+    '-ye',
+    cluster.leader.server.url,
+    'lock',
+    '--ttl',
+    '5s',
+    'words',
+    'sh',
+    '-c',
+    'echo "$@" > $OUT',
+    'sh',
+  ];
+  for (const word of ['-y', '-ojson', '--timeout=5s', '--wait', '--dry-run', '-V', '--help', '--']) {
+    const { code, notes } = await raft([...start, word, 'end'], env);
+    expect([code, notes]).toEqual([1, expect.stringContaining(`${word} may be for raft or for sh`)]);
+  }
+  expect(existsSync(env.OUT)).toBe(false);
+  expect((await raft([...start, '-x', '--all', 'end'], env)).code).toBe(0);
+  expect(outputOf('words')).toBe('-x --all end\n');
+});
+
 it('passes an interruption on to the command', async () => {
   const stop = new AbortController();
   const running = locked('stop', [], 'echo up > $OUT; sleep 60', stop.signal);

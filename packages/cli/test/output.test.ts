@@ -27,7 +27,7 @@ async function printsJson(...lines: string[]): Promise<void> {
   for (const line of lines) {
     const [command = '', rest] = line.split(' | ');
     const args = rest?.split(' ').map((arg) => arg.replace('@', cluster.folder)) ?? [];
-    const { out, notes, code } = await run(...command.split(' '), ...args, '-o', 'json', '--yes');
+    const { out, notes, code } = await run('-o', 'json', '--yes', ...command.split(' '), ...args);
     expect(code, `${line}: ${notes}`).toBeOneOf([0, 2]);
     const isStream = command === 'events' || command === 'log dump';
     for (const text of isStream ? out.trim().split('\n') : [out]) {
@@ -94,7 +94,7 @@ it('every command prints JSON with -o json', async () => {
       'kv del | k',
       'lease grant | 1h',
       'lease list',
-      'lock | job true --dry-run',
+      'lock | --dry-run job true',
     ],
     ...[`lease ttl | ${lease}`, `lease keep-alive | ${lease} --once`, `lease revoke | ${lease}`],
     'kv put | _coordination/cron/c/tick 0',
@@ -134,6 +134,8 @@ it('every command prints JSON with -o json', async () => {
   walked.add('kv watch');
   // It needs an etcd; etcd.test.ts covers its JSON.
   walked.add('kv import');
+  // It has a format of its own.
+  walked.add('kv export');
   expect([...walked].sort()).toEqual(allCommands().sort());
 
   const started = await raft(['start', '-c', cluster.nodes[0]!.file, '-o', 'json'], {}, [], AbortSignal.abort());

@@ -7,11 +7,17 @@ import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';
 
-/** With `encoding`, the value is bytes in base64. */
+/**
+ * With an `encoding`, the value is a string: bytes in base64, or the text of JSON exactly as it is stored. The latter is only in `set`
+ * steps and in the answers to a `KvTextQuery`.
+ */
 export interface WireValue {
   readonly value: JsonValue;
-  readonly encoding?: 'base64';
+  readonly encoding?: 'base64' | 'json';
 }
+
+/** Asks for JSON values as their text, or for null in place of each value. Members of earlier releases ignore `values`. */
+export type KvTextQuery = KvQuery & { readonly values?: 'text' | 'none' };
 
 export type WireEntry = KvEntry & WireValue;
 export type WireEvent = KvEvent & Pick<WireValue, 'encoding'>;
@@ -91,7 +97,7 @@ export interface EtcdQuery {
 }
 
 export type MapQuery =
-  | KvQuery
+  | KvTextQuery
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
   | { readonly type: 'usage' }
@@ -114,7 +120,7 @@ export function versionOf(command: unknown): number {
   if (type === 'limit' || type === 'rate' || type === 'memberQuota') return 3;
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise } = command as TxnCommand;
-    if (usesQueue(conditions) || usesQueue(then) || usesQueue(otherwise)) return 3;
+    if (needsVersion3(conditions) || needsVersion3(then) || needsVersion3(otherwise)) return 3;
   }
   return version2Types.has(type) ? 2 : 1;
 }
@@ -124,6 +130,6 @@ export function isOfQueue<T>(item: T): item is Extract<T, { readonly queue: stri
   return (item as { readonly queue?: unknown } | null | undefined)?.queue !== undefined;
 }
 
-function usesQueue(list: unknown): boolean {
-  return Array.isArray(list) && list.some(isOfQueue);
+function needsVersion3(list: unknown): boolean {
+  return Array.isArray(list) && list.some((item) => item?.encoding === 'json' || isOfQueue(item));
 }

@@ -3,13 +3,12 @@ import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/
 import type { Command } from 'commander';
 import type { IKeyValue } from 'etcd3';
 import { EtcdSource, type SourceFlags } from '../etcd-source.js';
+import { chunksOf, linesOf, nameOfInput } from '../input.js';
 import { keys, type MapUse, withMap } from '../map.js';
 import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
-
-/** A transaction holds this many keys, or about this many characters, unless one key is larger. */
-const batchKeys = 500;
-const batchLength = 128 * 1024;
+import { pairsOf } from '../values/export-file.js';
+import { batchKeys, batchLength, importPairs } from './kv-export.js';
 
 class Copy {
   copied = 0;
@@ -106,14 +105,24 @@ async function importKeys(use: MapUse, source: EtcdSource, flags: SourceFlags): 
 
 export function addImportCommand(kv: Command, { io, act }: Shell): void {
   kv.command('import')
-    .requiredOption('--from-etcd <url>', 'such as http://127.0.0.1:2379; ETCDCTL_USER=name:password logs in')
+    .argument('[file]', 'what `raft kv export` has printed; - is standard input')
+    .option('--from-etcd <url>', 'such as http://127.0.0.1:2379; ETCDCTL_USER=name:password logs in')
     .option('--prefix <prefix>', 'only the keys that begin with it (default: all keys)')
     .option('--etcd-cacert <file>', "the authority of etcd's certificate")
     .option('--etcd-cert <file>', 'a client certificate for etcd')
     .option('--etcd-key <file>', 'its private key')
-    .description('copy the keys and leases of an etcd cluster, as of one revision')
+    .description('copy the keys of an export, or the keys and leases of an etcd cluster')
     .action(
-      act(async (flags: SourceFlags, command: Command) => {
+      act(async (file: string | undefined, flags: SourceFlags, command: Command) => {
+        const { prefix = '', ...etcdFlags } = flags;
+        if (file === undefined ? flags.fromEtcd === undefined : Object.keys(etcdFlags).length > 0) {
+          throw new RaftError('RAFT_VALIDATION', 'give either a file, or --from-etcd and its options');
+        }
+        if (file !== undefined) {
+          const all = await pairsOf(linesOf(chunksOf(file, io)), nameOfInput(file));
+          const pairs = all.filter(({ key }) => key.startsWith(prefix));
+          return withMap(command, io, (use) => importPairs(use, pairs, nameOfInput(file)));
+        }
         const source = await EtcdSource.open(flags, io.env);
         try {
           return await withMap(command, io, (use) => importKeys(use, source, flags));

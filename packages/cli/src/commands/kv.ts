@@ -1,19 +1,26 @@
 import { RaftError } from '@raft/core';
-import type { JsonValue, KvEntry } from '@raft/kv';
+import type { KvEntry, KvWritten } from '@raft/kv';
+import type { WireEntry, WireValue } from '@raft/kv/etcd';
 import { type Command, Option } from 'commander';
 import { numberFromZero, wholeMilliseconds, wholeNumber } from '../arguments.js';
-import { jsonArgument } from '../json-argument.js';
 import { checkLease, keys, type MapUse, untilInterrupted, type Value, withMap } from '../map.js';
-import { printable } from '../output/terminal.js';
+import { printable, printableLines } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
+import { givenValue, type ValueFlags } from '../values/given.js';
+import { bytesOf, parsed, textOf } from '../values/stored.js';
+import { addExportCommand } from './kv-export.js';
 import { addImportCommand } from './kv-import.js';
 import { addLimitsCommand } from './kv-limits.js';
 
-interface PutFlags {
+interface GetFlags {
+  readonly revision?: number;
+  readonly raw: boolean;
+}
+
+interface PutFlags extends ValueFlags {
   readonly ttl?: number;
   readonly lease?: string;
   readonly ifVersion?: number;
-  readonly string: boolean;
 }
 
 interface DeleteFlags {
@@ -22,6 +29,7 @@ interface DeleteFlags {
 }
 
 interface ListFlags {
+  readonly keysOnly: boolean;
   readonly limit?: number;
   readonly revision?: number;
 }
@@ -32,18 +40,13 @@ interface WatchFlags {
   readonly initial: boolean;
 }
 
-/** An entry or event as JSON, which has no bytes. */
+/** An event as JSON, which has no bytes. */
 function plain<T extends { readonly value?: Value | undefined }>(holder: T): T {
   if (!(holder.value instanceof Uint8Array)) return holder;
   return { ...holder, value: Buffer.from(holder.value).toString('base64'), encoding: 'base64' };
 }
 
-/** A string as it is, so that a shell can use it. */
-function textOf({ value }: { readonly value?: Value | undefined }): string {
-  return typeof value === 'string' ? value : JSON.stringify(value);
-}
-
-function mismatch(key: string, current: KvEntry<Value> | null): RaftError {
+function mismatch(key: string, current: Pick<KvEntry, 'version'> | null): RaftError {
   const is = current === null ? 'is absent' : `has version ${current.version}`;
   return new RaftError('RAFT_COMMAND_REJECTED', `the key '${key}' ${is}; nothing was changed`);
 }
@@ -54,24 +57,58 @@ async function checkKey({ kv, call }: MapUse, key: string, version: number | und
   if (version !== undefined && version !== (current?.version ?? 0)) throw mismatch(key, current);
 }
 
-async function get(
-  { kv, call, invocation }: MapUse,
-  key: string,
-  flags: Pick<ListFlags, 'revision'>,
-): Promise<undefined> {
-  const entry = await kv.get(key, { ...call, ...flags });
+async function get({ kv, call, invocation }: MapUse, key: string, { revision, raw }: GetFlags): Promise<undefined> {
+  const { io, print } = invocation;
+  const entry = await kv.forText.get(key, revision, call);
   if (entry === null) throw new RaftError('RAFT_VALIDATION', `there is no key '${key}'`);
-  if (!invocation.print.data('entry', plain(entry))) invocation.io.out(`${textOf(plain(entry))}\n`);
+  if (raw) return void (await io.outBytes(bytesOf(entry)));
+  if (print.data('entry', parsed(entry))) return;
+  const text = textOf(entry);
+  const isComplete = text.endsWith('\n') && typeof parsed(entry).value !== 'string';
+  io.out(isComplete ? text : `${text}\n`);
+  if (entry.encoding === 'base64') io.noteLine('the value is bytes, shown in base64; --raw prints the bytes');
+  else if (printableLines(text) !== text) io.noteLine('control characters are escaped; --raw prints the exact value');
 }
 
-async function put(use: MapUse, key: string, value: Value, { ttl, lease, ifVersion }: PutFlags): Promise<undefined> {
-  const { kv, call, invocation } = use;
+/** The methods of the client would write JSON anew. */
+async function writeText(
+  { kv, call, invocation }: MapUse,
+  key: string,
+  text: string,
+  flags: PutFlags,
+): Promise<KvWritten<Value> | undefined> {
+  const { ifVersion: version } = flags;
+  const step = { type: 'set', key, value: text, encoding: 'json', ...expiryOf(flags) } as const;
+  const guard = version !== undefined && ({ if: [{ key, version }], else: [{ type: 'get', key }] } as const);
+  try {
+    const { ok, results, index } = await kv.forText.txn({ ...guard, then: [step] }, call);
+    return (ok ? { ok, ...Object(results[0]), index } : { ok, current: results[0], index }) as KvWritten<Value>;
+  } catch (error) {
+    if (RaftError.from(error).code !== 'RAFT_UNSUPPORTED_VERSION') throw error;
+    invocation.io.noteLine('warning: until all members are upgraded, JSON loses its spacing and spelling of numbers');
+    return undefined;
+  }
+}
+
+async function write(use: MapUse, key: string, given: WireValue, flags: PutFlags): Promise<KvWritten<Value>> {
+  const written = given.encoding === 'json' ? await writeText(use, key, given.value as string, flags) : undefined;
+  if (written !== undefined) return written;
+  const value = given.encoding === 'base64' ? bytesOf(given) : parsed(given).value;
+  const options = { ...use.call, ...expiryOf(flags) };
+  const { ifVersion: version } = flags;
+  return version === undefined ? use.kv.set(key, value, options) : use.kv.cas(key, { version }, value, options);
+}
+
+function expiryOf({ ttl, lease }: PutFlags): { readonly ttlMs?: number; readonly lease?: string } {
+  return { ...(ttl !== undefined && { ttlMs: ttl }), ...(lease !== undefined && { lease }) };
+}
+
+async function put(use: MapUse, key: string, value: WireValue, flags: PutFlags): Promise<undefined> {
+  const { invocation } = use;
+  const { lease, ifVersion } = flags;
   const check = () => Promise.all([checkKey(use, key, ifVersion), lease !== undefined && checkLease(use, lease)]);
   if (await use.isDryWrite(`set '${key}'`, check)) return;
-  const options = { ...call, ...(ttl !== undefined && { ttlMs: ttl }), ...(lease !== undefined && { lease }) };
-  const written = await (ifVersion === undefined
-    ? kv.set(key, value, options)
-    : kv.cas(key, { version: ifVersion }, value, options));
+  const written = await write(use, key, value, flags);
   if (!written.ok) throw mismatch(key, written.current);
   const { version, existed } = written;
   invocation.print.one('written', { key, version, existed }, `${existed ? 'updated' : 'created'}, version ${version}`);
@@ -94,12 +131,19 @@ async function del(use: MapUse, key: string, { prefix, ifVersion }: DeleteFlags)
 }
 
 async function list({ kv, call, invocation }: MapUse, prefix: string, flags: ListFlags): Promise<undefined> {
-  const { limit = Number.POSITIVE_INFINITY, revision = await kv.revision(call) } = flags;
-  const entries: KvEntry<Value>[] = [];
-  for await (const entry of kv.scan({ prefix, revision, limit: Math.min(limit, 10_000) }, call)) {
-    if (entries.push(plain(entry)) === limit) break;
+  const { print, io } = invocation;
+  const { limit = Number.POSITIVE_INFINITY, revision = await kv.revision(call), keysOnly } = flags;
+  const range = { prefix, revision, limit: Math.min(limit, 10_000), values: keysOnly ? 'none' : 'text' } as const;
+  const entries: WireEntry[] = [];
+  for await (const page of kv.forText.scan(range, call)) {
+    if (entries.push(...page.slice(0, limit - entries.length)) === limit) break;
   }
-  invocation.print.rows('entries', entries, {
+  if (keysOnly) {
+    const rows = entries.map(({ key, version, lease }) => ({ key, version, lease }));
+    if (!print.data('keys', rows)) io.out(rows.map(({ key }) => `${printable(key)}\n`).join(''));
+    return;
+  }
+  print.rows('entries', print.isStructured ? entries.map(parsed) : entries, {
     columns: { key: ({ key }) => key, version: ({ version }) => version, value: textOf },
     wide: { lease: ({ lease }) => lease },
   });
@@ -109,7 +153,7 @@ function watch({ kv, call, invocation }: MapUse, key: string, { prefix, ...start
   const { io, print } = invocation;
   return untilInterrupted(io, async () => {
     for await (const event of kv.watch({ ...(prefix ? { prefix: key } : { key }), ...start, ...call })) {
-      const value = event.type === 'put' ? `  ${textOf(plain(event))}` : '';
+      const value = event.type === 'put' ? `  ${textOf(plain(event) as WireValue)}` : '';
       if (print.isStructured) print.item(plain(event));
       else io.out(`${printable(`${event.version}  ${event.type}  ${event.key}${value}`)}\n`);
     }
@@ -126,21 +170,25 @@ export function addKvCommands(program: Command, { io, act }: Shell): void {
   kv.command('get')
     .argument('<key>')
     .addOption(revision())
+    .option('--raw', 'print exactly the value: nothing is escaped, encoded or appended', false)
     .description('print the value of a key')
     .action(
-      act((key: string, flags: ListFlags, command: Command) => withMap(command, io, (use) => get(use, key, flags))),
+      act((key: string, flags: GetFlags, command: Command) => withMap(command, io, (use) => get(use, key, flags))),
     );
   kv.command('put')
     .argument('<key>')
-    .argument('<value>', 'JSON, or else a string')
+    .argument('[value]', 'JSON, or else a string; - reads a pipe')
+    .option('--file <file>', 'read the value from this file; - is standard input')
     .option('--string', 'the value is a string, even if it looks like JSON', false)
+    .addOption(new Option('--json', 'the value must be JSON').default(false).conflicts('string'))
+    .addOption(new Option('--bytes', 'the value is bytes').default(false).conflicts(['string', 'json']))
     .addOption(new Option('--ttl <duration>', 'delete the key after this time').argParser(wholeMilliseconds))
     .addOption(new Option('--lease <id>', 'delete the key when this lease ends').conflicts('ttl'))
     .addOption(ifVersion())
     .description('set a key')
     .action(
-      act(async (key: string, text: string, flags: PutFlags, command: Command) => {
-        const value = flags.string ? text : ((await jsonArgument('value', text)) as JsonValue);
+      act(async (key: string, text: string | undefined, flags: PutFlags, command: Command) => {
+        const value = await givenValue(text, flags, io);
         return withMap(command, io, (use) => put(use, key, value, flags));
       }),
     );
@@ -154,6 +202,7 @@ export function addKvCommands(program: Command, { io, act }: Shell): void {
     );
   kv.command('list')
     .argument('[prefix]', 'default: all keys', '')
+    .option('--keys-only', 'print one key per line, and read no values', false)
     .option('--limit <count>', 'list at most this many', wholeNumber)
     .addOption(revision())
     .description('list keys with their values, as of one revision')
@@ -172,5 +221,6 @@ export function addKvCommands(program: Command, { io, act }: Shell): void {
       act((key: string, flags: WatchFlags, command: Command) => withMap(command, io, (use) => watch(use, key, flags))),
     );
   addLimitsCommand(kv, { io, act });
+  addExportCommand(kv, { io, act });
   addImportCommand(kv, { io, act });
 }

@@ -23,11 +23,18 @@ function ttlOf(text: string): number {
   throw new InvalidArgumentError('It must be at least 100ms, and should be longer than an election.');
 }
 
+const waitOf = (text: string): number => (/^0+(\.0+)?(ms|s|m|h)?$/.test(text) ? 0 : wholeMilliseconds(text));
+
 async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, flags: LockFlags): Promise<Held> {
   // Loaded on demand, so that other commands start sooner.
-  const { lock } = await import('@raft/coordination');
+  const { lock, tryLock } = await import('@raft/coordination');
   const timer = setTimeout(() => io.noteLine(`waiting for the lock '${name}'`), noteAfterMs);
   try {
+    if (flags.wait === 0) {
+      const held = await tryLock(kv, name, { ...call, ttlMs: flags.ttl });
+      if (held !== null) return held;
+      throw new RaftError('RAFT_COMMAND_REJECTED', `the lock '${name}' was not acquired: somebody else has it`);
+    }
     return await lock(kv, name, {
       ...call,
       ttlMs: flags.ttl,
@@ -74,6 +81,37 @@ async function runWith(
   return signal.aborted ? ExitCode.error : (code as ExitCode);
 }
 
+/**
+ * Puts `--` before the command of `raft lock`, so that the parser leaves its words alone. Throws if one of them is also an option of
+ * the CLI: a guess would either run the command with other arguments, or ignore a `--dry-run`.
+ */
+export function withCommandApart(args: readonly string[], program: Command): readonly string[] {
+  const options = [...program.options, ...program.commands.find((one) => one.name() === 'lock')!.options];
+  const takesValue = (word: string): boolean => {
+    if (word.startsWith('--')) return options.some(({ long, required }) => required && long === word);
+    // In a group of short options, the first that has a value takes the rest of the word, or else the next word.
+    const at = [...word].findIndex((letter) =>
+      options.some(({ short, required }) => required && short === `-${letter}`),
+    );
+    return at === word.length - 1;
+  };
+  const isOurs = (word: string): boolean =>
+    ['--', '--help', '-h'].includes(word) ||
+    options.some(({ long, short }) => long === word.split('=')[0] || short === word.slice(0, 2));
+  for (let at = 0, operands = 0; at < args.length && args[at] !== '--'; at++) {
+    const word = args[at]!;
+    if (/^-./.test(word)) at += Number(takesValue(word));
+    else if (++operands === 1 && word !== 'lock') break;
+    else if (operands === 3) {
+      const unclear = args.slice(at).find(isOurs);
+      if (unclear === undefined) return args.toSpliced(at, 0, '--');
+      const next = `Put the options of raft first, and then -- before the command: raft lock [options] NAME -- ${word} …`;
+      throw new RaftError('RAFT_VALIDATION', `nothing was run: ${unclear} may be for raft or for ${word}. ${next}`);
+    }
+  }
+  return args;
+}
+
 /** Runs a command on one machine at a time. */
 export function addLockCommand(program: Command, { io, act }: Shell): void {
   const duration = (flag: string, what: string): Option =>
@@ -84,7 +122,9 @@ export function addLockCommand(program: Command, { io, act }: Shell): void {
     .argument('<name>')
     .argument('<command...>', 'a program and its arguments; it gets the fencing token as RAFT_LOCK_TOKEN')
     .addOption(duration('--ttl', 'how long others wait if this process dies').argParser(ttlOf).default(10_000, '10s'))
-    .addOption(duration('--wait', 'give up if the lock is not free by then (default: never)'))
+    .addOption(
+      duration('--wait', 'give up if the lock is not free by then; 0 is at once (default: never)').argParser(waitOf),
+    )
     .addOption(duration('--kill-after', 'from SIGTERM to SIGKILL when the lock is lost').default(2_000, '2s'))
     .description('run a command while holding a lock, and exit with its code')
     .action(

@@ -1,3 +1,5 @@
+import { isUtf8 } from 'node:buffer';
+import { RaftError } from '@raft/core';
 import type { Io } from '../io.js';
 
 /** Control characters, and those that reorder text or break a line. */
@@ -13,7 +15,7 @@ export const printableLines = (text: string): string =>
   text.replace(controls, (one) => (one === '\n' || one === '\t' ? one : escapeOf(one)));
 
 /** An `Io` that escapes control characters, because ids, keys and errors come from other people. */
-export interface Terminal extends Io {
+export interface Terminal extends Required<Io> {
   /** Writes one line to standard error, even if the text contains line feeds. */
   readonly noteLine: (text: string) => void;
   /** Writes to standard output without escaping: for the CLI's own colours, around text that is already printable. */
@@ -23,6 +25,16 @@ export interface Terminal extends Io {
 export function terminalOf(io: Io): Terminal {
   return {
     out: (text) => io.out(printableLines(text)),
+    async outBytes(bytes) {
+      if (io.outBytes !== undefined) return io.outBytes(bytes);
+      if (!isUtf8(bytes)) throw new RaftError('RAFT_VALIDATION', 'the output is not text: give `run` an `outBytes`');
+      io.out(Buffer.from(bytes).toString());
+    },
+    input() {
+      if (io.input !== undefined) return io.input();
+      throw new RaftError('RAFT_VALIDATION', 'there is no standard input: give `run` an `input`, or name a file');
+    },
+    isInputRedirected: () => io.isInputRedirected?.() ?? io.input !== undefined,
     note: (text) => io.note(printableLines(text)),
     noteLine: (text) => io.note(`${printable(text)}\n`),
     styled: (text) => io.out(text),

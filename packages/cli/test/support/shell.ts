@@ -12,6 +12,7 @@ export async function raft(
   env: Io['env'] = {},
   answers: readonly string[] = [],
   signal = new AbortController().signal,
+  more: Partial<Io> = {},
 ): Promise<Finished> {
   const left = [...answers];
   let out = '';
@@ -32,6 +33,7 @@ export async function raft(
       return answer;
     },
     signal,
+    ...more,
   };
   return { code: await run(args, io), out, notes };
 }

@@ -1,3 +1,4 @@
+import { isJsonText } from '../etcd/bytes.js';
 import { etcdWriteProblem } from '../etcd/checks.js';
 import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../queue/checks.js';
 import { rateProblem } from '../rate/command.js';
@@ -168,9 +169,13 @@ function operationProblem(operation: Fields): Problem {
 function writeProblem(operation: Fields, place: string): Problem {
   return (
     only(operation, place, 'value', 'lease', 'ttlMs', 'encoding') ??
-    wireValueProblem(operation) ??
+    (operation.encoding === 'json' ? jsonTextProblem(operation.value) : wireValueProblem(operation)) ??
     expiryProblem(operation)
   );
+}
+
+function jsonTextProblem(text: unknown): Problem {
+  return typeof text === 'string' && isJsonText(text) ? undefined : 'a value with the encoding json must be JSON text';
 }
 
 function expiryProblem({ lease, ttlMs }: Fields): Problem {

@@ -14,6 +14,7 @@ import {
 export function queryProblem(query: unknown): Problem {
   if (!isObject(query)) return 'a query must be an object';
   const revision = optionalIntegerProblem('revision', query.revision, 0);
+  if (![undefined, 'text', 'none'].includes(query.values as string)) return 'values must be text or none';
   switch (query.type) {
     case 'get':
       return keyProblem(query.key) ?? revision;

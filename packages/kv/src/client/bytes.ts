@@ -18,8 +18,8 @@ export function toWire<T>(holder: T): T {
 export function fromWire<T>(holder: T): T {
   if (typeof holder !== 'object' || holder === null) return holder;
   if (!('encoding' in holder)) return { ...holder };
-  const { encoding, ...rest } = holder as T & WireValue;
-  return { ...rest, value: Buffer.from(rest.value as string, encoding) } as T;
+  const { encoding: _, ...rest } = holder as T & WireValue;
+  return { ...rest, value: Buffer.from(rest.value as string, 'base64') } as T;
 }
 
 export function pageFromWire<V>({ entries, next }: KvPage<V>): KvPage<V> {

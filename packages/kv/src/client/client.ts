@@ -32,6 +32,7 @@ import { plainTxn, plainValue } from './plain-value.js';
 import { QueueAccess } from './queue-access.js';
 import { RateAccess } from './rate-access.js';
 import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
+import { TextAccess } from './text-access.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
 /** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
@@ -85,6 +86,8 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   readonly forQueues: QueueAccess;
   /** @internal */
   readonly forRates: RateAccess;
+  /** @internal */
+  readonly forText: TextAccess;
   readonly #node: KvNode;
 
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
@@ -92,6 +95,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     this.#node = node;
     this.forQueues = new QueueAccess(node, this);
     this.forRates = new RateAccess(node);
+    this.forText = new TextAccess(node);
     this.holdings = node.holdings ?? new Holdings();
     this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
   }

@@ -1,11 +1,13 @@
 /**
- * What `@raft/etcd-api` needs of the map. Not for applications.
+ * What `@raft/etcd-api` and the CLI need of the map. Not for applications.
  * @internal
  * @module
  */
 
+export { byteKey } from '../engine/byte-keys.js';
+export type { WireEntry, WireValue } from '../protocol.js';
 export { WatchIndex, type WatchScope } from '../watch/watch-index.js';
-export { byteLengthOfText, bytesOfText, textOfBytes } from './bytes.js';
+export { byteLengthOfText, bytesOfText, isJsonText, textOfBytes } from './bytes.js';
 export { isMap, readEtcd, writeEtcd } from './calls.js';
 export { isReadOnly, maxTxnDepth, maxTxnLength } from './checks.js';
 export { scopeOf } from './keys.js';

@@ -2,7 +2,7 @@ import type { WatchContext, Watcher } from '@raft/core';
 import { Meter } from '../engine/meter.js';
 import type { Outcome, Sliced } from '../engine/operations.js';
 import { Reading } from '../engine/reading.js';
-import type { KvUsage, MapQuery, WireEntry, WireEvent } from '../protocol.js';
+import type { KvTextQuery, KvUsage, MapQuery, WireEntry, WireEvent } from '../protocol.js';
 import { answerQueue } from '../queue/queries.js';
 import type { Change } from '../store/change.js';
 import { contains, type KeySelector, keyAfter, rangeOf, sharedPrefix } from '../store/key-range.js';
@@ -13,7 +13,7 @@ import type { Cursor } from '../watch/cursor.js';
 import type { Watches } from '../watch/watches.js';
 import { compileQuery } from './compile.js';
 import { readErrorOf } from './errors.js';
-import { entryOf, eventOf, leastUnparsedLength } from './values.js';
+import { entryOf, eventOf, leastUnparsedLength, textEntryOf } from './values.js';
 
 const leasesPerPage = 1_000;
 
@@ -37,18 +37,24 @@ export function* answerNative(
   }
   const meter = new Meter(store.queryLimits(false));
   try {
-    return yield* answerOf(query.type, yield* new Reading(store, meter).query({ root: compileQuery(query) }), meter);
+    const outcome = yield* new Reading(store, meter).query({ root: compileQuery(query) });
+    return yield* answerOf(query.type, outcome, meter, query.values);
   } catch (error) {
     throw readErrorOf(error);
   }
 }
 
-export function* answerOf(type: KvQuery['type'], { pairs, count, more }: Outcome, meter: Meter): Sliced<KvAnswer> {
+export function* answerOf(
+  type: KvQuery['type'],
+  { pairs, count, more }: Outcome,
+  meter: Meter,
+  values?: KvTextQuery['values'],
+): Sliced<KvAnswer> {
   if (type === 'count') return count;
   const entries: WireEntry[] = [];
   for (const [key, record] of pairs) {
     const { text } = record;
-    entries.push(entryOf(key, record, meter.limits === null));
+    entries.push(values === undefined ? entryOf(key, record, meter.limits === null) : textEntryOf(key, record, values));
     if (
       type === 'range' &&
       meter.pauses(1, isBytes(text) ? text.length / 4 : Math.min(text.length, leastUnparsedLength))

@@ -12,9 +12,10 @@ export const leastUnparsedLength = 512;
 export const leastAttachedLength = 128;
 
 /** The stored form of a command's value. */
-export function storedValue(holder: WireValue, encoding: 'base64' | null = holder.encoding ?? null): string {
+export function storedValue(holder: WireValue, encoding: WireValue['encoding'] | null = holder.encoding): string {
   const attached = attachmentAt(holder, 'value');
   if (attached !== undefined) return attached.form === 'json' ? attached.data : rawMark + attached.data;
+  if (encoding === 'json') return holder.value as string;
   return encoding === 'base64'
     ? storedBytes(Buffer.from(holder.value as string, encoding))
     : JSON.stringify(holder.value);
@@ -55,6 +56,14 @@ export function entryOf(key: string, record: KvRecord, parsesAll = false): WireE
   const entry = leased === undefined ? { key, value, version } : { key, value, version, lease };
   if (!isShort) defineJsonText(entry, 'value', text);
   return entry;
+}
+
+/** An entry for a `KvTextQuery`. */
+export function textEntryOf(key: string, record: KvRecord, values: 'text' | 'none'): WireEntry {
+  const { text, version, lease } = record;
+  if (values === 'text' && isBytes(text)) return entryOf(key, record);
+  const value = values === 'text' ? ({ value: text, encoding: 'json' } as const) : { value: null };
+  return { key, ...value, version, ...(lease !== '' && { lease }) };
 }
 
 export function eventOf({ key, record, version }: Change): WireEvent {

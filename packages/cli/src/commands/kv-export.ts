@@ -1,0 +1,97 @@
+import { RaftError } from '@raft/core';
+import { byteKey, writeEtcd } from '@raft/kv/etcd';
+import type { Command } from 'commander';
+import { wholeNumber } from '../arguments.js';
+import { keys, type MapUse, withMap } from '../map.js';
+import { barOf } from '../output/progress.js';
+import type { Shell } from '../shell.js';
+import { firstLine, lastLine, type Pair, pairLine } from '../values/export-file.js';
+
+/** A transaction holds this many keys, or about this many characters, unless one key is larger. */
+export const batchKeys = 500;
+export const batchLength = 128 * 1024;
+
+async function exportKeys({ kv, call, invocation: { io } }: MapUse, prefix: string, at?: number): Promise<undefined> {
+  const revision = at ?? (await kv.revision(call));
+  let [exported, leased] = [0, 0];
+  await io.outBytes(Buffer.from(firstLine(prefix, revision)));
+  for await (const page of kv.forText.scan({ prefix, revision, limit: 1_000, values: 'text' }, call)) {
+    // Without its lease, a copy of a lock or a session would never end.
+    const permanent = page.filter(({ lease }) => lease === undefined);
+    await io.outBytes(Buffer.from(permanent.map(pairLine).join('')));
+    exported += permanent.length;
+    leased += page.length - permanent.length;
+  }
+  await io.outBytes(Buffer.from(lastLine(exported)));
+  const left = leased === 0 ? '' : `; left out ${keys(leased)} with a lease or a time to live`;
+  io.noteLine(`exported ${keys(exported)} as of revision ${revision}${left}`);
+}
+
+/** Only etcd's protocol can write such a key. */
+const isEtcdKey = (key: string): boolean => /\p{Surrogate}/u.test(key) || Buffer.byteLength(key) > 4_096;
+
+function* batchesOf(pairs: readonly Pair[]): Generator<readonly Pair[], void> {
+  let [batch, length] = [[] as Pair[], 0];
+  for (const pair of pairs) {
+    const own = isEtcdKey(pair.key) ? Number.POSITIVE_INFINITY : JSON.stringify(pair).length;
+    if (batch.length === batchKeys || (batch.length > 0 && length + own > batchLength)) {
+      yield batch;
+      [batch, length] = [[], 0];
+    }
+    batch.push(pair);
+    length += own;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+async function write({ kv, node, call }: MapUse, batch: readonly Pair[]): Promise<unknown> {
+  const { key, value, encoding } = batch[0]!;
+  if (!isEtcdKey(key)) return kv.forText.txn({ then: batch.map((pair) => ({ ...pair, type: 'set' })) }, call);
+  const text = encoding === undefined ? JSON.stringify(value) : `${encoding === 'base64' ? '#' : ''}${value}`;
+  const result = await writeEtcd(node, { op: 'put', key: byteKey(key), text, lease: '', previous: false }, call);
+  if ('failure' in result) throw new RaftError('RAFT_COMMAND_REJECTED', `cannot write '${key}': ${result.failure}`);
+  return result;
+}
+
+function commonPrefix(pairs: readonly Pair[]): string {
+  let prefix = pairs[0]?.key ?? '';
+  for (const { key } of pairs) while (!key.startsWith(prefix)) prefix = prefix.slice(0, -1);
+  return prefix;
+}
+
+/** Writes the keys of a file that `raft kv export` wrote. */
+export async function importPairs(use: MapUse, pairs: readonly Pair[], source: string): Promise<undefined> {
+  const { kv, call, invocation } = use;
+  const what = `copy ${keys(pairs.length)} from ${source}`;
+  if (await use.isDryWrite(what)) return;
+  const existing = pairs.length === 0 ? 0 : await kv.count(commonPrefix(pairs), call);
+  const overwrite = `${what} into a map that has ${keys(existing)} there, and replace those of the same name`;
+  if (existing > 0 && !(await invocation.confirms(overwrite))) return;
+  let copied = 0;
+  try {
+    for (const batch of batchesOf(pairs)) {
+      await write(use, batch);
+      copied += batch.length;
+      invocation.io.progress(`${barOf(copied / pairs.length)}  ${copied} of ${keys(pairs.length)}`);
+    }
+  } catch (error) {
+    invocation.io.progress('');
+    const place = `${copied} of ${keys(pairs.length)} were copied, up to the one before '${pairs[copied]?.key}'`;
+    invocation.io.noteLine(`${place}; the import can be repeated`);
+    throw error;
+  }
+  invocation.io.progress('');
+  invocation.print.one('imported', { copied }, `copied ${keys(copied)}`);
+}
+
+export function addExportCommand(kv: Command, { io, act }: Shell): void {
+  kv.command('export')
+    .argument('[prefix]', 'default: all keys', '')
+    .option('--revision <index>', 'read the state at this past revision', wholeNumber)
+    .description('print the keys that do not expire with their exact values, as of one revision, for `raft kv import`')
+    .action(
+      act((prefix: string, flags: { readonly revision?: number }, command: Command) =>
+        withMap(command, io, (use) => exportKeys(use, prefix, flags.revision)),
+      ),
+    );
+}

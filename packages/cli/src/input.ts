@@ -1,0 +1,31 @@
+import { createReadStream } from 'node:fs';
+import { RaftError } from '@raft/core';
+import type { Terminal } from './output/terminal.js';
+
+export const nameOfInput = (file: string): string => (file === '-' ? 'standard input' : file);
+
+/** The content of a file, or of standard input for `-`. */
+export async function* chunksOf(file: string, io: Terminal): AsyncGenerator<Uint8Array, void> {
+  try {
+    yield* file === '-' ? io.input() : createReadStream(file, { signal: io.signal });
+  } catch (cause) {
+    if (cause instanceof RaftError) throw cause;
+    const message = `nothing was sent: cannot read ${nameOfInput(file)}: ${(cause as Error).message}`;
+    throw new RaftError('RAFT_VALIDATION', message, { cause });
+  }
+}
+
+/** Without their line feeds. */
+export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer, void> {
+  let begun: Uint8Array[] = [];
+  for await (const chunk of chunks) {
+    let start = 0;
+    for (let end = chunk.indexOf(10); end >= 0; end = chunk.indexOf(10, start)) {
+      yield Buffer.concat([...begun, chunk.subarray(start, end)]);
+      [begun, start] = [[], end + 1];
+    }
+    begun.push(chunk.subarray(start));
+  }
+  const last = Buffer.concat(begun);
+  if (last.length > 0) yield last;
+}

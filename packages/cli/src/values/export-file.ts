@@ -1,0 +1,83 @@
+/**
+ * The file of `raft kv export`: one line of JSON per key, between a first line that names the format and a last one that counts the
+ * keys. A file without those two, as another program may write it, can be imported too.
+ */
+import { isUtf8 } from 'node:buffer';
+import { RaftError } from '@raft/core';
+import { isJsonText, type WireEntry, type WireValue } from '@raft/kv/etcd';
+import { jsonArgument } from '../json-argument.js';
+import { ofJson } from './stored.js';
+
+export type Pair = WireValue & { readonly key: string };
+
+const format = 'raft-kv-export';
+const version = 1;
+
+const lineOf = (fields: object): string => `${JSON.stringify(fields)}\n`;
+
+export const firstLine = (prefix: string, revision: number): string => lineOf({ format, version, prefix, revision });
+export const lastLine = (keys: number): string => lineOf({ keys });
+
+export function pairLine({ key, value, encoding }: WireEntry): string {
+  return lineOf({ key, ...(encoding === 'json' ? ofJson(value as string) : { value, encoding }) });
+}
+
+/** Checks the whole file, so that an import of a damaged one writes nothing. */
+export async function pairsOf(lines: AsyncIterable<Buffer>, name: string): Promise<Pair[]> {
+  const pairs: Pair[] = [];
+  let [number, isFramed, hasEnded] = [0, false, false];
+  const invalid = (why: string): RaftError => new RaftError('RAFT_VALIDATION', `nothing was sent: ${name} ${why}`);
+  for await (const line of lines) {
+    number++;
+    const fields = await fieldsOf(line, `line ${number} of ${name}`);
+    if (fields === undefined) continue;
+    if (hasEnded) throw invalid(`goes on after its end, in line ${number}. Import one export at a time`);
+    if (fields.format === format && pairs.length === 0) {
+      if (fields.version !== version) throw invalid(`has format version ${fields.version}. Use a newer CLI`);
+      isFramed = true;
+    } else if (!('key' in fields) && typeof fields.keys === 'number') {
+      const edited = 'If you have edited it, remove its first and last lines';
+      if (fields.keys !== pairs.length) throw invalid(`has ${pairs.length} of its ${fields.keys} keys. ${edited}`);
+      hasEnded = true;
+    } else {
+      const problem = pairProblem(fields);
+      if (problem !== undefined) throw invalid(`is not valid in line ${number}: ${problem}`);
+      pairs.push(fields as unknown as Pair);
+    }
+  }
+  if (isFramed && !hasEnded) throw invalid(`is cut off after line ${number}. Export it again`);
+  if (!isFramed && pairs.length === 0) throw invalid('is empty');
+  return pairs;
+}
+
+/** Undefined for a blank line. */
+async function fieldsOf(line: Buffer, name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
+  if (!isUtf8(line)) throw new RaftError('RAFT_VALIDATION', `nothing was sent: ${name} is not UTF-8`);
+  const text = line.toString();
+  return text.trim() === '' ? undefined : Object(await jsonOf(text, name));
+}
+
+/** What `JSON.stringify` wrote loses nothing, which saves most lines the slower check. */
+function jsonOf(text: string, name: string): unknown {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (JSON.stringify(value) === text) return value;
+  } catch {
+    // The slower check words the error.
+  }
+  return jsonArgument(name, text);
+}
+
+function pairProblem({ key, value, encoding, ...rest }: Readonly<Record<string, unknown>>): string | undefined {
+  if (typeof key !== 'string' || key === '' || value === undefined) return 'it must be {"key":"…","value":…}';
+  const [unknown] = Object.keys(rest);
+  if (unknown !== undefined) return `the field ${unknown} cannot be imported; remove it`;
+  // A lone surrogate stands for a byte that is not UTF-8, which only these can be.
+  if (/(?![\udc80-\udcff])\p{Surrogate}/u.test(key)) return 'the key is not well-formed Unicode';
+  if (encoding === undefined) return isJsonText(JSON.stringify(value)) ? undefined : 'the value is nested too deeply';
+  if (encoding !== 'json' && encoding !== 'base64') return 'the encoding must be base64 or json';
+  const isValid =
+    typeof value === 'string' &&
+    (encoding === 'json' ? isJsonText(value) : Buffer.from(value, 'base64').toString('base64') === value);
+  return isValid ? undefined : `the value is not a string of ${encoding}`;
+}
