@@ -20,9 +20,11 @@ import { usePoll } from './use-poll.js';
 function useRoute(): readonly string[] {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {
-    const follow = (): void => {
+    const follow = ({ oldURL }: HashChangeEvent): void => {
       setHash(location.hash);
-      scrollTo(0, 0);
+      // Opening and closing a key stays in the list.
+      const listOf = (url: string): string | undefined => /#\/data(\/[^/]*)?/.exec(url)?.[0];
+      if (listOf(oldURL) === undefined || listOf(oldURL) !== listOf(location.href)) scrollTo(0, 0);
     };
     // It may have changed since the first render.
     setHash(location.hash);
@@ -98,7 +100,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
   const ofMap = (content: VNode): VNode => <MapPage hasMap={hasMap}>{content}</MapPage>;
   const pages = new Map([
     ['members', <MemberPage key={part} id={part} />],
-    ['data', ofMap(<DataPage key="data" />)],
+    ['data', ofMap(<DataPage key="data" prefix={part} opened={detail} />)],
     ['queues', ofMap(part === '' ? <Queues key="queues" /> : <QueuePage key={part} name={part} state={detail} />)],
     ['schedules', ofMap(<Schedules key="schedules" />)],
     ['runbook', <Runbook key="runbook" section={part} />],

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { messageOf, Rejection } from '../api.js';
-import { useConsole, whyNot } from '../context.js';
-import { Dialog, Failure } from '../parts.js';
+import { messageOf, Rejection } from './api.js';
+import { useConsole, whyNot } from './context.js';
+import { Dialog, Failure } from './parts.js';
 
 export interface Change {
   readonly label: string;

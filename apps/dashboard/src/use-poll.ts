@@ -8,6 +8,13 @@ export interface Polled<T> {
   readonly error?: unknown;
 }
 
+/** What to show in place of an empty list: `text` only once a result has said that it is empty. */
+export function ifEmpty(text: string, ...polled: readonly Polled<unknown>[]): string {
+  const missing = polled.filter(({ value }) => value === undefined);
+  if (missing.length === 0) return text;
+  return missing.some(({ error }) => error !== undefined) ? 'Unknown: it could not be read.' : 'Loading…';
+}
+
 /**
  * Loads at once, and again `pauseMs` after each result. Another `subject` discards the value; another `revision` only
  * loads early. A hidden tab loads a tenth as often.

@@ -30,6 +30,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
   });
 
   const button = (name: string): Locator => page.locator('button').getByText(name, { exact: true });
+  const key = (name: string): Locator => page.getByLabel('Table of keys').getByText(name, { exact: true });
   const card = (title: string): Locator => page.locator(`.card:has(h2:text-is("${title}"))`);
   const row = (id: string): Locator => page.locator(`tr:has(th > a:text-is("${id}"))`);
   const shows = (where: Locator | string, text: string | RegExp): Promise<void> =>
@@ -54,7 +55,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await shows(card('Log tail'), 'committed to');
     expect(await enabledActions()).toEqual([]);
     await go('data');
-    await button(html).click();
+    await key(html).click();
     expect([await button('Save').isDisabled(), await button('New key').isDisabled()]).toEqual([true, true]);
     await page.keyboard.press('Escape');
     for (const [hash, text] of [
@@ -123,15 +124,16 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await shows(card('Locks'), /deploy\/eu.*lease.*lease/);
     await shows(card('Leases'), '10 min');
     await page.getByLabel('Prefix').fill('<img');
-    await button(html).click();
+    await key(html).click();
+    await shows('dialog', 'Key at version');
     await home.client.apply({ type: 'set', key: html, value: 'theirs' });
-    await page.getByLabel('Value, as JSON').fill('"mine"');
+    await page.getByLabel('Value, as text').fill('mine');
     await button('Save').click();
     await shows('[role=alert]', 'Nothing was written');
     await button('Cancel').click();
     await shows(card('Keys'), '"theirs"');
-    await button(html).click();
-    await page.getByLabel('Value, as JSON').fill('"mine"');
+    await key(html).click();
+    await page.getByLabel('Value, as text').fill('mine');
     await button('Save').click();
     await shows(card('Latest changes'), html);
     await expect.poll(() => entryOf(html), patience).toMatchObject({ value: 'mine' });
@@ -143,7 +145,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     const { value: lease } = await home.client.apply<{ id: string }>({ type: 'grant', ttlMs: 600_000 });
     await home.client.apply({ type: 'txn', then: [{ type: 'set', key: 'leased', value: 1, lease: lease.id }] });
     await page.getByLabel('Prefix').fill('leased');
-    await button('leased').click();
+    await key('leased').click();
     await page.getByLabel('Value, as JSON').fill('2');
     await button('Save').click();
     await shows('.notice', 'leased was written');
@@ -151,11 +153,58 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await button('New key').click();
     await page.getByLabel('Key', { exact: true }).fill('leased/not');
     await button('Save').click();
-    await button('leased/not').click();
+    await key('leased/').click();
+    await key('not').click();
     await page.getByLabel('Delete this key').check();
     await button('Delete').click();
     await shows('.notice', 'leased/not was deleted');
     expect(await entryOf('leased/not')).toBeNull();
+  });
+
+  it('keys are in folders, have links, and text keeps its line ends', async () => {
+    const names = Array.from({ length: 90 }, (_, i) => `team a/${i < 60 ? 'big/' : ''}${i}`);
+    const then = [
+      ...names.map((name) => ({ type: 'set', key: name, value: 1 })),
+      { type: 'set', key: 'team a/notes', value: 'one\r\n"two"\r\n' },
+      { type: 'set', key: 'team a/yaml', value: btoa('a: 1\n'), encoding: 'base64' },
+    ];
+    await home.client.apply({ type: 'txn', then });
+    await go('data');
+    await key('team a/').click();
+    await button('Next').click();
+    await key('notes').waitFor();
+    const rest = ['85', '86', '87', '88', '89', 'big/', 'notes', 'yaml'];
+    expect(await page.getByLabel('Table of keys').locator('tbody th').allTextContents()).toEqual(rest);
+    expect(await violationsOn(page)).toEqual([]);
+    await key('notes').click();
+    await page.reload();
+    expect(await page.getByLabel('Value, as text').inputValue()).toBe('one\n"two"\n');
+    await page.getByLabel('Value, as text').fill('one\nthree');
+    await button('Save').click();
+    await shows('.notice', 'notes was written');
+    expect(await entryOf('team a/notes')).toMatchObject({ value: 'one\r\nthree' });
+    await go('data/team%20a%2F/team%20a%2Fyaml');
+    await page.getByLabel('bytes, as text').fill('a: 2\n');
+    await button('Save').click();
+    await shows('.notice', 'yaml was written');
+    expect(await entryOf('team a/yaml')).toMatchObject({ value: btoa('a: 2\n'), encoding: 'base64' });
+  });
+
+  it('a lock is released, and passes to its waiter', async () => {
+    const line = async () => (await home.client.read({ type: 'range', prefix: '_coordination/lock/' })).value.entries;
+    const [, waiter] = await line();
+    await button('Release').click();
+    await button('Confirm').click();
+    await shows('.notice', 'deploy/eu was released');
+    expect(await line()).toEqual([waiter]);
+  });
+
+  it('what could not be read is not called empty', async () => {
+    await go('runbook');
+    await page.route('**/read?*', (route) => route.fulfill({ contentType: 'application/json', body: '{' }));
+    await go('data');
+    for (const title of ['Keys', 'Locks', 'Leases']) await shows(card(title), 'Unknown: it could not be read');
+    await page.unrouteAll();
   });
 
   it('tags are text, and leadership is transferred by click and by keyboard', async () => {
@@ -263,7 +312,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await members[2]!.process.kill();
     await shows('h1', 'No quorum: nothing can be written');
     await shows(row('node-3'), 'unreachable');
-    expect(await page.locator('.figures').textContent()).toContain('LeadernoneVoters available1 of 3');
+    expect(await page.locator('.figures').textContent()).toContain('LeaderunknownVoters available1 of 3');
     expect((await page.locator('tbody').textContent())!.replace(/node-1.*?voter/, '')).not.toMatch(/leader|follower/);
     expect(await page.locator('line.connected, svg .leads, .good').count()).toBe(0);
     expect(await enabledActions()).toEqual(['Take snapshot']);

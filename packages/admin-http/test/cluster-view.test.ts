@@ -1,6 +1,7 @@
+import { EventEmitter } from 'node:events';
 import { RaftError, type RaftEvent } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { RecordedEvent } from '../src/cluster/recorder.js';
+import { type RecordedEvent, Recorder } from '../src/cluster/recorder.js';
 import { mergedSamples } from '../src/cluster/samples.js';
 import { timelineOf } from '../src/cluster/timeline.js';
 import { plainCause } from '../src/cluster/words.js';
@@ -63,6 +64,35 @@ describe('the view from a follower', () => {
 
 const event = (nodeId: string, timestamp: number, type: RaftEvent['type'], data = {}, silenceMs = 0): RecordedEvent =>
   ({ nodeId, clusterId: 'x', timestamp, type, data, silenceMs }) as RecordedEvent;
+
+it('a member that catches up records no past change of membership, and afterwards records new ones', () => {
+  vi.useFakeTimers();
+  const stats = { lastLogIndex: 0, leaderId: 'a', leaderCommitIndex: 9 as number | undefined };
+  const memberReport = () => Promise.reject(new Error('unused'));
+  const node = Object.assign(new EventEmitter(), {
+    state: 'running',
+    isLeader: false,
+    stats: () => stats,
+    memberReport,
+  });
+  const recorder = new Recorder(node);
+  const emit = (type, data = {}) => node.emit(type, { type, data, timestamp: 1 });
+  const change = (index, before = ['a']) => emit('cluster.membership.changed', { index, before });
+  emit('node.started');
+  change(1, []);
+  vi.advanceTimersByTime(5_000);
+  change(5);
+  stats.leaderCommitIndex = undefined;
+  vi.advanceTimersByTime(5_000);
+  change(10);
+  emit('leader.lost');
+  change(20);
+  node.isLeader = true;
+  change(30);
+  recorder.close();
+  vi.useRealTimers();
+  expect(recorder.since(0).events.flatMap(({ data }) => data.index ?? [])).toEqual([10, 30]);
+});
 
 it('the events of all members become one sentence for each thing that happened', () => {
   const b = [

@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
-import { messageOf } from '../api.js';
+import { messageOf, post } from '../api.js';
+import { type Change, useChanges } from '../changes.js';
 import { duration, unknown } from '../format.js';
 import { Card, Table } from '../parts.js';
-import type { Polled } from '../use-poll.js';
+import { ifEmpty, type Polled } from '../use-poll.js';
 import { type Entry, type Page, preview, useQuery } from './map.js';
 
 const limit = 1_000;
@@ -15,8 +16,8 @@ interface Recipes {
 }
 
 /** `@raft/coordination` keeps its keys under `_coordination/KIND/NAME/`, with `%` and `/` escaped in the name. */
-function useRecipes(kind: string): Recipes {
-  const polled = useQuery<Page>({ type: 'range', prefix: `_coordination/${kind}/`, limit });
+function useRecipes(kind: string, revision: number): Recipes {
+  const polled = useQuery<Page>({ type: 'range', prefix: `_coordination/${kind}/`, limit }, revision);
   const named = new Map<string, Entry[]>();
   for (const entry of polled.value?.entries ?? []) {
     const name = (entry.key.split('/')[2] ?? '').replace(/%2[5F]/g, decodeURIComponent);
@@ -34,39 +35,68 @@ function noteOf(all: readonly Polled<Page>[]): string {
 /** Anyone may write under the prefix, so no shape is assumed. */
 const fieldsOf = (entry: Entry | undefined): Readonly<Record<string, unknown>> => Object(entry?.value);
 
-function contender(entry: Entry): VNode {
-  const { value = null } = fieldsOf(entry);
+function contender(entry: Entry, action?: VNode): VNode {
   return (
     <div key={entry.key}>
-      {typeof value === 'string' ? value : preview({ value })} <span class="muted">lease {entry.lease ?? unknown}</span>
+      {holderOf(entry)} <span class="muted">lease {entry.lease ?? unknown}</span> {action}
     </div>
   );
 }
 
+const holderOf = (entry: Entry): string => {
+  const { value = null } = fieldsOf(entry);
+  return typeof value === 'string' ? value : preview({ value });
+};
+
+/** It deletes the holder's own key, so a holder that has taken over since the page was read keeps its lock. */
+function release(name: string, entry: Entry): Change {
+  const { key, version } = entry;
+  return {
+    label: 'Release',
+    subject: `${name} of ${holderOf(entry)}`,
+    warning:
+      'The next waiter gets it at once. The holder is told if it is connected, but its work may still be running. Use this for a holder that hangs.',
+    async run() {
+      const command = { type: 'delete', key, expect: { version } };
+      const { ok } = (await post<{ value: { ok: boolean } }>('apply', { command })).value;
+      return ok ? `${name} was released.` : `That holder no longer had ${name}. Nothing was changed.`;
+    },
+  };
+}
+
 export function Locks(): VNode {
+  const changes = useChanges();
   const kinds = Object.entries({
-    lock: useRecipes('lock'),
-    semaphore: useRecipes('semaphore'),
-    election: useRecipes('election'),
+    lock: useRecipes('lock', changes.revision),
+    semaphore: useRecipes('semaphore', changes.revision),
+    election: useRecipes('election', changes.revision),
   });
   return (
     <Card title="Locks" note={noteOf(kinds.map(([, { polled }]) => polled))}>
+      {changes.notes}
       <Table
         label="Table of locks"
         head={['Name', 'Holders', 'Waiters, in order']}
-        empty="No lock, semaphore or election is held."
+        empty={ifEmpty('No lock, semaphore or election is held.', ...kinds.map(([, { polled }]) => polled))}
       >
-        {kinds.flatMap(([kind, { named }]) =>
+        {kinds.flatMap(([kind, { named, polled }]) =>
           named.map(([name, line]) => {
             const permits = Number(fieldsOf(line[0]).permits) || 1;
+            const waiters = line.slice(permits).map((entry) => contender(entry));
+            const isCutOff = polled.value?.next === line.at(-1)?.key;
             return (
               <tr key={`${kind}/${name}`}>
                 <th scope="row" class="wrap">
                   {name}
                   <small>{kind}</small>
                 </th>
-                <td class="wrap">{line.slice(0, permits).map(contender)}</td>
-                <td class="wrap">{line.length > permits ? line.slice(permits).map(contender) : 'none'}</td>
+                <td class="wrap">
+                  {line.slice(0, permits).map((entry) => contender(entry, changes.button(release(name, entry))))}
+                </td>
+                <td class="wrap">
+                  {waiters}
+                  {isCutOff ? 'others may follow' : waiters.length === 0 && 'none'}
+                </td>
               </tr>
             );
           }),
@@ -77,11 +107,16 @@ export function Locks(): VNode {
 }
 
 export function Leases(): VNode {
-  const { value: leases = [], error } = useQuery<{ id: string; ttlMs: number; keys: number }[]>({ type: 'leases' });
+  const polled = useQuery<{ id: string; ttlMs: number; keys: number }[]>({ type: 'leases' });
+  const { value: leases = [], error } = polled;
   const more = leases.length > maxLeases ? `the first ${maxLeases}` : '';
   return (
     <Card title="Leases" note={error === undefined ? more : `not current: ${messageOf(error)}`}>
-      <Table label="Table of leases" head={['Id', 'Granted for', 'Keys']} empty="There are no leases.">
+      <Table
+        label="Table of leases"
+        head={['Id', 'Granted for', 'Keys']}
+        empty={ifEmpty('There are no leases.', polled)}
+      >
         {leases.slice(0, maxLeases).map(({ id, ttlMs, keys }) => (
           <tr key={id}>
             <th scope="row">{id}</th>

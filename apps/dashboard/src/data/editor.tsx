@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { messageOf, Rejection } from '../api.js';
 import { useConsole } from '../context.js';
 import { Dialog, Failure } from '../parts.js';
-import { compareAndSet, type Entry } from './map.js';
+import { draftOf, labels, wireValueOf } from './forms.js';
+import { compareAndSet, type Entry, useQuery } from './map.js';
 
 interface EditorProps {
   /** With version 0, a key to create. */
@@ -12,21 +13,34 @@ interface EditorProps {
   onClose(): void;
 }
 
+/** The editor of the key in the address. It stays at the version that it first read. */
+export function OpenedKey({ name, ...rest }: Omit<EditorProps, 'entry'> & { readonly name: string }): VNode | null {
+  const { value, error } = useQuery<Entry | null>({ type: 'get', key: name, values: 'text' });
+  const first = useRef<Entry | null | undefined>(undefined);
+  first.current ??= value;
+  if (first.current) return <Editor entry={first.current} {...rest} />;
+  if (error !== undefined) return <Failure>{`${name} could not be read: ${messageOf(error)}.`}</Failure>;
+  return value === null ? <Failure>{`There is no key ${name}.`}</Failure> : null;
+}
+
 export function Editor({ entry, blocked, onClose }: EditorProps): VNode {
   const { announce } = useConsole();
   const isNew = entry.version === 0;
   const [key, setKey] = useState(entry.key);
-  const [text, setText] = useState(JSON.stringify(entry.value, null, 2));
+  const [draft, setDraft] = useState(() => draftOf(entry));
   const [deletes, setDeletes] = useState(false);
   const [failure, setFailure] = useState('');
   const write = async (): Promise<void> => {
+    let value: ReturnType<typeof wireValueOf> | null;
     try {
-      if (!deletes) JSON.parse(text);
+      value = deletes ? null : wireValueOf(draft);
     } catch {
-      return setFailure('The value must be JSON. Put text in double quotes.');
+      return setFailure(
+        draft.form === 'json' ? 'The value is not JSON. For text, clear the box.' : 'It is not base64.',
+      );
     }
     try {
-      if (!(await compareAndSet({ ...entry, key }, deletes ? null : text))) {
+      if (!(await compareAndSet({ ...entry, key }, value))) {
         const cause = isNew ? 'This key exists already' : 'Someone has changed this key since you opened it';
         return setFailure(`${cause}. Nothing was written. Copy your text, and open the key again.`);
       }
@@ -43,15 +57,25 @@ export function Editor({ entry, blocked, onClose }: EditorProps): VNode {
         <input required readOnly={!isNew} value={key} onInput={({ currentTarget }) => setKey(currentTarget.value)} />
       </label>
       <label>
-        {entry.encoding ? 'Value, as a JSON string of base64' : 'Value, as JSON'}
+        {labels[draft.form]}
         <textarea
-          rows={8}
+          rows={Math.min(20, Math.max(8, draft.text.split('\n').length))}
           spellcheck={false}
           readOnly={blocked !== null}
-          value={text}
-          onInput={({ currentTarget }) => setText(currentTarget.value)}
+          value={draft.text}
+          onInput={({ currentTarget }) => setDraft({ ...draft, text: currentTarget.value })}
         />
       </label>
+      {entry.encoding !== 'base64' && blocked === null && (
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={draft.form === 'json'}
+            onInput={({ currentTarget }) => setDraft({ ...draft, form: currentTarget.checked ? 'json' : 'text' })}
+          />{' '}
+          Read it as JSON
+        </label>
+      )}
       {!isNew && blocked === null && (
         <label class="check">
           <input type="checkbox" onInput={({ currentTarget }) => setDeletes(currentTarget.checked)} /> Delete this key

@@ -1,31 +1,44 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { useConsole, whyNot } from '../context.js';
 import { counted, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
-import { Editor } from './editor.js';
-import { type Entry, type Page, preview, useQuery } from './map.js';
+import { ifEmpty } from '../use-poll.js';
+import { Editor, OpenedKey } from './editor.js';
+import { dataLink, foldersOf, listing, type Row } from './folders.js';
+import { preview, useQuery, useReads } from './map.js';
 import { useWatch } from './use-watch.js';
 
-const pageSize = 25;
+export interface Place {
+  readonly prefix: string;
+  /** The key that is open, or ''. */
+  readonly opened: string;
+}
 
-export function Keys(): VNode {
+export function Keys({ prefix, opened }: Place): VNode {
   const blocked = whyNot(useConsole(), 'write');
-  /** `afters`: where each page before this one ended. */
-  const [{ prefix, afters }, setPlace] = useState({ prefix: '', afters: [] as readonly string[] });
-  const [edited, setEdited] = useState<Entry | null>(null);
+  /** `starts`: where each page after the first begins, up to this one. */
+  const [paging, setPaging] = useState({ prefix, starts: [] as readonly string[] });
+  const starts = paging.prefix === prefix ? paging.starts : [];
+  // The address follows the field a moment later, which must not undo what was typed meanwhile.
+  const [typed, setTyped] = useState<string>();
+  useEffect(() => setTyped((last) => (last === prefix ? undefined : last)), [prefix]);
+  const [isCreating, setCreating] = useState(false);
   const [edits, setEdits] = useState(0);
   const { changes, isLive } = useWatch(prefix);
   const revision = (changes[0]?.version ?? 0) + edits;
-  const { value: page, error } = useQuery<Page>(
-    { type: 'range', prefix, after: afters.at(-1), limit: pageSize },
-    revision,
-  );
+  const polled = useReads((read) => listing(prefix, starts.at(-1), read), JSON.stringify([prefix, starts]), revision);
+  const { value: page, error } = polled;
   const { value: count } = useQuery<number>({ type: 'count', prefix }, revision);
   const close = (): void => {
-    setEdited(null);
+    setCreating(false);
     setEdits(edits + 1);
+    location.replace(dataLink(prefix));
+  };
+  const type = (text: string): void => {
+    setTyped(text === prefix ? undefined : text);
+    location.replace(dataLink(text));
   };
   return (
     <div class="split wide">
@@ -35,44 +48,35 @@ export function Keys(): VNode {
             Prefix
             <input
               type="search"
-              onInput={({ currentTarget }) => setPlace({ prefix: currentTarget.value, afters: [] })}
+              value={typed ?? prefix}
+              onInput={({ currentTarget }) => type(currentTarget.value)}
+              onBlur={() => setTyped(undefined)}
             />
           </label>
-          <button
-            type="button"
-            disabled={blocked !== null}
-            onClick={() => setEdited({ key: prefix, value: '', version: 0 })}
-          >
+          <button type="button" disabled={blocked !== null} onClick={() => setCreating(true)}>
             New key
           </button>
         </div>
+        {prefix !== '' && <Folders prefix={prefix} />}
         {blocked && <small>Editing: {blocked}.</small>}
         <Failure>{error !== undefined && `The keys could not be read: ${messageOf(error)}.`}</Failure>
         <Table
           label="Table of keys"
           head={['Key', 'Value', 'Version', 'Lease']}
-          empty={page ? 'No key has this prefix.' : 'Loading…'}
+          empty={ifEmpty('No key has this prefix.', polled)}
         >
-          {(page?.entries ?? []).map((entry) => (
-            <tr key={entry.key}>
-              <th scope="row">
-                <button type="button" class="link clip" title={entry.key} onClick={() => setEdited(entry)}>
-                  {entry.key}
-                </button>
-              </th>
-              <td>
-                <code class="clip">{preview(entry)}</code>
-              </td>
-              <td>{entry.version}</td>
-              <td>{entry.lease ?? unknown}</td>
-            </tr>
-          ))}
+          {(page?.rows ?? []).map((row) => rowOf(row, prefix))}
         </Table>
-        <Pager afters={afters} next={page?.next} onChange={(changed) => setPlace({ prefix, afters: changed })} />
-        {edited && <Editor entry={edited} blocked={blocked} onClose={close} />}
+        <Pager afters={starts} next={page?.next} onChange={(changed) => setPaging({ prefix, starts: changed })} />
+        {isCreating && <Editor entry={{ key: prefix, value: '', version: 0 }} blocked={blocked} onClose={close} />}
+        {opened !== '' && <OpenedKey key={opened} name={opened} blocked={blocked} onClose={close} />}
       </Card>
       <Card title="Latest changes" note={isLive ? 'live, under the prefix' : 'interrupted'}>
-        <Table label="Table of changes" head={['Version', 'Change', 'Key']} empty="None since this page was opened.">
+        <Table
+          label="Table of changes"
+          head={['Version', 'Change', 'Key']}
+          empty={isLive ? 'None was seen since this page was opened.' : 'Unknown: changes cannot be followed now.'}
+        >
           {changes.map(({ type, key, version }, i) => (
             <tr key={i}>
               <td>{version}</td>
@@ -85,5 +89,51 @@ export function Keys(): VNode {
         </Table>
       </Card>
     </div>
+  );
+}
+
+function Folders({ prefix }: Pick<Place, 'prefix'>): VNode {
+  return (
+    <nav class="folders" aria-label="Folders">
+      <a href={dataLink('')}>All keys</a>
+      {foldersOf(prefix).map((folder, i, all) => (
+        <a key={folder} href={dataLink(folder)}>
+          {folder.slice(all[i - 1]?.length)}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+function rowOf(row: Row, prefix: string): VNode {
+  const inFolder = (name: string): string => name.slice(prefix.lastIndexOf('/') + 1) || name;
+  if ('folder' in row) {
+    return (
+      <tr key={row.folder}>
+        <th scope="row">
+          <a class="clip" href={dataLink(row.folder)} title={row.folder}>
+            {inFolder(row.folder)}
+          </a>
+        </th>
+        <td class="muted" colSpan={3}>
+          folder
+        </td>
+      </tr>
+    );
+  }
+  const { key, version, lease } = row.entry;
+  return (
+    <tr key={key}>
+      <th scope="row">
+        <a class="clip" href={dataLink(prefix, key)} title={key}>
+          {inFolder(key)}
+        </a>
+      </th>
+      <td>
+        <code class="clip">{preview(row.entry)}</code>
+      </td>
+      <td>{version}</td>
+      <td>{lease ?? unknown}</td>
+    </tr>
   );
 }

@@ -7,7 +7,8 @@ export interface Entry {
   readonly value: unknown;
   readonly version: number;
   readonly lease?: string;
-  readonly encoding?: 'base64';
+  /** With `json`, the value is the text of JSON as it is stored. */
+  readonly encoding?: 'base64' | 'json';
 }
 
 export interface Page {
@@ -15,19 +16,27 @@ export interface Page {
   readonly next: string | null;
 }
 
-/** Repeats a query. Without a quorum only the node's own state can be read. `more` gives fields that differ in each request. */
-export function useQuery<T>(query: object, revision = 0, more?: () => object): Polled<T> {
+type Read = <T>(query: object) => Promise<T>;
+
+/** Repeats the queries of `load`. Without a quorum only the node's own state can be read. */
+export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, revision = 0): Polled<T> {
   const { hasQuorum } = useConsole().view;
-  const body = (): object => ({ query: { ...query, ...more?.() }, consistency: hasQuorum ? 'linearizable' : 'local' });
-  const read = async (): Promise<T> => (await post<{ value: T }>('read?timeout=3s', body())).value;
-  return usePoll(read, 3_000, JSON.stringify(query), `${revision} ${hasQuorum}`);
+  const consistency = hasQuorum ? 'linearizable' : 'local';
+  const read: Read = async (query) => (await post<{ value: never }>('read?timeout=3s', { query, consistency })).value;
+  return usePoll(() => load(read), 3_000, subject, `${revision} ${hasQuorum}`);
 }
 
-/** Writes the text of a JSON value, or deletes the key, if it still has the entry's version. Returns whether it had. */
+/** Repeats a query. `more` gives fields that differ in each request. */
+export function useQuery<T>(query: object, revision = 0, more?: () => object): Polled<T> {
+  return useReads((read) => read<T>({ ...query, ...more?.() }), JSON.stringify(query), revision);
+}
+
+/** Writes a value, or deletes the key, if it still has the entry's version. Returns whether it had. */
 export async function compareAndSet(
-  { key, version, lease, encoding }: Omit<Entry, 'value'>,
-  json: string | null,
+  { key, version, lease }: Omit<Entry, 'value'>,
+  value: { readonly json: string; readonly encoding?: 'base64' } | null,
 ): Promise<boolean> {
+  const { json = null, encoding } = value ?? {};
   // The text is not parsed here, which would round large numbers before the node could reject them.
   const withValue = (fields: object): string => `${JSON.stringify(fields).slice(0, -1)},"value":${json}}`;
   let command = withValue({ type: 'cas', key, expect: { version } });

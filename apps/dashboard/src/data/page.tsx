@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useConsole } from '../context.js';
 import { Card } from '../parts.js';
 import { Leases, Locks } from './coordination.js';
-import { Keys } from './keys.js';
+import { Keys, type Place } from './keys.js';
 
 /** The frame of every page that shows a part of the map. */
 export function MapPage({
@@ -27,10 +27,10 @@ export function MapPage({
   );
 }
 
-export function DataPage(): VNode {
+export function DataPage(place: Place): VNode {
   return (
     <>
-      <Keys />
+      <Keys {...place} />
       <div class="split">
         <Locks />
         <Leases />

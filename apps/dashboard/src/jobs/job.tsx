@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
+import type { Changes } from '../changes.js';
 import { time } from '../format.js';
 import { Dialog, Failure, Figures } from '../parts.js';
-import type { Changes } from './changes.js';
 import { type Job, push, useQueues } from './requests.js';
 
 export const attemptsOf = ({ attempt, attempts }: Job): string =>

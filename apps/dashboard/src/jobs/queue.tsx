@@ -2,10 +2,11 @@ import type { JobState, QueueStatus } from '@raft/coordination';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
+import { type Change, type Changes, useChanges } from '../changes.js';
 import { preview } from '../data/map.js';
 import { counted, duration, number, time, unknown } from '../format.js';
 import { Card, Failure, Figures, Pager, Table } from '../parts.js';
-import { type Change, type Changes, useChanges } from './changes.js';
+import { ifEmpty } from '../use-poll.js';
 import { attemptsOf, JobDialog, NewJobDialog } from './job.js';
 import { oldestOf, pauseOrResume, QueueState } from './queues.js';
 import { act, actOnAll, type Job, queueLink, states, useQueues } from './requests.js';
@@ -138,7 +139,7 @@ function Jobs({ name, state, count, changes, onOpen }: JobsProps): VNode {
       <Table
         label="Table of jobs"
         head={['Id', 'Value', 'Attempts', 'Pushed', head, 'Last error', 'Actions']}
-        empty={page ? `No ${afters.length > 0 ? 'further ' : ''}job is ${state}.` : 'Loading…'}
+        empty={ifEmpty(`No ${afters.length > 0 ? 'further ' : ''}job is ${state}.`, { value: page, error })}
       >
         {(page?.jobs ?? []).map((job) => (
           <tr key={job.id}>

@@ -2,9 +2,10 @@ import type { QueueStatus } from '@raft/coordination';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
+import { type Change, useChanges } from '../changes.js';
 import { counted, duration, number, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
-import { type Change, useChanges } from './changes.js';
+import { ifEmpty } from '../use-poll.js';
 import { act, queueLink, states, useQueues } from './requests.js';
 
 export function pauseOrResume({ name, paused }: QueueStatus): Change {
@@ -52,7 +53,7 @@ export function Queues(): VNode {
       <Table
         label="Table of queues"
         head={['Name', 'State', 'Waiting', 'Delayed', 'Active', 'Dead', 'Oldest waiting', 'Failed attempts', 'Actions']}
-        empty={page ? empty : 'Loading…'}
+        empty={ifEmpty(empty, { value: page, error })}
       >
         {shown.map((status) => (
           <tr key={status.name}>

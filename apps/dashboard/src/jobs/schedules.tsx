@@ -1,10 +1,11 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
+import { type Change, type Changes, useChanges } from '../changes.js';
 import { type Entry, type Page, useQuery } from '../data/map.js';
 import { counted, duration, number, time, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table, type Tone } from '../parts.js';
-import { type Change, type Changes, useChanges } from './changes.js';
+import { ifEmpty } from '../use-poll.js';
 import { transact } from './requests.js';
 
 const allPrefix = '_coordination/cron/';
@@ -56,7 +57,7 @@ export function Schedules(): VNode {
       <Table
         label="Table of schedules"
         head={['Name', 'State', 'Next runs', 'Last run', 'Runs', 'Failed', 'Missed', 'Actions']}
-        empty={page ? 'There are no schedules.' : 'Loading…'}
+        empty={ifEmpty('There are no schedules.', { value: page, error })}
       >
         {schedules.map((schedule) => (
           <Row key={schedule.name} schedule={schedule} changes={changes} />

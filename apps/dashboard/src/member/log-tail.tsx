@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { get } from '../api.js';
 import { bytes, number, time, unknown } from '../format.js';
 import { Badge, Card, Table } from '../parts.js';
-import { usePoll } from '../use-poll.js';
+import { ifEmpty, usePoll } from '../use-poll.js';
 
 interface LogTailProps {
   readonly id: string;
@@ -11,10 +11,11 @@ interface LogTailProps {
 }
 
 export function LogTail({ id, stats }: LogTailProps): VNode {
-  const { value } = usePoll(() => get<MemberLog | null>(`cluster/log/${encodeURIComponent(id)}`), 2_000, id);
+  const polled = usePoll(() => get<MemberLog | null>(`cluster/log/${encodeURIComponent(id)}`), 2_000, id);
+  const { value } = polled;
   const { entries, commitIndex, snapshotIndex } = value ?? { ...stats, entries: [] };
   const snapshot = snapshotIndex === 0 ? 'no snapshot' : `snapshot at ${number(snapshotIndex)}`;
-  const empty = value === null ? 'The member does not report its log.' : 'No entries.';
+  const empty = value === null ? 'The member does not report its log.' : ifEmpty('No entries.', polled);
   return (
     <Card title="Log tail" note={`committed to ${number(commitIndex)}, ${snapshot}`}>
       <Table label="Table of log entries" head={['Index', 'Term', 'Type', 'Size', 'Time']} empty={empty}>

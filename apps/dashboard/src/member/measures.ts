@@ -25,7 +25,9 @@ export function reportedBy({ report }: MemberView): Readonly<Record<string, stri
   return {
     Snapshot:
       lastSnapshotAt === null
-        ? 'none'
+        ? snapshotIndex === 0
+          ? 'none'
+          : `at ${number(snapshotIndex)}`
         : `at ${number(snapshotIndex)}, ${duration(Math.max(0, at - lastSnapshotAt))} old`,
     'Disk free': disk?.totalBytes
       ? `${bytes(disk.freeBytes)}, ${Math.floor((100 * disk.freeBytes) / disk.totalBytes)} %`

@@ -7,7 +7,7 @@ import { get } from '../api.js';
 import { useConsole } from '../context.js';
 import { number, time, unknown } from '../format.js';
 import { Card, Figures, Prose } from '../parts.js';
-import { usePoll } from '../use-poll.js';
+import { ifEmpty, usePoll } from '../use-poll.js';
 import { Charts } from './charts.js';
 import { Members } from './members.js';
 import { Topology } from './topology.js';
@@ -19,10 +19,11 @@ export function Overview(): VNode {
   const { view, isStale } = context;
   const { leader, term, voters, availableVoters, quorumSize, hasQuorum, members } = view;
   const revision = `${leader} ${term} ${view.configurationIndex}`;
-  const { value: history } = usePoll(() => get<ClusterHistory>('cluster/history'), 2_500, '', revision);
+  const polled = usePoll(() => get<ClusterHistory>('cluster/history'), 2_500, '', revision);
+  const history = polled.value;
   const commits = members.map(({ report }) => report?.stats.commitIndex ?? 0);
   const figures = {
-    Leader: leader ?? 'none',
+    Leader: leader ?? 'unknown',
     'Voters available': `${availableVoters} of ${voters}`,
     'May still fail': hasQuorum ? Math.max(0, availableVoters - quorumSize) : unknown,
     Term: term,
@@ -39,7 +40,7 @@ export function Overview(): VNode {
           <Topology />
         </Card>
         <Card title="Events">
-          <Events timeline={history?.timeline ?? []} />
+          <Events timeline={history?.timeline ?? []} empty={ifEmpty('No member remembers an event.', polled)} />
         </Card>
       </div>
       <Card title={isStale ? 'Members, as last seen' : 'Members'}>
@@ -53,9 +54,9 @@ export function Overview(): VNode {
   );
 }
 
-function Events({ timeline }: Pick<ClusterHistory, 'timeline'>): VNode {
+function Events({ timeline, empty }: Pick<ClusterHistory, 'timeline'> & { readonly empty: string }): VNode {
   const [showsAll, setShowsAll] = useState(false);
-  if (timeline.length === 0) return <p class="muted">No events yet.</p>;
+  if (timeline.length === 0) return <p class="muted">{empty}</p>;
   return (
     <>
       <ol class="events">

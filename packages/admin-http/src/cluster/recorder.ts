@@ -26,6 +26,15 @@ const recordedTypes = [
   'config.reloaded',
 ] as const;
 
+/** After these, a follower may have missed entries. */
+const interruptions: readonly string[] = [
+  'node.started',
+  'leader.lost',
+  'leader.elected',
+  'snapshot.restored',
+  'loop.stalled',
+];
+
 /** `silenceMs`, on `leader.lost`: how long the leader had been silent by then. */
 export type RecordedEvent = RaftEvent & { silenceMs?: number };
 
@@ -42,6 +51,8 @@ export class Recorder {
   private previous: MemberReport | null = null;
   /** Changes up to this index happened before the start, and are only committed again. */
   private replayedTo = 0;
+  /** Whether this node has caught up with its leader since the last interruption. Until then, what it commits may be long past. */
+  private isCurrent = false;
   private timer: NodeJS.Timeout | undefined;
 
   constructor(private readonly node: AnyNode) {
@@ -66,7 +77,8 @@ export class Recorder {
     // Of the changes of role, only the start of a campaign says something that no other event does.
     if (event.type === 'role.changed' && event.data.to !== 'candidate') return;
     if (event.type === 'node.started') this.replayedTo = this.node.stats().lastLogIndex;
-    if (event.type === 'cluster.membership.changed' && event.data.index <= this.replayedTo) return;
+    if (interruptions.includes(event.type)) this.isCurrent = false;
+    if (event.type === 'cluster.membership.changed' && !this.isNews(event.data)) return;
     const recorded: RecordedEvent = { ...event };
     if (this.events.push(recorded) > maxEvents) this.events.shift();
     if (event.type === 'node.started') this.withReport((report) => this.sample(report));
@@ -76,9 +88,18 @@ export class Recorder {
       });
   };
 
+  /** The leader records every change as it happens, so a follower can leave out those whose time it does not know. */
+  private isNews({ index, before }: { readonly index: number; readonly before: readonly string[] }): boolean {
+    return index > this.replayedTo && (this.node.isLeader || (this.isCurrent && before.length > 0));
+  }
+
   /** On multiples of the interval, so that the samples of all members line up. */
   private tick(): void {
     if (this.node.state === 'stopped' || this.node.state === 'failed') return;
+    if (this.node.state === 'running') {
+      const { leaderId, leaderCommitIndex } = this.node.stats();
+      this.isCurrent = leaderId !== null && leaderCommitIndex === undefined;
+    }
     this.withReport((report) => this.sample(report));
     this.timer = setTimeout(() => this.tick(), sampleEveryMs - (Date.now() % sampleEveryMs)).unref();
   }
