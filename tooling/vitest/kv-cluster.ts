@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import { KvClient, KvStateMachine } from '@raft/kv';
+import { KvClient, type KvNode, KvStateMachine } from '@raft/kv';
+import { remoteAccess } from './forms.ts';
 import { clock, until } from './virtual-clock.ts';
 
 /** Nodes with the map over a memory network, in virtual time. */
@@ -9,6 +10,7 @@ export class KvCluster {
   readonly nodes = new Map();
   readonly machines = new Map();
   readonly storages = new Map();
+  readonly #access = remoteAccess();
 
   constructor(
     readonly ids: readonly string[],
@@ -39,14 +41,21 @@ export class KvCluster {
     this.nodes.set(id, node);
     this.machines.set(id, stateMachine);
     await node.start();
+    await this.#access?.started(node);
+  }
+
+  /** What a `KvClient` of this node's process is made of: the node, or a client of it. */
+  connection(id: string = this.ids[0]): KvNode {
+    return this.#access?.connection(this.nodes.get(id)) ?? this.nodes.get(id);
   }
 
   kv(id: string = this.ids[0]): KvClient {
-    return new KvClient(this.nodes.get(id), { clock });
+    return new KvClient(this.connection(id), { clock });
   }
 
   /** Uses whichever node runs under this id at the time of a call, as a remote client would. */
   followingKv(id: string = this.ids[0]): KvClient {
+    if (this.#access !== undefined) return new KvClient(this.#access.following(id), { clock });
     const methods = ['apply', 'applyMany', 'read', 'watch'];
     const node = methods.map((name) => [name, (...args) => this.nodes.get(id)[name](...args)]);
     return new KvClient(Object.fromEntries(node), { clock });
@@ -83,6 +92,7 @@ export class KvCluster {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    this.#access?.close();
     await Promise.all([...this.nodes.keys()].map((id) => this.crash(id)));
   }
 }

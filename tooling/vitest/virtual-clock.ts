@@ -1,8 +1,10 @@
+import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '@raft/core';
 
 interface Armed {
   readonly at: number;
-  readonly callback: () => void;
+  /** `isUnref`: it stands for a timer of Node that does not keep the process alive. */
+  readonly callback: (() => void) & { readonly isUnref?: boolean };
 }
 
 /** Idle event-loop iterations before time advances. */
@@ -17,6 +19,8 @@ class VirtualClock implements Clock {
   private quiet = 0;
   timers: Armed[] = [];
   private turning = false;
+  /** Time stands still while one of these is true. */
+  readonly holds = new Set<() => boolean>();
 
   now(): number {
     return this.time;
@@ -50,7 +54,7 @@ class VirtualClock implements Clock {
     this.turning = true;
     setImmediate(() => {
       this.turning = false;
-      this.quiet++;
+      this.quiet = this.holds.size > 0 && [...this.holds].some((holds) => holds()) ? 0 : this.quiet + 1;
       if (this.quiet > quietTurns) this.fireNext();
       this.turn();
     });
@@ -69,6 +73,20 @@ const virtual = new VirtualClock();
 
 /** The time of all nodes of a test file. */
 export const clock: Clock = virtual;
+
+/** For real I/O, which takes no virtual time. Returns the function that removes the condition. */
+export function holdTimeWhile(condition: () => boolean): () => void {
+  virtual.holds.add(condition);
+  return () => virtual.holds.delete(condition);
+}
+
+export function whileTimeStands<T>(work: Promise<T>): Promise<T> {
+  return work.finally(holdTimeWhile(() => true));
+}
+
+export function timersThatKeepAlive(): readonly unknown[] {
+  return virtual.timers.filter(({ callback }) => callback.isUnref !== true);
+}
 
 export function dropTimers(): void {
   virtual.timers = [];

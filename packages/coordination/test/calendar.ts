@@ -29,7 +29,7 @@ export class Machine {
       return { cancel };
     };
     const wallNow = () => clock.wallNow() + this.#offsetMs;
-    this.kv = new KvClient(cluster.nodes.get('a'), { clock: { now: () => clock.now(), wallNow, setTimer } });
+    this.kv = new KvClient(cluster.connection('a'), { clock: { now: () => clock.now(), wallNow, setTimer } });
   }
 
   async start(expression, options = {}, job = this.#record) {

@@ -8,7 +8,7 @@ const everySecond = '* * * * * *';
 const steps = (ticks) => ticks.slice(1).map((tick, i) => (tick - ticks[i]) / 1_000);
 const shifted = (cluster, id, offsetMs) => {
   const wallNow = () => clock.wallNow() + offsetMs;
-  return new KvClient(cluster.nodes.get(id), {
+  return new KvClient(cluster.connection(id), {
     clock: { now: () => clock.now(), setTimer: clock.setTimer.bind(clock), wallNow },
   });
 };

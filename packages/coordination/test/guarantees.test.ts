@@ -79,7 +79,7 @@ it('a rate limit holds in every window, although clocks differ and the leader di
   const times = [];
   const calling = cluster.followers.map(async (id, i) => {
     const wrong = { now: () => clock.now() * (1 + i), wallNow: () => clock.wallNow() + i * 86_400_000 };
-    const kv = new KvClient(cluster.nodes.get(id), { clock: { ...wrong, setTimer: clock.setTimer.bind(clock) } });
+    const kv = new KvClient(cluster.connection(id), { clock: { ...wrong, setTimer: clock.setTimer.bind(clock) } });
     while (times.length < 12) {
       if ((await rateLimit(kv, 'ann', { limit: 3, windowMs: 1_000 })).allowed) times.push(clock.now());
       await after(70);

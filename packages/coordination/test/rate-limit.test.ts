@@ -94,7 +94,7 @@ it('a rate limit without a quorum throws after 2 s', async () => {
   cluster.network.isolate(id);
   const start = clock.now();
   await expect(rateLimit(cluster.kv(id), 'ann', { limit: 1, windowMs: 1 })).rejects.toMatchObject({
-    name: 'RaftError',
+    code: expect.stringMatching(/^RAFT_(ELECTION_)?TIMEOUT$/),
   });
   expect(clock.now() - start).toBeCloseTo(2_000, -3);
 });

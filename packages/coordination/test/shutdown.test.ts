@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
-import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { after, clock, timersThatKeepAlive, until, whileTimeStands } from '../../../tooling/vitest/virtual-clock.ts';
 import { campaign, cron, elect, lock, queue, semaphore, tryLock, watchLeader, withLock } from '../src/index.ts';
 
 /** A cluster in which one member is going to stop, and another takes over. */
@@ -167,7 +167,7 @@ describe('a graceful stop', () => {
     await cluster.crash(cluster.followers[1]);
     expect((await stopped).map(({ status }) => status)).toEqual(Array(5).fill('fulfilled'));
     expect((await crashed).map(({ reason }) => reason.code)).toEqual(Array(5).fill('RAFT_STOPPED'));
-    expect(() => cluster.old.watch({ prefix: '' })).toThrow('is stopped');
+    await expect(async () => cluster.old.watch({ prefix: '' }).next()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   });
 
   it('is bounded when the member is cut off', async () => {
@@ -184,8 +184,9 @@ it.each([true, false])('a stop with graceful %s aborts the signals and leaves no
   cron(cluster.kv(), 'x', '0 0 1 1 *', () => {});
   await after(10);
   await cluster.nodes.get('a').stop({ graceful });
-  await new Promise((resolve) => setImmediate(resolve));
-  expect([held.signal.reason.code, clock.timers]).toEqual(['RAFT_LEASE_EXPIRED', []]);
+  // A connection takes real time to close. No timer can fire meanwhile.
+  await whileTimeStands(expect.poll(timersThatKeepAlive, { interval: 1, timeout: 10_000 }).toEqual([]));
+  expect(held.signal.reason.code).toBe('RAFT_LEASE_EXPIRED');
 });
 
 describe('release', () => {
@@ -202,7 +203,7 @@ it('isHeld is right after a pause, before any timer has fired', async () => {
   await using cluster = await KvCluster.start(['a']);
   let pausedMs = 0;
   const kv = cluster.kv();
-  const paused = new kv.constructor(cluster.nodes.get('a'), {
+  const paused = new kv.constructor(cluster.connection('a'), {
     clock: { ...clock, now: () => clock.now() + pausedMs, setTimer: (...args) => clock.setTimer(...args) },
   });
   const held = await lock(paused, 'x', { ttlMs: 1_000 });

@@ -116,7 +116,7 @@ describe('a lease that renews itself', () => {
   ])('aborts its signal at the next renewal when %s', async (_, end) => {
     await using cluster = await KvCluster.start(['a']);
     const lease = await cluster.kv().grant({ ttlMs: 1_000, renew: true });
-    await Promise.all([end(cluster, lease.id), once(lease.signal, 'abort')]);
+    await Promise.all([once(lease.signal, 'abort'), end(cluster, lease.id)]);
     expect(lease.signal.reason.message).toContain('cannot be renewed');
   });
 });

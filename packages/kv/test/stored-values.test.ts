@@ -1,5 +1,6 @@
 import { jsonCodec, jsonTextOf } from '@raft/core';
 import { describe, expect, it, vi } from 'vitest';
+import { directOnly } from '../../../tooling/vitest/forms.ts';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { bytesOfText, readEtcd, textOfBytes, writeEtcd } from '../src/etcd/index.ts';
@@ -35,7 +36,7 @@ async function parses(work) {
 }
 
 describe('a large value', () => {
-  it('is parsed by no member to write it, and by its reader alone', async () => {
+  directOnly('a carrier parses its frames')('is parsed by no member to write it, and by its reader alone', async () => {
     await using cluster = await KvCluster.start();
     const [id] = cluster.followers;
     const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { directOnly } from '../../../tooling/vitest/forms.ts';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { KvStateMachine } from '../src/index.ts';
@@ -67,26 +68,29 @@ describe('a watch', () => {
     expect(await valuesOf(cluster.kv(behind).watch({ key: 'k', from: 1 }), 52)).toEqual(await values);
   });
 
-  it('that is slow catches up from the history, and fails once that is compacted', async () => {
-    await using cluster = await KvCluster.start(['a']);
-    const kv = cluster.kv();
-    const [slow, slower, idle] = [kv.watch({ key: 'k' }), kv.watch({ key: 'k' }), kv.watch({ key: 'other' })];
-    const other = valuesOf(idle, 1);
-    await Promise.all([take(slow, 1), take(slower, 1), kv.set('k', 'first')]);
-    // Together the two hold more than all watches may.
-    const large = [...Array(40).keys()].map((i) => String(i).padEnd(900_000));
-    for (const value of large) await kv.set('k', value);
-    await kv.setMany(many(1_000));
-    expect((await valuesOf(slower, 40)).every((value, i) => value === large[i])).toBe(true);
-    for (const value of large) await kv.set('k', value);
-    await kv.setMany(many(1_000));
-    await kv.limitHistory({ maxChanges: 10 });
-    const { oldestRevision, changes } = await kv.history();
-    await expect(slow.next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { oldestRevision } });
-    await kv.set('other', 'seen');
-    expect([await other, changes]).toEqual([['seen'], 10]);
-    expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([991]);
-  });
+  directOnly('a client buffers batches for a slow reader')(
+    'that is slow catches up from the history, and fails once that is compacted',
+    async () => {
+      await using cluster = await KvCluster.start(['a']);
+      const kv = cluster.kv();
+      const [slow, slower, idle] = [kv.watch({ key: 'k' }), kv.watch({ key: 'k' }), kv.watch({ key: 'other' })];
+      const other = valuesOf(idle, 1);
+      await Promise.all([take(slow, 1), take(slower, 1), kv.set('k', 'first')]);
+      // Together the two hold more than all watches may.
+      const large = [...Array(40).keys()].map((i) => String(i).padEnd(900_000));
+      for (const value of large) await kv.set('k', value);
+      await kv.setMany(many(1_000));
+      expect((await valuesOf(slower, 40)).every((value, i) => value === large[i])).toBe(true);
+      for (const value of large) await kv.set('k', value);
+      await kv.setMany(many(1_000));
+      await kv.limitHistory({ maxChanges: 10 });
+      const { oldestRevision, changes } = await kv.history();
+      await expect(slow.next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { oldestRevision } });
+      await kv.set('other', 'seen');
+      expect([await other, changes]).toEqual([['seen'], 10]);
+      expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([991]);
+    },
+  );
 
   it.each([
     ['small', 50_000, 200],

@@ -1,0 +1,3 @@
+import { runInForm } from './run-in-form.ts';
+
+runInForm('member');
