@@ -177,6 +177,9 @@ importers:
       '@raft/observability':
         specifier: workspace:*
         version: link:../../packages/observability
+      '@raft/resilience':
+        specifier: workspace:*
+        version: link:../../packages/resilience
       '@raft/security':
         specifier: workspace:*
         version: link:../../packages/security
@@ -320,6 +323,12 @@ importers:
       '@raft/storage-level':
         specifier: workspace:^
         version: link:../storage-level
+      '@raft/storage-sqlite':
+        specifier: workspace:^
+        version: link:../storage-sqlite
+      '@raft/transport-grpc':
+        specifier: workspace:^
+        version: link:../transport-grpc
       '@raft/transport-tcp':
         specifier: workspace:^
         version: link:../transport-tcp
@@ -339,9 +348,6 @@ importers:
       '@raft/core':
         specifier: workspace:*
         version: link:../core
-      '@raft/storage-sqlite':
-        specifier: workspace:*
-        version: link:../storage-sqlite
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1

@@ -1,6 +1,7 @@
-# The example service. From the repository's root:
+# The server: `raft start`. The example application is in the image too, as /app/dist/node.js.
+# From the repository's root:
 #
-#   docker build -f deploy/Dockerfile -t raft-example:0.1.0 .
+#   docker build -f deploy/Dockerfile -t raft:0.1.0 .
 
 FROM node:22-bookworm AS build
 WORKDIR /src
@@ -13,6 +14,6 @@ RUN ln -s /app/node_modules/@raft/cli/dist/cli.js /usr/local/bin/raft && install
 ENV NODE_ENV=production
 WORKDIR /var/lib/raft
 USER 1000:1000
-EXPOSE 7000 8000 8080
-ENTRYPOINT ["node", "/app/dist/node.js"]
+EXPOSE 7000 8080
+ENTRYPOINT ["raft", "start", "--config"]
 CMD ["/etc/raft/node.yaml"]

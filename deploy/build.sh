@@ -1,9 +1,9 @@
 #!/bin/sh
-# Builds the example service into a new directory that needs only Node.js 22.13 or newer:
+# Builds the server and the example application into a new directory that needs only Node.js 22.13 or newer:
 #
 #   deploy/build.sh DIRECTORY
 #
-# The service is DIRECTORY/dist/node.js, and the `raft` command DIRECTORY/node_modules/@raft/cli/dist/cli.js.
+# The `raft` command is DIRECTORY/node_modules/@raft/cli/dist/cli.js, and the example DIRECTORY/dist/node.js.
 set -eu
 target=$(realpath -m "${1:?usage: deploy/build.sh DIRECTORY}")
 if [ -e "$target" ]; then

@@ -22,17 +22,17 @@ services:
     <<: *node
     environment: { <<: *secrets, NODE_ID: node-1 }
     volumes: ["node-1:/var/lib/raft", "./node.yaml:/etc/raft/node.yaml:ro"]
-    ports: ["127.0.0.1:8001:8000", "127.0.0.1:8201:8080"]
+    ports: ["127.0.0.1:8201:8080"]
   node-2:
     <<: *node
     environment: { <<: *secrets, NODE_ID: node-2 }
     volumes: ["node-2:/var/lib/raft", "./node.yaml:/etc/raft/node.yaml:ro"]
-    ports: ["127.0.0.1:8002:8000", "127.0.0.1:8202:8080"]
+    ports: ["127.0.0.1:8202:8080"]
   node-3:
     <<: *node
     environment: { <<: *secrets, NODE_ID: node-3 }
     volumes: ["node-3:/var/lib/raft", "./node.yaml:/etc/raft/node.yaml:ro"]
-    ports: ["127.0.0.1:8003:8000", "127.0.0.1:8203:8080"]
+    ports: ["127.0.0.1:8203:8080"]
 
 volumes:
   node-1:

@@ -1,3 +1,4 @@
+# Only the example application reads this section.
 http:
   host: 0.0.0.0
 consensus:

@@ -5,6 +5,7 @@ import { exportedFile, packages } from '../scripts/lib/packages.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { readmeOf } from '../verify/install/readmes.mjs';
 import { blocksIn } from './manual/pages.ts';
 
 const all = [...packages.values()];
@@ -25,6 +26,21 @@ test.each([...packages])(
 
 test.each([...packages])('%s names its files without patterns, which packing would not copy', (_, { manifest }) => {
   expect(manifest.files.filter((name) => !name.startsWith('!') && /[*?{]/.test(name))).toEqual([]);
+});
+
+test.each([...packages])('the README of %s names the packages that its quick start imports', (_, source) => {
+  const { names, program = '' } = readmeOf(source);
+  const imported = [...program.matchAll(/ from '(?!node:)((?:@[\w-]+\/)?[\w-]+)/g)].map(([, name]) => name);
+  expect(names).toEqual(expect.arrayContaining(imported));
+});
+
+test('every page installs with the lines of docs/install.md, which `verify -- install` runs', () => {
+  const tested = readFileSync(join(root, 'docs/install.md'), 'utf8');
+  const lines = blocksIn('sh').flatMap(
+    ({ code }) => code.match(/^(npm install|pnpm add) (.*\\\n)*.*(raft-|git\+).*$/gm) ?? [],
+  );
+  expect(lines.length).toBeGreaterThan(10);
+  expect(lines.filter((line) => !tested.includes(`${line}\n`))).toEqual([]);
 });
 
 describe('the root package, which a git URL installs,', () => {

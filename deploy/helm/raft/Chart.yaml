@@ -1,7 +1,7 @@
 apiVersion: v2
 name: raft
-description: A Raft cluster of the example key-value service, or of any image that reads the same configuration file.
+description: A Raft cluster that serves a replicated key-value map, or runs any image that reads the same configuration file.
 type: application
-version: 0.1.0
+version: 0.2.0
 appVersion: 0.1.0
 kubeVersion: ">=1.30.0-0"

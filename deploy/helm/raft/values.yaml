@@ -15,15 +15,23 @@ command: []
 args: [/etc/raft/node.yaml]
 env: []
 
-# The port of the application, behind the Service that has the release's name.
-appPort: 8000
+# true: run the example application instead of the plain server. null: false at the installation, and an upgrade keeps what runs.
+example: null
+# The port of an application, behind the Service that has the release's name. Default: 8000 for the example, else none.
+appPort: null
+
+# etcd's protocol, on port 2379 of both Services. It needs `tls`, and admits clients by their certificates.
+etcd:
+  enabled: false
+
+# The Service for clients.
+service:
+  # ClusterIP, NodePort or LoadBalancer.
+  type: ClusterIP
+  annotations: {}
 
 # Merged over the chart's configuration file. The keys of `consensus` are in docs/configuration.md.
 config:
-  # The example's own section. Set it to null for another image.
-  http:
-    host: ${LISTEN_ADDRESS}
-    port: ${APP_PORT}
   consensus:
     discovery:
       auto_rejoin: true
@@ -52,13 +60,26 @@ tls:
   issuerRef: {}
   # Instead of an issuer: a Secret with tls.crt, tls.key and ca.crt, for *.RELEASE-peers.NAMESPACE.svc.
   existingSecret: ""
+  # Further names in the issuer's certificate, such as that of a load balancer.
+  dnsNames: []
 
 # `required`: never two pods on one machine. `preferred`: also runs on fewer machines than pods.
 antiAffinity: preferred
 topologyKey: kubernetes.io/hostname
 nodeSelector: {}
 tolerations: []
+priorityClassName: ""
 podAnnotations: {}
+podLabels: {}
+# On every object, and on the pods.
+commonLabels: {}
+
+# Volumes and their mounts, as in a pod: for a key, or for `backup.directory`.
+extraVolumes: []
+extraVolumeMounts: []
+
+# true: the pods run no node, so that `raft restore` and `raft recover` can work on their volumes.
+maintenance: false
 
 resources:
   requests: { cpu: 250m, memory: 512Mi }
@@ -80,8 +101,13 @@ serviceMonitor:
 # Only the cluster's own pods may then connect to the Raft port.
 networkPolicy:
   enabled: false
-  # NetworkPolicy peers that may reach the application, and the admin API. Default: the pods of this namespace.
-  appFrom:
-    - podSelector: {}
+  # NetworkPolicy peers that may reach each port; an empty list admits none. Default: the pods of this namespace.
+  # Port 8080, for operators and Prometheus.
   adminFrom:
+    - podSelector: {}
+  # Port 8080 too, for programs that use @raft/client.
+  clientFrom: []
+  etcdFrom:
+    - podSelector: {}
+  appFrom:
     - podSelector: {}

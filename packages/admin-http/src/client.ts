@@ -1,5 +1,6 @@
 import {
   type ApplyResult,
+  type BackupOptions,
   type ClusterInfo,
   type Configuration,
   type Consistency,
@@ -178,9 +179,15 @@ export class AdminClient {
     yield* this.eventsFrom('/events?recent=100&follow=false');
   }
 
-  /** A backup, as `RaftNode.restore` takes it. */
-  async *backup(signal?: AbortSignal): AsyncGenerator<Uint8Array> {
-    yield* await this.stream('/backup', signal);
+  /** A backup, as `RaftNode.restore` takes it. With `consistency: 'local'` it needs no quorum, and may be stale. */
+  async *backup(
+    signal?: AbortSignal,
+    { consistency }: Pick<BackupOptions, 'consistency'> = {},
+  ): AsyncGenerator<Uint8Array> {
+    const query = new URLSearchParams(consistency === 'local' ? { consistency } : {});
+    // It limits the wait for a quorum, not the transfer.
+    if (this.options.timeoutMs !== undefined) query.set('timeout', `${Math.ceil(this.options.timeoutMs)}ms`);
+    yield* await this.stream(query.size === 0 ? '/backup' : `/backup?${query}`, signal);
   }
 
   /** Sends a request to any route. */

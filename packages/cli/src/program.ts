@@ -10,6 +10,7 @@ import { addConfigCommands } from './commands/config.js';
 import { addContextCommands } from './commands/context.js';
 import { addCronCommands } from './commands/cron.js';
 import { addDevCommand } from './commands/dev.js';
+import { addInitCommand } from './commands/init.js';
 import { addKvCommands } from './commands/kv.js';
 import { addLeaseCommands } from './commands/lease.js';
 import { addLockCommand, withCommandApart } from './commands/lock.js';
@@ -56,6 +57,7 @@ export function makeProgram(shell: Shell): Command {
   addLockCommand(program, shell);
   addQueueCommands(program, shell);
   addCronCommands(program, shell);
+  addInitCommand(program, shell);
   addStartCommand(program, shell);
   addDevCommand(program, shell);
   addConfigCommands(program, shell);

@@ -51,6 +51,7 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['recover', '-c @/stopped.json', '-c @/empty.json', /there is no/],
   ['storage compact', '-c @/stopped.json', '-c @/a.json', /in use/],
   ['storage rekey', '-c @/stopped.json', '-c @/empty.json', /there is no/],
+  ['init', '--dir @/fresh', '--dir @', /not empty/],
   ['start', '-c @/empty.json', '-c @/missing.json', /missing/],
   ['dev', '--data @/dev', '--nodes 0', /whole number/],
   ['certs init', '--dir @/new', '--dir @/certs', /already exists/],

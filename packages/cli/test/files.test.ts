@@ -1,6 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createStorage } from '@raft/config';
+import { createAuthority } from '@raft/security';
 import { afterAll, expect, it } from 'vitest';
 import { raft } from './support/shell.js';
 
@@ -16,6 +18,30 @@ it('certificates are made, renewed and shown', async () => {
   const { out, code } = await raft(['certs', 'inspect', join(folder, 'certs', 'node-1.crt')]);
   expect([code, out]).toEqual([0, expect.stringMatching(/CN=node-1 +\d+/)]);
 }, 60_000);
+
+it('a certificate that is not valid yet fails the inspection', async () => {
+  const file = join(folder, 'early.crt');
+  writeFileSync(file, (await createAuthority({ keyBits: 2048, notBefore: new Date(Date.now() + 7_200_000) })).cert);
+  expect(await raft(['certs', 'inspect', file])).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining('not valid before'),
+  });
+}, 60_000);
+
+it('a node without a storage.type keeps its LevelDB data, and one with a type rejects them', async () => {
+  const file = join(folder, 'level.yaml');
+  const configure = (type: string) =>
+    writeFileSync(file, `consensus: { node_id: a, storage: { ${type} path: ${folder}/level } }`);
+  configure('type: level,');
+  const { storage } = await createStorage(file, { env: {} });
+  await storage.open();
+  await storage.close();
+  configure('');
+  expect(await raft(['storage', 'compact', '-c', file])).toMatchObject({ code: 0 });
+  expect(await raft(['start', '-c', file, '--dry-run'])).toMatchObject({ code: 0 });
+  configure('type: sqlite,');
+  expect((await raft(['start', '-c', file])).notes).toContain('holds data of type level');
+});
 
 it('a configuration file is checked and shown, its secrets masked', async () => {
   const file = join(folder, 'raft.yaml');

@@ -62,13 +62,14 @@ function printed(command, id) {
   // These work in the current directory, which the test shares with others.
   if (/^raft certs (?!inspect)/.test(command)) words.push('--dir', join(folder, 'certs'));
   if (command === 'raft check disk') words.push(folder);
+  if (words[0] === 'init') return [...words, '--dir', join(folder, 'new')];
   return words.map((word, i) => {
     if (word.endsWith(':7000')) return `127.0.0.1:${nodes.get(words[i - 1]).port}`;
     if (word === 'n1.yaml') return join(folder, `${id}.yaml`);
     if (word === 'n1' && words[0] === 'certs') return id;
     if (word === 'SIZE') return '64MiB';
     if (word === '10.0.0.1') return '127.0.0.1';
-    return word === 'cluster.backup' || word.startsWith('certs/') ? join(folder, word) : word;
+    return ['cluster.backup', 'backup-key'].includes(word) || word.startsWith('certs/') ? join(folder, word) : word;
   });
 }
 
@@ -188,6 +189,9 @@ it('the procedures of the runbook work as they are printed', async () => {
   await run('raft kv del PREFIX --prefix');
   await run('raft kv limits --quota SIZE');
   await run('raft snapshot');
+  await run('raft init 10.0.0.1 10.0.0.2 10.0.0.3');
+  renameSync(join(folder, 'new/backup-key'), join(folder, 'backup-key'));
+  await run('raft backup cluster.backup --backup-key backup-key');
   await run('raft backup cluster.backup');
   await run('raft backup verify cluster.backup');
   await stop(...three);
@@ -199,6 +203,7 @@ it('the procedures of the runbook work as they are printed', async () => {
 
   await stop('n2', 'n3');
   await expect.poll(async () => (await run('raft why')).out, patiently).toContain('raft recover');
+  await run('raft backup cluster.backup --stale');
   await stop('n1');
   await run('raft recover -c n1.yaml --dry-run', 'n1', 2);
   await run('raft recover -c n1.yaml');

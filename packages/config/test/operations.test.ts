@@ -2,6 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { RaftNode } from '@raft/core';
+import { decryptBackup } from '@raft/security';
 import { expect, it, onTestFinished } from 'vitest';
 import { createNode, forOperators } from '../src/index.js';
 
@@ -22,10 +24,10 @@ it('every alert links to its own section of the runbook', () => {
     expect(anchors).toContain(/operations\.md#([a-z-]+)/.exec(alert)?.[1]);
 });
 
-it('a scheduled backup replaces only its own old files, also when the log cannot be written', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'raft-backups-'));
-  const old = 'c@a@1000000000000.backup';
-  for (const name of [old, 'other.backup']) writeFileSync(join(directory, name), '');
+const key = 'ab'.repeat(32);
+
+/** A started node that writes backups to `directory`, and whose log cannot be written. */
+async function backingUp(directory: string, backup: object, security = {}) {
   const write = (): never => {
     throw new Error('no space');
   };
@@ -36,15 +38,43 @@ it('a scheduled backup replaces only its own old files, also when the log cannot
     transport: { type: 'memory' },
   } as const;
   const node = await createNode(
-    { node_id: 'a', cluster_id: 'c', backup: { directory, retain: 1 }, ...parts },
+    { node_id: 'a', cluster_id: 'c', backup: { directory, ...backup }, security, ...parts },
     {
       env: {},
       logTo: { write },
-      stateMachine: { apply() {}, snapshot: () => Readable.from([new Uint8Array(1)]), restore() {} },
+      stateMachine: { apply() {}, snapshot: () => Readable.from([Buffer.from('the state')]), restore() {} },
     },
   );
   onTestFinished(() => node.stop().then(() => rmSync(directory, { recursive: true })));
   await node.start();
+  return node;
+}
+
+const newDirectory = () => mkdtempSync(join(tmpdir(), 'raft-backups-'));
+
+it('a scheduled backup replaces only its own old files, also when the log cannot be written', async () => {
+  const directory = newDirectory();
+  const old = 'c@a@1000000000000.backup';
+  for (const name of [old, 'other.backup']) writeFileSync(join(directory, name), '');
+  await backingUp(directory, { retain: 1 });
   await expect.poll(() => readdirSync(directory), { timeout: 10_000 }).not.toContain(old);
   expect(readdirSync(directory)).toEqual([expect.stringMatching(/^c@a@\d+\.backup$/), 'other.backup']);
+}, 20_000);
+
+it('scheduled backups are encrypted once there is a key; without one, the health of an encrypted node says so', async () => {
+  const security = { enable_encryption: true, encryption_key: 'cd'.repeat(32) };
+  const directory = newDirectory();
+  const nodes = [
+    await backingUp(directory, { encryption_key: key }, security),
+    await backingUp(newDirectory(), {}, security),
+  ];
+  await expect.poll(() => readdirSync(directory), { timeout: 10_000 }).toEqual([expect.stringMatching(/backup$/)]);
+  const sealed = readFileSync(join(directory, readdirSync(directory)[0]));
+  expect(sealed.includes('the state')).toBe(false);
+  expect(await RaftNode.verifyBackup(decryptBackup(Readable.from([sealed]), [key]))).toMatchObject({ nodeId: 'a' });
+  const checks = await Promise.all(
+    nodes.map(async (node) => (await node.health()).checks.find(({ name }) => name === 'backup')),
+  );
+  expect(checks[0]?.level).not.toBe('degraded');
+  expect(checks[1]).toMatchObject({ level: 'degraded', nextStep: expect.stringContaining('backup.encryption_key') });
 }, 20_000);

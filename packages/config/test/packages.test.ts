@@ -24,12 +24,12 @@ async function project(): Promise<string> {
 }
 
 /** The output of creating a node in that project. */
-async function rejectionOf(config: Config): Promise<string> {
+async function rejectionOf(config: Config, create = 'createNode'): Promise<string> {
   const directory = await project();
   const program = `
-    import { createNode } from '@raft/config';
+    import { ${create} } from '@raft/config';
     try {
-      await createNode(${JSON.stringify(config)}, { stateMachine: {}, env: {} });
+      await ${create}(${JSON.stringify(config)}, { stateMachine: {}, env: {} });
     } catch ({ code, message }) {
       console.log(code, message);
     }
@@ -50,9 +50,15 @@ it('a missing package is reported with a link to the installation guide', async 
   expect(refusal).toMatch(/install\.md#from-tarballs to install @raft\/transport-grpc @raft\/storage-lmdb\n$/);
 });
 
-it('the README names the packages that the defaults need', async () => {
+it('the README names, and the CLI depends on, the packages that the defaults need', async () => {
   const [, missing = ''] = /to install (.+)/.exec(await rejectionOf({ node_id: 'a' }))!;
   const readme = await readFile(join(packageDirectory, 'README.md'), 'utf8');
   const named = readme.slice(0, readme.indexOf('## Quick start')).match(/@[\w-]+\/[\w-]+/g);
-  expect(named).toEqual(expect.arrayContaining(missing.split(' ')));
+  const { dependencies } = JSON.parse(await readFile(join(packageDirectory, '../cli/package.json'), 'utf8'));
+  for (const names of [named, Object.keys(dependencies)])
+    expect(names).toEqual(expect.arrayContaining(missing.split(' ')));
+});
+
+it('a tool that opens the storage gets the same report', async () => {
+  expect(await rejectionOf({ node_id: 'a' }, 'createStorage')).toContain('to install @raft/storage-sqlite\n');
 });

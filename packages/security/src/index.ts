@@ -28,6 +28,7 @@ export { readCertificateFile } from './certificates/read-files.js';
 export { type RenewOptions, renewCertificate } from './certificates/renew.js';
 export type { ValidityOptions } from './certificates/validity.js';
 export { type CertificateFiles, type WriteFilesOptions, writeCertificateFiles } from './certificates/write-files.js';
+export { decryptBackup, encryptBackup } from './encryption/backup.js';
 export { type EncryptionKey, encryptionKeyId, parseEncryptionKey } from './encryption/key.js';
 export {
   type EncryptedStorage,

@@ -1,4 +1,5 @@
-import { createServer } from 'node:net';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { TLSSocket } from 'node:tls';
 import { silentLogger, systemClock, type TransportContext } from '@raft/core';
@@ -229,6 +230,19 @@ it('reports the current certificate, for the expiry check', () => {
   expect(transport.certificate?.()).toBe('second');
   expect(tcpTransport({ host: '127.0.0.1', port: 0 }).certificate?.()).toBeNull();
 });
+
+it('a connection that closes before TLS begins is no warning, and one that closes during the handshake is', async () => {
+  const credentials = await issueCertificate({ authority: await createAuthority({ keyBits: 2048 }), nodeId: 'node' });
+  const { node, logger } = await startNode({ tls: { credentials } });
+  // The last is the beginning of a TLS record.
+  for (const bytes of [[], [], [22, 3, 1, 0, 200, 1]]) {
+    const socket = connect(node.transport.address().port, '127.0.0.1', () => socket.end(Buffer.from(bytes)));
+    await once(socket.resume(), 'close');
+  }
+  await vi.waitFor(() => expect(logger.at('warn')).not.toEqual([]));
+  await node.stop();
+  expect(logger.at('warn')).toHaveLength(1);
+}, 30_000);
 
 it('small messages do not wait for the acknowledgement of earlier ones with TLS either', async () => {
   const authority = await createAuthority({ name: 'test', keyBits: 2048 });

@@ -10,9 +10,11 @@ import { runProgram, whyNoService } from '../../services/index.mjs';
 const deploy = fileURLToPath(new URL('../../../deploy', import.meta.url));
 const missing = await whyNoService('helm');
 
-/** The chart's objects by `Kind/name`. */
-async function render(...values: string[]) {
-  const sets = ['image.repository=example', ...values].map((value) => `--set=${value}`);
+/** The chart's objects by `Kind/name`. A string is given with --set, and an object in a file, where numbers are floats. */
+async function render(...values: (string | object)[]) {
+  const sets = ['image.repository=example', ...values].map((value) =>
+    typeof value === 'string' ? `--set=${value}` : `--values=${fileWith(value)}`,
+  );
   // Rendering needs no cluster, and must not find one.
   const args = ['template', 'orders', `${deploy}/helm/raft`, '--namespace=prod', '--kubeconfig=/dev/null', ...sets];
   const objects = parseAllDocuments(await runProgram('helm', args)).map((document) => document.toJS());
@@ -22,11 +24,26 @@ async function render(...values: string[]) {
 /** Loads the `consensus` section as a node would, with made-up secrets in place of their files. */
 async function loaded(text: string, env: Record<string, string>) {
   const { consensus } = parse(text.replace(/(secret|key|token)_file: \S+\/secrets\/(\S+)/g, '$1: a-long-enough-$2'));
+  return (await loadConfig(fileWith({ consensus }), { env })).config;
+}
+
+function fileWith(content: object) {
   const folder = mkdtempSync(join(tmpdir(), 'raft-chart-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, 'node.json'), JSON.stringify({ consensus }));
-  return (await loadConfig(join(folder, 'node.json'), { env })).config;
+  writeFileSync(join(folder, 'file.json'), JSON.stringify(content));
+  return join(folder, 'file.json');
 }
+
+const containerIn = (objects) => objects['StatefulSet/orders'].spec.template.spec.containers[0];
+const configIn = (objects): string => objects['ConfigMap/orders'].data['node.yaml'];
+const portsOf = ({ ports }) =>
+  Object.fromEntries(ports.map(({ name, port, containerPort }) => [name, port ?? containerPort]));
+/** Who may reach each port, besides the cluster's own pods. */
+const rulesIn = (objects) =>
+  Object.fromEntries(
+    objects['NetworkPolicy/orders'].spec.ingress.slice(1).map(({ ports, from }) => [ports[0].port, from]),
+  );
+const secure = { tls: { enabled: true, existingSecret: 'own' }, networkPolicy: { enabled: true } };
 
 const pod = { POD_NAME: 'orders-1', POD_IP: 'fd00::1', LISTEN_ADDRESS: '::' };
 
@@ -67,7 +84,106 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     expect(template.metadata.labels).toMatchObject(objects['NetworkPolicy/orders'].spec.podSelector.matchLabels);
   });
 
+  it("runs the image's entry point and opens only the admin port, also with the manual's values for production", async () => {
+    const manual = readFileSync(`${deploy}/../docs/kubernetes.md`, 'utf8');
+    const objects = await render(parse(/For production:\s+```yaml\n([^`]+)/.exec(manual)[1]));
+    expect(containerIn(objects).command).toBe(undefined);
+    expect(Object.keys(parse(configIn(objects)))).toEqual(['consensus']);
+    expect([portsOf(objects['Service/orders'].spec), Object.keys(rulesIn(objects))]).toEqual([
+      { admin: 8080 },
+      ['admin'],
+    ]);
+    expect(rulesIn(objects).admin).toHaveLength(2);
+    expect((await loaded(configIn(objects), pod)).admin_api.enable_auth).toBe(true);
+  });
+
+  const reused = { appPort: 8000, config: { http: { host: '::', port: 8000 } } };
+  const example = ['node', '/app/dist/node.js'];
   it.each([
+    ['the example', { example: true }, example, 8000],
+    ['the example on another port', { example: true, appPort: 9000 }, example, 9000],
+    ['the example, with the values of version 0.1.0', { ...reused, service: null, etcd: null }, example, 8000],
+    ['the plain server, after those', { ...reused, example: false }, undefined, undefined],
+    ['another image, with the values of version 0.1.0', { config: { http: null } }, undefined, 8000],
+    ['another image', { appPort: 3000, command: ['mine'] }, ['mine'], 3000],
+  ])('runs %s', async (_, values, command, port) => {
+    const objects = await render(values, secure);
+    expect([containerIn(objects).command, portsOf(objects['Service/orders'].spec).app]).toEqual([command, port]);
+    expect(['http' in parse(configIn(objects)), 'app' in rulesIn(objects)]).toEqual([
+      command === example,
+      port !== undefined,
+    ]);
+  });
+
+  const open = { enabled: true, bind_addr: '0.0.0.0', allow_unauthenticated: true };
+  it.each([
+    [{ etcd: { enabled: true } }, { admin: 8080, etcd: 2379 }],
+    [{ config: { consensus: { etcd_api: { ...open, bind_port: 12379 } } } }, { admin: 8080, etcd: 12379 }],
+    [{ config: { consensus: { etcd_api: { enabled: true }, admin_api: { bind_port: 9090 } } } }, { admin: 9090 }],
+  ])('exposes the ports of %j', async (values, ports) => {
+    const objects = await render(values, secure);
+    expect(portsOf(objects['Service/orders'].spec)).toEqual(ports);
+    for (const holder of [objects['Service/orders-peers'].spec, containerIn(objects)])
+      expect(portsOf(holder)).toEqual({ ...ports, raft: 7000 });
+    expect(Object.keys(rulesIn(objects))).toEqual(Object.keys(ports));
+    expect((await loaded(configIn(objects), pod)).etcd_api.bind_port).toBe(ports.etcd ?? 2379);
+  });
+
+  it('admits nobody for an empty list of peers', async () => {
+    expect(
+      rulesIn(await render(secure, { etcd: { enabled: true }, networkPolicy: { adminFrom: [], etcdFrom: [] } })),
+    ).toEqual({});
+  });
+
+  it.each([
+    [{ name: 'a', role: 'write', token: 'a-token-of-my-own' }, ['a', 'metrics']],
+    [{ name: 'mine', role: 'read', token_file: '/run/raft/secrets/metrics-token' }, ['mine']],
+  ])("keeps the ServiceMonitor's token beside %j", async (token, names) => {
+    const objects = await render({ config: { consensus: { admin_api: { tokens: [token] } } } });
+    expect((await loaded(configIn(objects), pod)).admin_api.tokens.map(({ name }) => name)).toEqual(names);
+  });
+
+  it('passes on volumes, labels, a priority class and a Service type, and keeps numbers as they were typed', async () => {
+    const [volume, mount] = [
+      { name: 'backups', emptyDir: {} },
+      { name: 'backups', mountPath: '/backups' },
+    ];
+    const objects = await render({
+      image: { tag: 20261226 },
+      commonLabels: { build: 20261226 },
+      podLabels: { team: 'a' },
+      podAnnotations: { scrape: true },
+      priorityClassName: 'high',
+      service: { type: 'LoadBalancer', annotations: { id: 12345678 } },
+      serviceMonitor: { enabled: true, labels: { build: 1 } },
+      tls: { enabled: true, issuerRef: { name: 'ca' }, dnsNames: ['raft.example'] },
+      extraVolumes: [volume],
+      extraVolumeMounts: [mount],
+    });
+    const { 'ServiceMonitor/orders': monitor, ...others } = objects;
+    for (const { metadata } of Object.values(others)) expect(metadata.labels.build).toBe('20261226');
+    expect(monitor.metadata.labels.build).toBe('1');
+    const { metadata, spec } = objects['StatefulSet/orders'].spec.template;
+    expect(metadata).toMatchObject({ labels: { build: '20261226', team: 'a' }, annotations: { scrape: 'true' } });
+    expect([spec.priorityClassName, spec.volumes.at(-1), spec.containers[0].volumeMounts.at(-1)]).toEqual([
+      'high',
+      volume,
+      mount,
+    ]);
+    expect(spec.containers[0].image).toBe('example:20261226');
+    expect(objects['Service/orders']).toMatchObject({
+      metadata: { annotations: { id: '12345678' } },
+      spec: { type: 'LoadBalancer' },
+    });
+    expect(objects['Certificate/orders'].spec.dnsNames).toContain('raft.example');
+  });
+
+  it.each([
+    [{ image: { tag: 1.1 } }, 'tag'],
+    [{ commonLabels: { 'app.kubernetes.io/name': 'x' } }, 'is set by the chart'],
+    ['etcd.enabled=true', 'needs tls.enabled'],
+    ['service.type=Public', 'service'],
+    ['config.consensus.admin_api.bind_port=7000', 'the ports must differ'],
     ['image.repository=', 'set image.repository'],
     ['tls.enabled=true', 'needs tls.issuerRef.name or tls.existingSecret'],
     ['replicaCount=5', 'replicaCount'],

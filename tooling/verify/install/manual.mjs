@@ -6,12 +6,12 @@ import { root } from '../../scripts/lib/workspace.mjs';
 const page = (name) => readFileSync(join(root, 'docs', name), 'utf8');
 
 /**
- * The shell lines that docs/install.md prints below `<!-- install: NAME -->`.
+ * The shell lines that a page prints below `<!-- MARK: NAME -->`.
  * @param {string} name
  */
-export function printedLines(name) {
-  const lines = new RegExp(`<!-- install: ${name} -->\\s*\`\`\`sh\\n([^]*?)\`\`\``).exec(page('install.md'))?.[1];
-  if (lines === undefined) throw new Error(`docs/install.md has no shell block marked "install: ${name}"`);
+export function printedLines(name, pageName = 'install.md', mark = 'install') {
+  const lines = new RegExp(`<!-- ${mark}: ${name} -->\\s*\`\`\`sh\\n([^]*?)\`\`\``).exec(page(pageName))?.[1];
+  if (lines === undefined) throw new Error(`docs/${pageName} has no shell block marked "${mark}: ${name}"`);
   return lines;
 }
 

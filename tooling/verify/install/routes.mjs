@@ -8,6 +8,7 @@ import { runGettingStarted } from './getting-started.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
 import { runQuickStart } from './quick-start.mjs';
+import { runServer } from './server.mjs';
 import { nodeOf } from './site.mjs';
 import { runTestingExamples } from './test-runners.mjs';
 import { checkImportsAndTypes, entryPoints } from './types.mjs';
@@ -41,6 +42,20 @@ export async function minimalSet(route) {
   if (route.node.major === 20) await project.run(printedLines(`driver ${route.manager}`));
   await runGettingStarted(project);
   await checkBundles(project, ['tcp sqlite']);
+}
+
+/**
+ * The command, and nothing else. On Node 20 it runs without a SQLite driver, and then with one.
+ * @param {Route} route
+ */
+export async function serverSet(route) {
+  const project = projectWithTarballs(route, 'server');
+  await project.run(printedLines(`cli ${route.manager}`));
+  if (route.node.major === 20) {
+    await runServer(project, 'CURRENT');
+    linkDriver(project);
+  }
+  await runServer(project, 'raft.db');
 }
 
 /**

@@ -1,6 +1,7 @@
-import { closeSync, existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Program } from '../../processes/program.mjs';
+import { root as checkout } from '../../scripts/lib/workspace.mjs';
 
 /**
  * @typedef {object} Container
@@ -59,4 +60,10 @@ export function runIn({ folder, network, user, mounts, env, hosts = '', node = p
 export async function outputIn(container, command) {
   const program = runIn(container, command);
   return { ...(await program.exited), output: program.output };
+}
+
+/** The arguments of the Dockerfile's last instruction of this name. @param {string} name */
+export function dockerInstruction(name) {
+  const lines = readFileSync(join(checkout, 'deploy/Dockerfile'), 'utf8').split('\n');
+  return lines.findLast((line) => line.startsWith(`${name} `))?.slice(name.length + 1) ?? '';
 }

@@ -1,16 +1,28 @@
 import { chownSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { caFileIn } from '../../services/servers/kube-apiserver.mjs';
-import { outputIn, runIn } from './container.mjs';
+import { dockerInstruction, outputIn, runIn } from './container.mjs';
 import { ask } from './http.mjs';
 import { attach, gateway } from './network.mjs';
 
 export const core = '/api/v1/namespaces/default';
 
+/** @type {string[]} */
+const entryPoint = JSON.parse(dockerInstruction('ENTRYPOINT'));
+/** Of an image with the tag `released`. */
+const releasedEntryPoint = ['node', '/app/dist/node.js'];
+
+/** A command of the image, with the paths of the checkout. @param {string[]} command */
+function inCheckout([program = '', ...args]) {
+  if (program === 'raft') return ['node', '/app/packages/cli/dist/cli.js', ...args];
+  return [program, ...args.map((word) => (word === '/app/dist/node.js' ? '/app/apps/cluster/dist/node.js' : word))];
+}
+
 /** One pod from its start to its deletion, as a kubelet runs it. The checkout stands in for the image. */
 export class Pod {
   isReady = false;
+  isRunning = false;
   isStarted = false;
   isDeleted = false;
   /** @type {import('./container.mjs').Container | undefined} */
@@ -38,13 +50,20 @@ export class Pod {
     const { api, problems } = this.#kubelet;
     const [container] = this.#spec.containers;
     const path = `${core}/pods/${this.name}`;
-    await api.call('POST', `${path}/binding`, {
-      metadata: { name: this.name },
-      target: { kind: 'Node', name: 'node' },
-    });
+    const binding = { metadata: { name: this.name, uid: this.uid }, target: { kind: 'Node', name: 'node' } };
+    try {
+      await api.call('POST', `${path}/binding`, binding);
+    } catch (error) {
+      // A pod that is not bound yet is deleted at once.
+      const now = await api.call('GET', path).catch(() => undefined);
+      if (now?.metadata.uid === this.uid) throw error;
+      this.#network.detach();
+      return;
+    }
     this.#container = await this.#prepare(container);
-    const command = container.command ?? ['node', '/app/apps/cluster/dist/node.js'];
-    const program = runIn(this.#container, [...command, ...(container.args ?? [])], this.log);
+    const command = container.command ?? (container.image.endsWith(':released') ? releasedEntryPoint : entryPoint);
+    const program = runIn(this.#container, inCheckout([...command, ...(container.args ?? [])]), this.log);
+    this.isRunning = true;
     await this.#report();
     await this.#probe(container, () => this.isDeleted || !program.isRunning);
     this.isReady = false;
@@ -58,10 +77,21 @@ export class Pod {
     await api.call('DELETE', path, { gracePeriodSeconds: 0, preconditions: { uid: this.uid } });
   }
 
-  /** `kubectl exec POD -- raft …` @param {string[]} args */
-  raft(...args) {
+  /** `kubectl exec POD -- …` @param {string[]} command */
+  exec(...command) {
     if (this.#container === undefined) throw new Error(`${this.name} is not running`);
-    return outputIn(this.#container, ['node', '/app/packages/cli/dist/cli.js', ...args]);
+    return outputIn(this.#container, inCheckout(command));
+  }
+
+  /** Where a file in one of its volumes is on this machine. @param {string} path */
+  fileOf(path) {
+    const volume = this.#container?.mounts[dirname(path)];
+    if (volume === undefined) throw new Error(`${path} is in no volume of ${this.name}`);
+    return join(volume, basename(path));
+  }
+
+  get isInMaintenance() {
+    return this.#spec.containers[0].livenessProbe === undefined;
   }
 
   /** @param {'livenessProbe' | 'readinessProbe' | 'startupProbe'} kind */
@@ -77,7 +107,7 @@ export class Pod {
   async #probe({ livenessProbe, readinessProbe }, isOver) {
     let [dead, unready] = [0, 0];
     for (; !isOver(); await sleep(500)) {
-      this.isStarted ||= await this.passes('startupProbe');
+      this.isStarted ||= !this.isInMaintenance && (await this.passes('startupProbe'));
       if (!this.isStarted) continue;
       dead = (await this.passes('livenessProbe')) ? 0 : dead + 1;
       if (dead === livenessProbe.failureThreshold)

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../../processes/until.mjs';
 import { runProgram } from '../../services/index.mjs';
@@ -7,7 +7,7 @@ import { core } from './pod.mjs';
 
 /** Shorter waits than the chart's defaults. Everything else is as a user gets it. */
 const quick = [
-  'image.repository=raft-example',
+  'image.repository=raft',
   'minReadySeconds=1',
   'preStopSeconds=1',
   'config.consensus.discovery.remove_unlisted_after=5s',
@@ -24,6 +24,8 @@ export class Release {
   #lastWriteAt = 0;
   #isWriting = false;
   #uuid = '';
+  /** @type {Record<string, string> | undefined} */
+  #secret;
 
   /** @param {import('./kubelet.mjs').Kubelet} kubelet @param {string} name */
   constructor(kubelet, name) {
@@ -43,16 +45,21 @@ export class Release {
 
   /** @param {'install' | 'upgrade'} verb @param {string[]} values */
   helm(verb, ...values) {
+    return this.helmWith({ verb, reusesValues: verb === 'upgrade' }, ...values);
+  }
+
+  /** @param {{ verb: string, reusesValues?: boolean, chart?: string }} how @param {string[]} values */
+  helmWith({ verb, reusesValues = false, chart = 'deploy/helm/raft' }, ...values) {
     const { api, root } = this.kubelet;
     const sets = [...quick, ...values].map((value) => `--set=${value}`);
-    if (verb === 'upgrade') sets.push('--reuse-values');
-    return runProgram('helm', [
-      `--kubeconfig=${api.kubeconfig}`,
-      verb,
-      this.name,
-      join(root, 'deploy/helm/raft'),
-      ...sets,
-    ]);
+    if (reusesValues) sets.push('--reuse-values');
+    return runProgram('helm', [`--kubeconfig=${api.kubeconfig}`, verb, this.name, resolve(root, chart), ...sets]);
+  }
+
+  /** After a restore or recovery, the pods are a new cluster. @param {string[]} kept the writes that it must have */
+  expectSuccessor(kept) {
+    this.acknowledged = kept;
+    this.#uuid = '';
   }
 
   /** @param {string} what @param {() => Promise<boolean> | boolean} holds */
@@ -64,15 +71,24 @@ export class Release {
     return until(what, check, { timeoutMs: 120_000, everyMs: 250 });
   }
 
-  /** A response of a pod's admin API. @param {import('./pod.mjs').Pod} pod @param {string} route */
-  async admin({ ip }, route) {
-    const token = (await this.kubelet.secret(this.name))['metrics-token'] ?? '';
+  /** @param {string} key */
+  async token(key) {
+    this.#secret ??= await this.kubelet.secret(this.name);
+    return this.#secret[key] ?? '';
+  }
+
+  /**
+   * A response of a pod's admin API; undefined for an error.
+   * @param {import('./pod.mjs').Pod} pod @param {string} route @param {object} [body] makes it a POST
+   */
+  async admin({ ip }, route, body) {
     const { status, text } = await ask({
       host: ip,
       port: 8_080,
       path: `/consensus/${route}`,
-      token,
+      token: await this.token(body === undefined ? 'metrics-token' : 'admin-token'),
       isSecure: this.isSecure,
+      ...(body && { method: 'POST', body: JSON.stringify(body) }),
     });
     return status === 200 ? JSON.parse(text) : undefined;
   }
@@ -128,8 +144,7 @@ export class Release {
       const pod = ready[n % ready.length];
       if (pod === undefined) continue;
       const key = `${client}-${n}`;
-      const { status } = await ask({ host: pod.ip, port: 8_000, method: 'PUT', path: `/kv/${key}`, body: `"${key}"` });
-      if (status !== 200 && status !== 201) continue;
+      if (!(await this.admin(pod, 'apply', { type: 'set', payload: { key, value: key } }))) continue;
       this.acknowledged.push(key);
       this.longestGapMs = Math.max(this.longestGapMs, Math.round(performance.now() - this.#lastWriteAt));
       this.#lastWriteAt = performance.now();
@@ -137,15 +152,16 @@ export class Release {
   }
 
   /** @param {import('./pod.mjs').Pod} pod */
-  async #checkWrites({ name, ip }) {
+  async #checkWrites(pod) {
+    const { name } = pod;
     const missing = new Set(this.acknowledged);
-    let after = '';
+    let page = {};
     await this.until(`${name} has listed its keys`, async () => {
-      const { status, text } = await ask({ host: ip, port: 8_000, path: `/kv?limit=1000${after}` });
-      if (status !== 200) return false;
-      const { entries, next } = JSON.parse(text);
+      const response = await this.admin(pod, 'read', { query: { type: 'range', limit: 1_000, ...page } });
+      if (response === undefined) return false;
+      const { entries, next } = response.value;
       for (const { key, value } of entries) if (key === value) missing.delete(key);
-      after = `&after=${next}`;
+      page = { after: next };
       return !next;
     });
     if (missing.size > 0)

@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { join } from 'node:path';
 import { createAuthority, issueCertificate } from '@raft/security';
+import { ask } from './http.mjs';
 import { core } from './pod.mjs';
 import { Release } from './release.mjs';
+import { enterMaintenance, follow } from './runbook.mjs';
+
+/** The commit whose chart ran the example application by default. */
+const firstChart = '7892fd8';
 
 /** @param {Release} release @param {number} size */
 async function scale(release, size) {
@@ -62,6 +71,44 @@ export const scenarios = {
     await release.settles(pods.length);
   },
 
+  /** Back to a backup, by the runbook. */
+  async restore(release) {
+    const kept = [...release.acknowledged];
+    await follow(release, 'backup');
+    const [first] = release.pods;
+    assert.ok(first && (await release.admin(first, 'apply', { type: 'set', payload: { key: 'later', value: 1 } })));
+    await enterMaintenance(release);
+    await follow(release, 'restore');
+    release.expectSuccessor(kept);
+    await release.replacing(() => follow(release, 'start'));
+    await release.settles(3);
+    for (const pod of release.pods) {
+      assert.equal((await release.admin(pod, 'read', { query: { type: 'get', key: 'later' } })).value, null);
+    }
+  },
+
+  /** Two of three volumes are lost. */
+  async recovery(release) {
+    const kept = [...release.acknowledged];
+    // It makes sure that the survivor has these writes.
+    await release.settles(3);
+    const [survivor, ...lost] = release.pods;
+    const names = lost.map(({ name }) => name);
+    await release.kubectl('delete', 'pvc', '--wait=false', ...names.map((name) => `data-${name}`));
+    await release.replacing(() => release.kubectl('delete', 'pod', '--wait=false', ...names), lost);
+    await release.until(
+      'the empty pods run, and there is no quorum',
+      () => release.pods.filter(({ isStarted }) => isStarted).length === 3 && survivor?.isReady === false,
+    );
+    await follow(release, 'stale backup');
+    await enterMaintenance(release);
+    await follow(release, 'compare');
+    await follow(release, 'recover');
+    release.expectSuccessor(kept);
+    await release.replacing(() => follow(release, 'start'));
+    await release.settles(3);
+  },
+
   /** 3 → 5 → 3 → 5. One pod returns with its old volume, and one with a new one. */
   async scaling(release) {
     await scale(release, 5);
@@ -73,7 +120,30 @@ export const scenarios = {
     await scale(release, 5);
   },
 
-  /** A second release, formed over IPv6 in a dual-stack Service, with certificates. */
+  /** A release of the first chart keeps its data and the example application, until it is told to run the plain server. */
+  async 'from-example'({ kubelet }) {
+    const { root, folder } = kubelet;
+    execFileSync('sh', ['-ec', `git archive ${firstChart} deploy/helm | tar -xC '${folder}'`], { cwd: root });
+    const release = new Release(kubelet, 'old');
+    await release.helmWith({ verb: 'install', chart: join(folder, 'deploy/helm/raft') }, 'image.tag=released');
+    await release.settles(3);
+    const statuses = async () => {
+      const target = { host: release.pods[0]?.ip ?? '', port: 8_000, path: `/kv/${release.acknowledged[0]}` };
+      const responses = [await ask(target), await ask({ ...target, token: await release.token('admin-token') })];
+      return responses.map(({ status }) => status);
+    };
+    await release.replacing(() => release.helm('upgrade', 'image.tag=new'));
+    await release.settles(3);
+    assert.deepEqual(await statuses(), [401, 200]);
+    await release.helmWith({ verb: 'upgrade' }, 'image.tag=new');
+    assert.equal(await release.kubectl('get', 'service', 'old', '-o=jsonpath={.spec.ports[*].name}'), 'app admin');
+    await release.replacing(() => release.helm('upgrade', 'example=false'));
+    await release.settles(3);
+    assert.deepEqual(await statuses(), [0, 0]);
+    await release.replacing(() => release.kubectl('scale', 'statefulset/old', '--replicas=0'));
+  },
+
+  /** Another release, formed over IPv6 in a dual-stack Service, with certificates and etcd's protocol. */
   async 'dual-stack'({ kubelet }) {
     const authority = await createAuthority();
     const { cert, key } = await issueCertificate({ authority, nodeId: 'six', hosts: ['*.six-peers.default.svc'] });
@@ -87,15 +157,21 @@ export const scenarios = {
       'ipFamilyPolicy=RequireDualStack',
       'tls.enabled=true',
       'tls.existingSecret=certificates',
+      'etcd.enabled=true',
     );
     await release.settles(3);
     await assertStatus(release);
+    for (const { ip } of release.pods) {
+      const socket = connect(2_379, ip);
+      await once(socket, 'connect');
+      socket.destroy();
+    }
   },
 };
 
 /** `raft status` works in a pod, without options. @param {Release} release */
 export async function assertStatus({ pods: [pod], name }) {
-  const { code, output = '' } = (await pod?.raft('status')) ?? {};
+  const { code, output = '' } = (await pod?.exec('raft', 'status')) ?? {};
   // Exit code 2, degraded, is what a busy machine gets.
   assert.ok((code === 0 || code === 2) && output.includes(`${name}-2`), output);
 }

@@ -6,7 +6,17 @@
  *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
  */
 import { packages } from '../../scripts/lib/packages.mjs';
-import { allTarballs, alone, gitUrl, mapSet, minimalSet, otherRuntimes, testRunners } from '../install/routes.mjs';
+import { readmeOf, runReadme } from '../install/readmes.mjs';
+import {
+  allTarballs,
+  alone,
+  gitUrl,
+  mapSet,
+  minimalSet,
+  otherRuntimes,
+  serverSet,
+  testRunners,
+} from '../install/routes.mjs';
 import { nodeOf, openSite, thisNode } from '../install/site.mjs';
 
 const oldest = 20;
@@ -25,6 +35,7 @@ const all = [
   ...[oldest, lts].flatMap((major) => [
     .../** @type {const} */ (['npm', 'pnpm']).flatMap((manager) => [
       checkOf('map', mapSet, manager, major),
+      checkOf('server', serverSet, manager, major),
       checkOf('testing', testRunners, manager, major),
       checkOf('minimal', minimalSet, manager, major),
       checkOf('tarballs', allTarballs, manager, major),
@@ -34,6 +45,10 @@ const all = [
       checkOf(`alone ${source.folder}`, (route) => alone(route, source), major === lts ? 'npm' : 'pnpm', major),
     ),
   ]),
+  // With pnpm, a program cannot import a package that was not installed by name.
+  ...[...packages.values()]
+    .filter((source) => readmeOf(source).program !== undefined)
+    .map((source) => checkOf(`readme ${source.folder}`, (route) => runReadme(route, source), 'pnpm', oldest)),
   checkOf('runtimes', otherRuntimes, 'npm', lts),
 ];
 

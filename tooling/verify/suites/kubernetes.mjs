@@ -2,7 +2,8 @@
  * The Helm chart on a real API server and controller manager, with node processes as its pods, under writes. A program
  * stands in for the kubelet. Needs root, for network namespaces. After the first start, it runs the given scenarios or all:
  *
- *   npm run verify -- kubernetes [first-start rolling-update new-addresses empty-pods lost-volume scaling dual-stack]
+ *   npm run verify -- kubernetes [first-start rolling-update new-addresses empty-pods lost-volume restore recovery
+ *                                 scaling from-example dual-stack]
  */
 import { join } from 'node:path';
 import { install } from '../../services/install.mjs';

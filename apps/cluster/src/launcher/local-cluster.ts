@@ -1,10 +1,15 @@
 import { fileURLToPath } from 'node:url';
-import { baseConfigOf, type MemberProcess, ProcessCluster, type ProcessClusterOptions } from '@raft/cli/launcher';
+import {
+  baseConfigOf,
+  type MemberProcess,
+  ProcessCluster,
+  type ProcessClusterOptions,
+  storageTypeFor,
+} from '@raft/cli/launcher';
 import type { Config } from '@raft/config';
 import type { NodeConfig } from '../config.js';
 import type { StatusDocument } from '../http/status-routes.js';
 import { getJson } from './http-client.js';
-import { storageTypeFor } from './storage-type.js';
 
 export interface LocalClusterOptions extends ProcessClusterOptions {
   /** Additional configuration for a member. */

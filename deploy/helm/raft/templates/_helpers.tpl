@@ -3,19 +3,38 @@ app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
-{{- define "raft.labels" -}}
-{{ include "raft.selector" . }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{/* A value as it was typed. Helm reads every number in a file as a float, and would print a large one with an exponent. */}}
+{{- define "raft.text" -}}
+{{ if kindIs "float64" . }}{{ toJson . }}{{ else }}{{ toString . }}{{ end }}
 {{- end }}
 
-{{/* The metadata of an object, given the context and the suffix of its name. */}}
+{{/* Labels or annotations, whose values must be strings. */}}
+{{- define "raft.strings" -}}
+{{- $strings := dict -}}
+{{- range $name, $value := . }}{{ $_ := set $strings $name (include "raft.text" $value) }}{{ end -}}
+{{ toYaml $strings }}
+{{- end }}
+
+{{/* Labels, given the context and those of one object. The labels that selectors use cannot be overridden. */}}
+{{- define "raft.labels" -}}
+{{- $root := index . 0 -}}
+{{- $common := $root.Values.commonLabels | default dict -}}
+{{- $own := index . 1 | default dict -}}
+{{- range $name, $_ := include "raft.selector" $root | fromYaml -}}
+{{- if or (hasKey $common $name) (hasKey $own $name) }}{{ fail (printf "the label %s is set by the chart: remove it from the values" $name) }}{{ end -}}
+{{- end -}}
+{{- if hasKey $common "app.kubernetes.io/component" }}{{ fail "the label app.kubernetes.io/component tells the Services apart: move it from commonLabels to podLabels" }}{{ end -}}
+{{ include "raft.strings" (mergeOverwrite (deepCopy $common) $own (include "raft.selector" $root | fromYaml) (dict "app.kubernetes.io/managed-by" $root.Release.Service)) }}
+{{- end }}
+
+{{/* The metadata of an object, given the context, the suffix of its name, and optionally its own labels. */}}
 {{- define "raft.metadata" -}}
 {{- $root := index . 0 -}}
 metadata:
   name: {{ print $root.Release.Name (index . 1) | quote }}
   namespace: {{ $root.Release.Namespace | quote }}
   labels:
-    {{- include "raft.labels" $root | nindent 4 }}
+    {{- include "raft.labels" (list $root (slice . 2 | first)) | nindent 4 }}
 {{- end }}
 
 {{/* The DNS domain of the pods. */}}
@@ -39,49 +58,6 @@ metadata:
 {{- fail (printf "scaling from %d to %d pods would lose the quorum: keep at least %d in this step" $live $wanted (add (div $live 2) 1)) -}}
 {{- end -}}
 {{ $wanted }}
-{{- end }}
-
-{{- define "raft.defaultConfig" -}}
-consensus:
-  node_id: ${POD_NAME}
-  cluster_id: {{ .Release.Name | quote }}
-  bind_addr: ${LISTEN_ADDRESS}
-  bind_port: 7000
-  advertise_addr: ${POD_IP}
-  {{- /* Further pods join, so that scaling does not change this file and restart the others. */}}
-  bootstrap_expect: {{ min 3 (.Values.replicas | default 3) }}
-  discovery:
-    type: kubernetes
-    service_name: {{ .Release.Name }}-peers
-    bootstrap_record: {{ .Release.Name }}-bootstrap
-  storage:
-    path: /var/lib/raft/data
-  security:
-    cluster_secret_file: /run/raft/secrets/cluster-secret
-    {{- if .Values.tls.enabled }}
-    enable_mtls: true
-    cert_file: /run/raft/tls/tls.crt
-    key_file: /run/raft/tls/tls.key
-    ca_file: /run/raft/tls/ca.crt
-    peer_names: ['*.{{ include "raft.domain" . }}']
-    {{- end }}
-  admin_api:
-    bind_addr: ${LISTEN_ADDRESS}
-    bind_port: 8080
-    advertise_url: {{ ternary "https" "http" .Values.tls.enabled }}://${POD_NAME}.{{ include "raft.domain" . }}:8080
-    enable_auth: true
-    api_key_file: /run/raft/secrets/admin-token
-    tokens:
-      - { name: metrics, role: read, token_file: /run/raft/secrets/metrics-token }
-    {{- if .Values.tls.enabled }}
-    tls:
-      cert_file: /run/raft/tls/tls.crt
-      key_file: /run/raft/tls/tls.key
-    {{- end }}
-{{- end }}
-
-{{- define "raft.config" -}}
-{{ mustMergeOverwrite (include "raft.defaultConfig" . | fromYaml) (deepCopy .Values.config) | toYaml }}
 {{- end }}
 
 {{- define "raft.adminPath" -}}

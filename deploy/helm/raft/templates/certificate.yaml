@@ -9,6 +9,9 @@ spec:
   dnsNames:
     - '*.{{ include "raft.domain" . }}'
     - {{ .Release.Name }}.{{ .Release.Namespace }}.svc
+    {{- range .Values.tls.dnsNames }}
+    - {{ quote . }}
+    {{- end }}
   usages: [digital signature, server auth, client auth]
   privateKey: { algorithm: ECDSA, size: 256, rotationPolicy: Always }
 {{- end }}

@@ -12,8 +12,14 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "raft.selector" . | nindent 14 }}
-    - ports: [{ port: app }]
-      from: {{ toJson .Values.networkPolicy.appFrom }}
-    - ports: [{ port: admin }]
-      from: {{ toJson .Values.networkPolicy.adminFrom }}
+    {{- $policy := .Values.networkPolicy }}
+    {{- $from := dict "app" $policy.appFrom "admin" (concat ($policy.adminFrom | default list) ($policy.clientFrom | default list)) }}
+    {{- $_ := set $from "etcd" (dig "etcdFrom" (list (dict "podSelector" dict)) $policy) }}
+    {{- range $name, $_ := include "raft.ports" . | fromYaml }}
+    {{- /* A rule with an empty `from` would admit everybody. */}}
+    {{- with index $from $name }}
+    - ports: [{ port: {{ $name }} }]
+      from: {{ toJson . }}
+    {{- end }}
+    {{- end }}
 {{- end }}

@@ -1,10 +1,7 @@
 {{- if .Values.serviceMonitor.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-{{ include "raft.metadata" (list . "") }}
-    {{- range $name, $value := .Values.serviceMonitor.labels }}
-    {{ $name }}: {{ $value | quote }}
-    {{- end }}
+{{ include "raft.metadata" (list . "" .Values.serviceMonitor.labels) }}
 spec:
   selector:
     matchLabels:

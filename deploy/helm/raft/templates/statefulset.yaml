@@ -1,3 +1,5 @@
+{{- $ports := include "raft.ports" . | fromYaml -}}
+{{- $tag := include "raft.text" (dig "tag" "" .Values.image) | default .Chart.AppVersion -}}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "raft.metadata" (list . "") }}
@@ -16,11 +18,11 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "raft.labels" . | nindent 8 }}
+        {{- include "raft.labels" (list . .Values.podLabels) | nindent 8 }}
       annotations:
         checksum/config: {{ include "raft.config" . | sha256sum | quote }}
-        {{- range $name, $value := .Values.podAnnotations }}
-        {{ $name }}: {{ $value | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- include "raft.strings" . | nindent 8 }}
         {{- end }}
     spec:
       serviceAccountName: {{ .Release.Name | quote }}
@@ -28,6 +30,9 @@ spec:
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector: {{ toJson . }}
@@ -55,13 +60,13 @@ spec:
           {{- end }}
       containers:
         - name: node
-          image: {{ required "set image.repository to an image that you have built: see docs/kubernetes.md" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          image: {{ required "set image.repository to an image that you have built: see docs/kubernetes.md" .Values.image.repository }}:{{ $tag }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          {{- with .Values.command }}
-          command: {{ toJson . }}
+          {{- with include "raft.command" . }}
+          command: {{ . }}
           {{- end }}
-          {{- with .Values.args }}
-          args: {{ toJson . }}
+          {{- if and .Values.args (not .Values.maintenance) }}
+          args: {{ toJson .Values.args }}
           {{- end }}
           env:
             - name: POD_NAME
@@ -71,23 +76,27 @@ spec:
             - name: LISTEN_ADDRESS
               value: {{ .Values.listenAddress | default (ternary "0.0.0.0" "::" (eq .Values.ipFamilyPolicy "SingleStack")) | quote }}
             - name: APP_PORT
-              value: {{ .Values.appPort | quote }}
+              value: {{ $ports.app | default 8000 | quote }}
             # For `kubectl exec POD -- raft …`.
             - name: RAFT_TOKEN
               valueFrom: { secretKeyRef: { name: {{ include "raft.secret" . | quote }}, key: admin-token } }
             {{- if .Values.tls.enabled }}
             - name: RAFT_ENDPOINT
-              value: $(POD_NAME).{{ include "raft.domain" . }}:8080
+              value: $(POD_NAME).{{ include "raft.domain" . }}:{{ $ports.admin }}
             - name: RAFT_CACERT
               value: /run/raft/tls/ca.crt
+            {{- else if ne (int $ports.admin) 8080 }}
+            - name: RAFT_ENDPOINT
+              value: 127.0.0.1:{{ $ports.admin }}
             {{- end }}
             {{- range .Values.env }}
             - {{ toJson . }}
             {{- end }}
           ports:
-            - { name: raft, containerPort: 7000 }
-            - { name: admin, containerPort: 8080 }
-            - { name: app, containerPort: {{ .Values.appPort }} }
+            {{- range $name, $port := $ports }}
+            - { name: {{ $name }}, containerPort: {{ $port }} }
+            {{- end }}
+          {{- if not .Values.maintenance }}
           # livez does not depend on the quorum, which a restart cannot repair.
           startupProbe:
             {{- include "raft.probe" (list . "livez") | nindent 12 }}
@@ -99,6 +108,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          {{- end }}
           readinessProbe:
             {{- include "raft.probe" (list . "readyz") | nindent 12 }}
             periodSeconds: 2
@@ -121,6 +131,9 @@ spec:
             - { name: tls, mountPath: /run/raft/tls, readOnly: true }
             {{- end }}
             - { name: tmp, mountPath: /tmp }
+            {{- range .Values.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
         - name: config
           configMap: { name: {{ .Release.Name | quote }} }
@@ -132,6 +145,9 @@ spec:
         {{- end }}
         - name: tmp
           emptyDir: {}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

@@ -23,7 +23,13 @@ export const stateRoutes: readonly Route[] = [
     path: '/backup',
     role: 'admin',
     summary: 'The replicated state as a checksummed stream, for `raft restore`.',
-    handle: ({ node, limits }) => byteStream(node.backup(limits)),
+    query: z.strictObject({
+      consistency: z
+        .enum(['linearizable', 'local'])
+        .default('linearizable')
+        .describe('`local` needs no quorum: it is the state that this node has applied, which may be stale.'),
+    }),
+    handle: ({ node, query, limits }) => byteStream(node.backup({ ...limits, ...query })),
   }),
   route({
     method: 'POST',

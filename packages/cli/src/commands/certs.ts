@@ -129,7 +129,14 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
           },
           wide: { role: ({ role }) => role, issuer: ({ issuer }) => issuer },
         });
-        return found.every(({ daysLeft }) => daysLeft > 14) ? ExitCode.healthy : ExitCode.degraded;
+        const early = found.filter(({ notBefore }) => notBefore.getTime() > Date.now());
+        for (const { subject, notBefore } of early) {
+          const next = 'check the clocks of this machine and of the one that issued it';
+          io.noteLine(`${subject || 'a certificate'} is not valid before ${notBefore.toISOString()}: ${next}`);
+        }
+        return early.length === 0 && found.every(({ daysLeft }) => daysLeft > 14)
+          ? ExitCode.healthy
+          : ExitCode.degraded;
       }),
     );
 }

@@ -1,10 +1,11 @@
-import { createStorage, forOperators } from '@raft/config';
+import { forOperators } from '@raft/config';
 import { EntryType, jsonCodec, RaftNode, type Storage, type StoredEntry, type StoredNode } from '@raft/core';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import type { Io } from '../io.js';
+import { storageOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
 
 interface WithConfig {
@@ -21,7 +22,7 @@ const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [valu
 
 /** The existing storage of a stopped node. */
 async function stored(path: string, { env }: Io): Promise<Storage> {
-  return (await createStorage(path, { env, existing: true })).storage;
+  return (await storageOf(path, { env, existing: true })).storage;
 }
 
 /** The problems of a storage, one sentence each. */

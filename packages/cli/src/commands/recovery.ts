@@ -1,17 +1,15 @@
-import { createReadStream, createWriteStream, existsSync } from 'node:fs';
-import { rename, rm, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { createStorage, forOperators } from '@raft/config';
+import { existsSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { forOperators } from '@raft/config';
 import { memoryStorage, RaftError, RaftNode } from '@raft/core';
 import type { Command } from 'commander';
-import { checkRole } from '../dry-run.js';
+import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';
-import { checkStoragePlace, checkWritable } from '../files.js';
+import { checkStoragePlace } from '../files.js';
 import { Invocation } from '../invocation.js';
-import { withProgress } from '../output/progress.js';
+import { storageOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
+import { addBackupCommands } from './backup.js';
 
 interface WithConfig {
   readonly config: string;
@@ -22,73 +20,34 @@ const configHelp = 'the configuration file of the node, which must be stopped';
 
 /** Commands for backup, restore and disaster recovery. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
-  const backups = program
-    .command('backup')
-    .argument('<file>')
-    .description('write the replicated state to a file, while the cluster runs')
-    .action(
-      act(async (file: string, _, command: Command) => {
-        const invocation = Invocation.of(command, io);
-        const { client } = await invocation.anyNode();
-        await checkWritable(dirname(file));
-        if (existsSync(file) && (await stat(file)).isDirectory())
-          throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
-        if (invocation.options.dryRun) await checkRole(client, 'admin');
-        if (invocation.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
-        const partial = `${file}.part`;
-        try {
-          await pipeline(
-            Readable.from(withProgress(client.backup(io.signal), io)),
-            createWriteStream(partial, { mode: 0o600, flush: true }),
-          );
-          const info = await RaftNode.verifyBackup(createReadStream(partial));
-          await rename(partial, file);
-          invocation.print.one('backup', { file, ...info }, `${file} is intact`);
-        } finally {
-          await rm(partial, { force: true });
-        }
-        return ExitCode.healthy;
-      }),
-    );
-  backups
-    .command('verify')
-    .argument('<file>')
-    .description('verify a whole backup file; needs no cluster')
-    .action(
-      act(async (file: string, _, command: Command) => {
-        const { size } = await stat(file);
-        const info = await RaftNode.verifyBackup(withProgress(createReadStream(file), io, size));
-        const made = new Date(info.created).toISOString();
-        const text = `${file} is intact: cluster ${info.clusterId}, entry ${info.index}, made ${made}`;
-        Invocation.of(command, io).print.one('backup', info, text);
-        return ExitCode.healthy;
-      }),
-    );
+  addBackupCommands(program, { io, act });
   program
     .command('restore')
     .argument('<file>')
     .requiredOption(configFlag, configHelp)
+    .addOption(backupKeyOption())
     .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
       act(async (file: string, { config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const { size } = await stat(file);
-        const configured = await createStorage(path, { env: io.env });
+        await stat(file);
+        const configured = await storageOf(path, { env: io.env });
         const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
+        const own = config.backup.encryption_key?.reveal();
+        const keys = [...(await backupKeysOf(command, io.env)), ...(own === undefined ? [] : [own])];
         const options = { nodeId, clusterId, ...reachedAt };
         await checkStoragePlace(configured);
         if (invocation.options.dryRun) {
           // Opening a store that does not exist would create it.
           const isNew = configured.path !== undefined && !existsSync(configured.path);
-          await RaftNode.restore(createReadStream(file), isNew ? memoryStorage() : storage, {
+          await RaftNode.restore(readBackup(file, keys, io), isNew ? memoryStorage() : storage, {
             ...options,
             dryRun: true,
           });
         }
         if (!(await invocation.confirms(`restore ${file} into the storage of ${nodeId}`))) return ExitCode.healthy;
-        const backup = withProgress(createReadStream(file), io, size);
-        const result = await RaftNode.restore(backup, storage, options);
+        const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
         invocation.print.one(
           'restore',
           result,
@@ -104,7 +63,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const { storage, config, reachedAt } = await createStorage(path, { env: io.env, existing: true });
+        const { storage, config, reachedAt } = await storageOf(path, { env: io.env, existing: true });
         const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
         const found = await RaftNode.recoverCluster({ ...which, dryRun: true });
         io.noteLine(

@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace } from '../files.js';
 import { Invocation } from '../invocation.js';
+import { sourcesOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
 
 /** A node in this process, with a replicated map as its state machine. */
@@ -16,18 +17,20 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
     .action(
       act(async ({ config }: { config: string }, command: Command) => {
         const invocation = Invocation.of(command, io);
-        if (invocation.options.dryRun) {
-          const configured = await createStorage(config, { env: io.env, checkFiles: 'error' });
-          await checkStoragePlace(configured);
-          invocation.isDry(`start ${configured.config.node_id}`);
-          return ExitCode.healthy;
-        }
-        const node = await createNode(config, {
+        const sources = await sourcesOf(config, io.env);
+        const { dryRun } = invocation.options;
+        const node = await createNode(sources, {
           stateMachine: new KvStateMachine(),
-          logTo: { write: io.note },
+          ...(!dryRun && { logTo: { write: io.note } }),
           env: io.env,
           checkFiles: 'error',
         });
+        if (dryRun) {
+          await node.stop();
+          await checkStoragePlace(await createStorage(sources, { env: io.env }));
+          invocation.isDry(`start ${node.nodeId}`);
+          return ExitCode.healthy;
+        }
         const reload = (): void => void node.reload().catch(() => {});
         process.on('SIGHUP', reload);
         node.watchConfig();

@@ -1,8 +1,9 @@
-import { createStorage, forOperators } from '@raft/config';
+import { forOperators } from '@raft/config';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
+import { storageOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
 import { problemsOf } from './log.js';
 
@@ -24,7 +25,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     path: string,
     work: (store: Storage & Maintenance) => Promise<ExitCode>,
   ): Promise<ExitCode> => {
-    const { storage: store } = await createStorage(path, { env: io.env, existing: true });
+    const { storage: store } = await storageOf(path, { env: io.env, existing: true });
     await store.open();
     try {
       return await work(store);
@@ -89,7 +90,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
       found.push(...((await store.check?.()) ?? []));
       return ExitCode.healthy;
     });
-    const { storage: store } = await createStorage(path, { env: io.env, existing: true });
+    const { storage: store } = await storageOf(path, { env: io.env, existing: true });
     return [...found, ...problemsOf(await RaftNode.inspect(store))];
   }
 }

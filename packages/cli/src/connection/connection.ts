@@ -57,25 +57,48 @@ export class Connection {
     return status?.node.nodeId === id ? status : null;
   }
 
-  /** The first endpoint that responds. */
+  /**
+   * The first endpoint whose node is part of a quorum. If there is none, the node with the most up-to-date log: one with empty
+   * storage responds too, but knows nothing about the cluster.
+   */
   async anyNode(): Promise<Reached> {
-    const { endpoint: urls, isDefault } = this.target;
+    const { endpoint: urls } = this.target;
+    const withoutQuorum: Reached[] = [];
     for (const [i, url] of urls.entries()) {
       try {
-        return await reach(url, (at) => this.client(at));
+        const reached = await reach(url, (at) => this.client(at));
+        if (reached.status.cluster.hasQuorum) return this.#instead(reached, withoutQuorum);
+        withoutQuorum.push(reached);
       } catch (cause) {
         const error = RaftError.from(cause);
-        if (i < urls.length - 1) {
-          this.io.noteLine(`${url}: ${error.message}`);
-          continue;
-        }
-        const hint =
-          hintFor(error) ?? (isDefault ? 'specify a node with --endpoint, RAFT_ENDPOINT or a context' : undefined);
-        throw hint === undefined
-          ? error
-          : RaftError.fromJSON({ ...error.toJSON(), message: `${error.message.trim()}; ${hint}` });
+        if (i === urls.length - 1 && withoutQuorum.length === 0) throw this.#withHint(error);
+        this.io.noteLine(`${url}: ${error.message}`);
       }
     }
-    throw new RaftError('RAFT_VALIDATION', 'no endpoint was given: see --endpoint');
+    const [best] = withoutQuorum.toSorted(byLog);
+    if (best === undefined) throw new RaftError('RAFT_VALIDATION', 'no endpoint was given: see --endpoint');
+    return this.#instead(best, withoutQuorum.slice(0, withoutQuorum.indexOf(best)));
+  }
+
+  /** Says why the endpoints before the chosen one were passed over. */
+  #instead(chosen: Reached, earlier: readonly Reached[]): Reached {
+    for (const { client, status } of earlier) {
+      this.io.noteLine(
+        `${client.url}: ${status.node.nodeId} is not part of a quorum; using ${chosen.status.node.nodeId}`,
+      );
+    }
+    return chosen;
+  }
+
+  #withHint(error: RaftError): RaftError {
+    const hint =
+      hintFor(error) ??
+      (this.target.isDefault ? 'specify a node with --endpoint, RAFT_ENDPOINT or a context' : undefined);
+    if (hint === undefined) return error;
+    return RaftError.fromJSON({ ...error.toJSON(), message: `${error.message.trim()}; ${hint}` });
   }
 }
+
+/** The most up-to-date log first (§5.4.1). */
+const byLog = ({ status: { stats: a } }: Reached, { status: { stats: b } }: Reached): number =>
+  b.lastLogTerm - a.lastLogTerm || b.lastLogIndex - a.lastLogIndex;

@@ -10,4 +10,5 @@ export type { MemberProcess } from './member-process.js';
 export { busyPorts, freeBaseFor, isObject, type MemberConfig } from './members.js';
 export { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from './process-cluster.js';
 export { messageOf, reportToLauncher } from './report.js';
+export { storageTypeFor } from './storage-type.js';
 export { until } from './wait.js';

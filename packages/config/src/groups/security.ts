@@ -4,7 +4,7 @@ import { choice, flag, list, path, secret, text, word } from '../schema/value-ty
 /** 32 bytes: 64 hexadecimal digits, or 43 of base64 (either alphabet) with optional padding. */
 const keyText = '[0-9a-fA-F]{64}|[A-Za-z0-9+/_-]{43}=?';
 
-const encryptionKey = () => secret('32 bytes as base64 or hex', new RegExp(`^(?:${keyText})$`));
+export const encryptionKey = () => secret('32 bytes as base64 or hex', new RegExp(`^(?:${keyText})$`));
 const previousKey = () => secret('32 bytes as base64 or hex, or none', new RegExp(`^(?:${keyText}|none)$`));
 
 const peerName = () =>

@@ -96,23 +96,27 @@ const packages = {
   },
   '@raft/security': {
     load: () => import('@raft/security').catch(rethrow),
-    isNamed: ({ security, etcd_api, admin_api: { enabled, enable_auth, tls } }) =>
+    isNamed: ({ security, backup, etcd_api, admin_api: { enabled, enable_auth, tls } }) =>
       security.enable_tls ||
       security.enable_mtls ||
       security.enable_encryption ||
+      (backup.directory !== undefined && backup.encryption_key !== undefined) ||
       (etcd_api.enabled && etcd_api.tls.cert_file !== undefined) ||
       (enabled && (enable_auth || tls.cert_file !== undefined)),
-    by: 'security.enable_…: true or admin_api.enable_auth: true',
+    by: 'security.enable_…: true, admin_api.enable_auth: true or backup.encryption_key',
   },
 } as const satisfies Readonly<Record<string, Package>>;
 
 type Packages = typeof packages;
 type PackageName = keyof Packages;
 
-/** The module of a package that `checkPackages` has found. */
+/** The module of a package. Rejects with `RAFT_INVALID_CONFIG` if it is not installed. */
 export function load<N extends PackageName>(name: N): ReturnType<Packages[N]['load']> {
+  const loading: Promise<object> = packages[name].load();
   // `packages[name]` loads the module of that name.
-  return packages[name].load() as ReturnType<Packages[N]['load']>;
+  return loading.catch((error: unknown) =>
+    rethrow(isMissing(name, error) ? notInstalled([name]) : error),
+  ) as ReturnType<Packages[N]['load']>;
 }
 
 /**
@@ -131,21 +135,29 @@ export async function checkPackages(
   const names = (Object.keys(packages) as PackageName[]).filter(isNeeded);
   const found = await Promise.all(names.map(isInstalled));
   const missing = names.filter((_, index) => !found[index]);
-  if (missing.length === 0) return;
+  if (missing.length > 0) throw notInstalled(missing);
+}
+
+function notInstalled(missing: readonly PackageName[]): RaftError {
   const reasons = missing.map((name) => `"${packages[name].by}" needs ${name}`).join(', ');
   // Not `npm install NAME`: a package of that name on a registry is not ours.
   const message = `${reasons}; see docs/install.md#from-tarballs to install ${missing.join(' ')}`;
-  throw new RaftError('RAFT_INVALID_CONFIG', message, { details: { packages: missing } });
+  return new RaftError('RAFT_INVALID_CONFIG', message, { details: { packages: missing } });
 }
+
+/** A missing dependency of the package is a different error. */
+const isMissing = (name: PackageName, error: unknown): boolean =>
+  error instanceof Error &&
+  'code' in error &&
+  error.code === 'ERR_MODULE_NOT_FOUND' &&
+  error.message.includes(`'${name}'`);
 
 async function isInstalled(name: PackageName): Promise<boolean> {
   try {
-    await load(name);
+    await packages[name].load();
     return true;
   } catch (error) {
-    // A missing dependency of the package is a different error.
-    const isMissing = error instanceof Error && 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND';
-    if (isMissing && error.message.includes(`'${name}'`)) return false;
+    if (isMissing(name, error)) return false;
     throw error;
   }
 }

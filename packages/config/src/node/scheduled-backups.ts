@@ -5,9 +5,26 @@ import { pipeline } from 'node:stream/promises';
 import { type Logger, RaftError, RaftNode } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { AnyConfiguredNode, Companion } from './companion.js';
+import { load } from './packages.js';
 
 const pollMs = 1_000;
 const retryMs = 60_000;
+
+const unencrypted = {
+  level: 'degraded',
+  message: 'the storage is encrypted, but the scheduled backups are not',
+  nextStep: 'set backup.encryption_key and restart the node',
+} as const;
+
+type Transform = (backup: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+
+/** Without a key, both leave a backup as it is. */
+async function cipherOf({ backup }: ResolvedConfig): Promise<Record<'encrypt' | 'decrypt', Transform>> {
+  const key = backup.encryption_key?.reveal();
+  if (key === undefined) return { encrypt: (plain) => plain, decrypt: (plain) => plain };
+  const { encryptBackup, decryptBackup } = await load('@raft/security');
+  return { encrypt: (plain) => encryptBackup(plain, key), decrypt: (sealed) => decryptBackup(sealed, [key]) };
+}
 
 /** Writes verified backups. The schedule follows the times in the file names, so a restart does not reset it. */
 export function scheduledBackups(config: ResolvedConfig, logger: Logger): Companion[] {
@@ -25,9 +42,12 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
   const write = async (node: AnyConfiguredNode, path: string): Promise<void> => {
     const partial = join(directory, `${prefix}part`);
     const { signal } = stopped;
+    const { encrypt, decrypt } = await cipherOf(config);
     try {
-      await pipeline(node.backup({ signal }), createWriteStream(partial, { mode: 0o600, flush: true }), { signal });
-      await RaftNode.verifyBackup(createReadStream(partial));
+      await pipeline(encrypt(node.backup({ signal })), createWriteStream(partial, { mode: 0o600, flush: true }), {
+        signal,
+      });
+      await RaftNode.verifyBackup(decrypt(createReadStream(partial)));
       await rename(partial, path);
     } finally {
       await rm(partial, { force: true });
@@ -63,7 +83,9 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
 
   const start = async (node: AnyConfiguredNode): Promise<void> => {
     const nextStep = 'check that backup.directory is writable and has room, and that the cluster has a leader';
-    node.addHealthCheck('backup', () => (failure === null ? null : { level: 'degraded', message: failure, nextStep }));
+    const isExposed = config.security.enable_encryption && config.backup.encryption_key === undefined;
+    const usual = isExposed ? unencrypted : null;
+    node.addHealthCheck('backup', () => (failure === null ? usual : { level: 'degraded', message: failure, nextStep }));
     timer = setInterval(() => {
       if (node.state !== 'running' || node.leader === null || Date.now() < dueAt) return;
       running ??= writeIfDue(node)

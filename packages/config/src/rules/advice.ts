@@ -1,7 +1,19 @@
 import { storageAliases } from '../groups/storage.js';
-import { isLoopback } from '../values/address.js';
+import type { ResolvedConfig } from '../schema/config.js';
+import { isLoopback, isUndialable } from '../values/address.js';
 import { isMasked } from '../values/secret.js';
 import type { Rule } from './rule.js';
+
+const hostOf = (url = ''): string | undefined => (URL.canParse(url) ? new URL(url).hostname : undefined);
+
+/** The keys with hosts that others dial. */
+const dialled: Readonly<Record<string, (config: ResolvedConfig) => readonly (string | undefined)[]>> = {
+  peers: ({ peers }) => peers.map(({ address }) => address),
+  advertise_addr: ({ advertise_addr }) => [advertise_addr],
+  app_url: ({ app_url }) => [hostOf(app_url)],
+  'admin_api.advertise_url': ({ admin_api }) => [hostOf(admin_api.advertise_url)],
+  'etcd_api.advertise_url': ({ etcd_api }) => [hostOf(etcd_api.advertise_url)],
+};
 
 /** Settings that are valid but inadvisable. Each completes "should …". */
 export const advice: readonly Rule[] = [
@@ -62,6 +74,17 @@ export const advice: readonly Rule[] = [
     must: 'be true when there is a `security.encryption_key`: it is not used',
     holds: ({ security }) => security.enable_encryption || security.encryption_key === undefined,
   },
+  {
+    key: 'backup.encryption_key',
+    must: 'be set with `backup.directory` and `security.enable_encryption`: the scheduled backups are not encrypted',
+    holds: ({ backup, security }) =>
+      backup.directory === undefined || !security.enable_encryption || backup.encryption_key !== undefined,
+  },
+  ...Object.entries(dialled).map(([key, hostsIn]) => ({
+    key,
+    must: 'have a host name or IP address at which other machines reach the node: a wildcard such as 0.0.0.0 is only for listening',
+    holds: (config: ResolvedConfig) => !hostsIn(config).some((host) => host !== undefined && isUndialable(host)),
+  })),
   {
     key: 'admin_api.enable_auth',
     must: 'be true when there is an `admin_api.api_key` or `admin_api.tokens`: no token is required',

@@ -1,5 +1,11 @@
-import { shownBy } from './observation.js';
+import { readsSecret, shownBy } from './observation.js';
 
 const scheduled = shownBy(['config/test/operations.test.ts', 'a scheduled backup replaces only its own old files']);
 
-export const backup = { directory: scheduled, interval: scheduled, retain: scheduled };
+export const backup = {
+  directory: scheduled,
+  interval: scheduled,
+  retain: scheduled,
+  encryption_key: shownBy(['config/test/operations.test.ts', 'scheduled backups are encrypted']),
+  encryption_key_file: readsSecret,
+};

@@ -47,10 +47,11 @@ export function checkMember({
 
 /** Throws `RAFT_INVALID_PEER` for an address that only a listener can use. */
 export function checkDialable(id: string, address: string): void {
-  if (isDialable(address)) return;
-  const message = `other nodes cannot dial node '${id}' at ${address}: give the host name or IP address at which they can reach it`;
-  throw new RaftError('RAFT_INVALID_PEER', message);
+  if (!isDialable(address)) throw new RaftError('RAFT_INVALID_PEER', notDialable(id, address));
 }
+
+export const notDialable = (id: string, address: string): string =>
+  `other nodes cannot dial node '${id}' at ${address}: give the host name or IP address at which they can reach it`;
 
 function metadataProblems(metadata: unknown): string[] {
   if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata)) {

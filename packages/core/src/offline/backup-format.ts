@@ -12,6 +12,8 @@ import { newerFormat } from '../contracts/newer-format.js';
  *    the last  length 0, and the CRC-32 of the whole snapshot: without it the backup is not complete
  */
 const magic = Buffer.from('RAFTBAK1');
+/** Follows 'RAFTBAK2' in a backup that `@raft/security` has encrypted. */
+const encrypted = 'ENCRYPT1';
 const frameHeaderBytes = 8;
 const largestFrame = 64 * 1024 * 1024;
 
@@ -50,7 +52,7 @@ export async function withBackup<T>(
 ): Promise<T> {
   const reader = new Reader(stream);
   try {
-    checkMagic(await reader.take(magic.length));
+    await checkMagic(reader);
     const { data } = await nextFrame(reader);
     if (data.length === 0) throw corrupt('it has no header');
     const header = JSON.parse(data.toString('utf8')) as BackupHeader;
@@ -60,9 +62,14 @@ export async function withBackup<T>(
   }
 }
 
-function checkMagic(found: Buffer): void {
+async function checkMagic(reader: Reader): Promise<void> {
+  const found = await reader.take(magic.length);
   if (found.equals(magic)) return;
   const version = /^RAFTBAK([2-9])$/.exec(found.toString('latin1'))?.[1];
+  if (version === '2' && String(await reader.take(encrypted.length).catch(() => '')) === encrypted) {
+    const message = 'the backup is encrypted: read it through decryptBackup() of @raft/security, with its key';
+    throw new RaftError('RAFT_INVALID_CONFIG', message);
+  }
   throw version === undefined
     ? corrupt('it does not start with a backup header')
     : newerFormat(`the backup has version ${version}`);

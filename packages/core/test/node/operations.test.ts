@@ -43,6 +43,14 @@ describe('addresses', () => {
     await until(() => portsOf(moved).join() === '1');
   });
 
+  it('that are wildcards are warned of', async () => {
+    await using cluster = new TestCluster(ids);
+    const warn = vi.fn();
+    const logger = { ...silentLogger, warn, child: () => logger };
+    await cluster.start('a', { logger, peers: [addressOf('a'), { ...addressOf('b'), address: '0.0.0.0' }] });
+    expect(warn).toHaveBeenCalledWith({ peer: 'b' }, expect.stringContaining("cannot dial node 'b' at 0.0.0.0"));
+  });
+
   it.each(['first start', 'restart'])('that nobody can dial are not stored (%s)', async (when) => {
     await using cluster = new TestCluster(ids);
     if (when === 'restart')

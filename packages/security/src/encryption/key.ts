@@ -51,6 +51,11 @@ export class MasterKey {
     return createSecretKey(this.#derive(salt, 'raft record encryption', keyBytes));
   }
 
+  /** Derives the key of one backup. It differs from every subkey of a store. */
+  backupKey(salt: Uint8Array): KeyObject {
+    return createSecretKey(this.#derive(salt, 'raft backup encryption', keyBytes));
+  }
+
   #derive(salt: Uint8Array, purpose: string, length: number): Buffer {
     return Buffer.from(hkdfSync('sha256', this.#secret, salt, purpose, length));
   }

@@ -145,9 +145,13 @@ export class Entrance {
   }
 
   /** Node closes a connection that fails TLS, but not one that stays silent. */
-  private onRefused(error: Error & { readonly reason?: string }, socket: TLSSocket): void {
+  private onRefused(error: NodeJS.ErrnoException & { readonly reason?: string }, socket: TLSSocket): void {
     const reason = socket.authorizationError ?? error.reason ?? error.message;
-    this.log('warn', `a connection was rejected: TLS: ${String(reason)}`, remoteOf(socket));
+    // Only the TCP socket below counts the bytes of a handshake. Node has no public name for it.
+    const raw = (socket as { readonly _parent?: Socket | null })._parent;
+    // The health check of a load balancer connects, and closes or resets the connection without sending anything.
+    const isProbe = error.code === 'ECONNRESET' && raw?.bytesRead === 0;
+    if (!isProbe) this.log('warn', `a connection was rejected: TLS: ${String(reason)}`, remoteOf(raw ?? socket));
     socket.destroy();
   }
 

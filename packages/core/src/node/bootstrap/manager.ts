@@ -3,6 +3,7 @@ import type { PeerAddress } from '../../contracts/transport.js';
 import type { Identity } from '../../disk/identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
+import { isDialable, notDialable } from '../../log/member-checks.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { Place } from '../identity/probes.js';
@@ -120,6 +121,7 @@ export class Bootstrapper {
   }
 
   start(): void {
+    this.reportWildcards();
     this.discoveredPeers?.start();
     this.probes.poll(this.parts.clock.now());
     this.formation.start();
@@ -202,6 +204,14 @@ export class Bootstrapper {
     if (this.search.lacksAddressFor(peer)) return;
     if (this.rejoining === null) this.joining.ask(peer);
     else this.rejoining.ask();
+  }
+
+  /** On one machine a wildcard works like loopback, so it is no error. */
+  private reportWildcards(): void {
+    const { options, replica } = this.parts;
+    const places = [...options.peers, { id: replica.id, ...options.transport.address() }];
+    const wildcards = new Map(places.filter(({ address }) => !isDialable(address)).map((one) => [one.id, one.address]));
+    for (const [id, address] of wildcards) options.logger.warn({ peer: id }, notDialable(id, address));
   }
 
   private makeFormation(advertised: () => Place): Formation {

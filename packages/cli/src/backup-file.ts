@@ -1,0 +1,36 @@
+import { createReadStream } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
+import { RaftError } from '@raft/core';
+import { decryptBackup, type EncryptionKey, parseEncryptionKey } from '@raft/security';
+import { type Command, Option } from 'commander';
+import type { Io } from './io.js';
+import { withProgress } from './output/progress.js';
+
+export const backupKeyOption = (): Option =>
+  new Option('--backup-key <file>', 'a file with the key that encrypts or decrypts the backup; RAFT_BACKUP_KEY');
+
+/** The keys in the file that `--backup-key` or RAFT_BACKUP_KEY names. The first one encrypts. */
+export async function backupKeysOf(command: Command, env: Io['env']): Promise<EncryptionKey[]> {
+  const { backupKey: file = env.RAFT_BACKUP_KEY || undefined } = command.optsWithGlobals<{ backupKey?: string }>();
+  if (file === undefined) return [];
+  const text = await readFile(file, 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
+    // The name is not printed, because it may be the key itself.
+    const next = 'name a file that holds the key, which `openssl rand -base64 32` generates';
+    throw new RaftError(
+      'RAFT_VALIDATION',
+      `the file of --backup-key or RAFT_BACKUP_KEY cannot be read (${code}): ${next}`,
+    );
+  });
+  return text.trim().split(/\s+/).map(parseEncryptionKey);
+}
+
+/** The plain stream of a backup file, which may be encrypted. */
+export async function* readBackup(file: string, keys: readonly EncryptionKey[], io: Io): AsyncGenerator<Uint8Array> {
+  const { size } = await stat(file);
+  try {
+    yield* decryptBackup(withProgress(createReadStream(file), io, size), keys);
+  } catch (error) {
+    if (!(error instanceof RaftError) || error.details.keyId === undefined) throw error;
+    throw new RaftError('RAFT_VALIDATION', `${error.message}: pass the file of that key with --backup-key`);
+  }
+}

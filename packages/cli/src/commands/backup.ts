@@ -1,0 +1,102 @@
+import { createWriteStream, existsSync } from 'node:fs';
+import { rename, rm, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import type { AdminClient, NodeStatus } from '@raft/admin-http';
+import { type BackupInfo, RaftError, RaftNode } from '@raft/core';
+import { encryptBackup, encryptionKeyId } from '@raft/security';
+import type { Command } from 'commander';
+import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
+import { checkRole } from '../dry-run.js';
+import { ExitCode } from '../exit-codes.js';
+import { checkWritable } from '../files.js';
+import { Invocation } from '../invocation.js';
+import { withProgress } from '../output/progress.js';
+import type { Shell } from '../shell.js';
+
+/** Commands that write and verify backups. */
+export function addBackupCommands(program: Command, { io, act }: Shell): void {
+  const backups = program
+    .command('backup')
+    .argument('<file>')
+    .option('--stale', 'needs no quorum: write the state that the node has applied', false)
+    .addOption(backupKeyOption())
+    .description('write the replicated state to a file, while the cluster runs')
+    .action(
+      act(async (file: string, { stale }: { stale: boolean }, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        const keys = await backupKeysOf(command, io.env);
+        const { client, status } = await invocation.anyNode();
+        await checkWritable(dirname(file));
+        if (existsSync(file) && (await stat(file)).isDirectory())
+          throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
+        if (invocation.options.dryRun) await checkRole(client, 'admin');
+        if (invocation.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
+        const [key] = keys;
+        const partial = `${file}.part`;
+        try {
+          const plain = withProgress(download(client, status, stale, io.signal), io);
+          const stream = key === undefined ? plain : encryptBackup(plain, key);
+          await pipeline(stream, createWriteStream(partial, { mode: 0o600, flush: true }));
+          const info = await RaftNode.verifyBackup(readBackup(partial, keys, io));
+          await rename(partial, file);
+          if (stale) io.noteLine(whatIsMissing(info, status));
+          if (key === undefined && (await encryptsStorage(client)))
+            io.noteLine(
+              'the storage of the node is encrypted, but this backup is not: pass --backup-key to encrypt it',
+            );
+          const keyId = key && encryptionKeyId(key);
+          const text = `${file} is intact${keyId ? `, and encrypted with key ${keyId}` : ''}`;
+          invocation.print.one('backup', { file, ...info, keyId }, text);
+        } finally {
+          await rm(partial, { force: true });
+        }
+        return ExitCode.healthy;
+      }),
+    );
+  backups
+    .command('verify')
+    .argument('<file>')
+    .addOption(backupKeyOption())
+    .description('verify a whole backup file; needs no cluster')
+    .action(
+      act(async (file: string, _, command: Command) => {
+        const info = await RaftNode.verifyBackup(readBackup(file, await backupKeysOf(command, io.env), io));
+        const made = new Date(info.created).toISOString();
+        const text = `${file} is intact: cluster ${info.clusterId}, entry ${info.index}, made ${made}`;
+        Invocation.of(command, io).print.one('backup', info, text);
+        return ExitCode.healthy;
+      }),
+    );
+}
+
+async function* download(
+  client: AdminClient,
+  { node, cluster }: NodeStatus,
+  stale: boolean,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  try {
+    yield* client.backup(signal, stale ? { consistency: 'local' } : {});
+  } catch (error) {
+    if (!(error instanceof RaftError) || signal.aborted) throw error;
+    if (['RAFT_FORBIDDEN', 'RAFT_CONNECTION_FAILED'].includes(error.code)) throw error;
+    if (!stale && cluster.hasQuorum) throw error;
+    // A node that has applied nothing since its start, or is of an older release, cannot make a stale backup.
+    const next = stale
+      ? `To keep the data of ${node.nodeId}, stop it and copy its storage.path`
+      : `Without a quorum, --stale backs up the state that ${node.nodeId} has applied`;
+    throw RaftError.fromJSON({ ...error.toJSON(), message: `${error.message}. ${next}` });
+  }
+}
+
+function whatIsMissing({ index, nodeId }: BackupInfo, { stats: { lastLogIndex } }: NodeStatus): string {
+  const state = `this is the state of ${nodeId} at entry ${index}, which may lack acknowledged writes`;
+  if (lastLogIndex <= index) return state;
+  return `${state}. Its log goes on to entry ${lastLogIndex}: to keep that too, stop the node and copy its storage.path`;
+}
+
+/** False if unknown, as for a node without a configuration file. */
+async function encryptsStorage(client: AdminClient): Promise<boolean> {
+  return Object(await client.config().catch(() => null)).security?.enable_encryption === true;
+}
