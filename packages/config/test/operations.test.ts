@@ -16,12 +16,15 @@ it('advice names commands and configuration keys', () => {
 });
 
 it('every alert links to its own section of the runbook', () => {
-  const titles = read('docs/operations.md')
-    .match(/(?<=^###? ).*/gm)!
-    .filter((title) => title !== 'Troubleshooting');
-  const anchors = titles.map((title) => title.toLowerCase().replaceAll(' ', '-'));
-  for (const alert of read('examples/prometheus/alerts.yml').split('- alert:').slice(1))
-    expect(anchors).toContain(/operations\.md#([a-z-]+)/.exec(alert)?.[1]);
+  const anchorsOf = (page: string) =>
+    read(`docs/${page}`)
+      .match(/(?<=^###? ).*/gm)!
+      .filter((title) => title !== 'Troubleshooting')
+      .map((title) => title.toLowerCase().replaceAll(' ', '-'));
+  for (const alert of read('examples/prometheus/alerts.yml').split('- alert:').slice(1)) {
+    const [, page = 'operations.md', anchor] = /docs\/(\w+\.md)#([a-z-]+)/.exec(alert) ?? [];
+    expect(anchorsOf(page)).toContain(anchor);
+  }
 });
 
 const key = 'ab'.repeat(32);

@@ -31,7 +31,10 @@ it('neither the content nor a repetition shows', async () => {
 });
 
 it('a backup of format 2 stays readable', async () => {
-  const sealed = Buffer.from('UkFGVEJBSzJFTkNSWVBUMd+Y3yGmJWalglNefx9nQnFtAu0jFpTFGUKQu5+2dabq0hMMPOqjrSFqH80xCxhSdAroHbvCo6bjWDMVvtenx0nTN/bum0oThQ==', 'base64');
+  const sealed = Buffer.from(
+    'UkFGVEJBSzJFTkNSWVBUMd+Y3yGmJWalglNefx9nQnFtAu0jFpTFGUKQu5+2dabq0hMMPOqjrSFqH80xCxhSdAroHbvCo6bjWDMVvtenx0nTN/bum0oThQ==',
+    'base64',
+  );
   expect(String(await decrypt(sealed))).toBe('a backup');
 });
 
