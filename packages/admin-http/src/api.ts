@@ -3,6 +3,8 @@ import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
 import { z } from 'zod';
+import { Identities } from './access/identify.js';
+import { StateCalls } from './access/state-calls.js';
 import { Collector } from './cluster/collector.js';
 import { dashboardPage, toDashboard } from './dashboard.js';
 import { rejectForeignPages } from './http/browsers.js';
@@ -38,7 +40,8 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     streams: options.maxEventStreams ?? 1_024,
   });
   const collector = new Collector(node, options.reword ?? ((text) => text));
-  const services = { node, options, events, collector, pacer: new Pacer(), bodies: new Pacer() };
+  const identities = options.access && new Identities(node, options.access);
+  const services = { node, options, identities, events, collector, pacer: new Pacer(), bodies: new Pacer() };
   const app = new Hono<{ Bindings: Caller }>();
   if (corsOrigins.length > 0) app.use(cors({ origin: [...corsOrigins], exposeHeaders: ['Retry-After'] }));
   app.use(async ({ req }, next) => {
@@ -125,18 +128,21 @@ async function serve(
   caller: Caller,
   services: Services,
 ): Promise<Response> {
-  const { access, openMetrics = false } = services.options;
-  const role = route.path === '/metrics' && openMetrics ? null : route.role;
+  const { identities, options } = services;
+  const role = route.path === '/metrics' && options.openMetrics === true ? null : route.role;
   const perform = async (call: Call<never, never>): Promise<Response> =>
     toResponse(route, request, await route.handle(call), services.bodies);
-  if (access === undefined || role === null) return perform(await callOf(route, request, params, caller, services));
+  if (identities === undefined || role === null) return perform(await callOf(route, request, params, caller, services));
   const action = `${route.method} ${route.path}`;
-  const asked = { action, role, ...credentialsOf(request.headers, caller) };
-  access.authorize(asked);
-  const call = await callOf(route, request, params, caller, services);
+  const credentials = credentialsOf(request.headers, caller);
+  await identities.prepare(credentials);
+  const identity = identities.authorize(credentials, action, role, route.allowsUsers === true);
+  const calls = new StateCalls(identities, identity);
+  const call = { ...(await callOf(route, request, params, caller, services)), calls, isUser: identity.isUser };
   // Reads are audited only if they are rejected. A backup needs the admin role, so it is audited.
   if (role === 'read') return perform(call);
-  return access.perform({ ...asked, action: [action, ...subjectOf(call.body)].join(' ') }, () => perform(call));
+  const audited = { action: [action, ...subjectOf(call.body)].join(' '), changes: calls.collectChanges() };
+  return identities.access.perform({ ...identity.request, ...audited }, () => perform(call));
 }
 
 /** The member that a change is about, for the audit log. */
@@ -156,8 +162,9 @@ async function callOf(
   const query = validated(route.query ?? z.strictObject({}), others, 'the query');
   const body = await bodyOf(route, request, services);
   const limits = { signal: request.signal, ...(timeoutMs !== undefined && { timeoutMs }) };
+  const unchecked = { calls: services.node, isUser: false };
   // The route's schemas have checked the types that its handler declares.
-  return { ...services, request, caller, params, query: query as never, body: body as never, limits };
+  return { ...services, ...unchecked, request, caller, params, query: query as never, body: body as never, limits };
 }
 
 async function bodyOf({ body, shorthand }: Route, request: Request, { options, bodies }: Services): Promise<unknown> {

@@ -1,6 +1,8 @@
 import type { Pacer } from '@raft/core';
 import type { Role } from '@raft/security';
 import type { z } from 'zod';
+import type { Identities } from './access/identify.js';
+import type { StateCalls } from './access/state-calls.js';
 import type { Collector } from './cluster/collector.js';
 import type { Caller } from './http/caller.js';
 import type { EventStreams } from './http/event-streams.js';
@@ -11,6 +13,8 @@ import type { AdminApiOptions } from './options.js';
 export interface Services {
   readonly node: AnyNode;
   readonly options: AdminApiOptions;
+  /** Undefined without authentication. */
+  readonly identities: Identities | undefined;
   readonly events: EventStreams;
   readonly collector: Collector;
   /** Hands commands to the node. */
@@ -22,6 +26,10 @@ export interface Services {
 export interface Call<Q, B> extends Services {
   readonly request: Request;
   readonly caller: Caller;
+  /** Whether the caller is a user of the map. */
+  readonly isUser: boolean;
+  /** A route that passes a caller's request to the state machine must use these, and not those of `node`. */
+  readonly calls: Pick<StateCalls, 'apply' | 'read' | 'watch'>;
   /** Parts of the path, such as `id`. */
   readonly params: Readonly<Record<string, string>>;
   readonly query: Q;
@@ -40,6 +48,8 @@ export interface Route {
   readonly aliases?: readonly string[];
   /** The required role; null for a public route. */
   readonly role: Role | null;
+  /** Users of the map may call it too, so it must show and change nothing outside their keys. Default false. */
+  readonly allowsUsers?: boolean;
   readonly summary: string;
   readonly query?: z.ZodObject;
   readonly body?: z.ZodObject;

@@ -12,6 +12,7 @@ import type { Terminal } from './output/terminal.js';
 /** The options common to all commands. */
 export interface Flags extends TargetFlags {
   readonly output?: Format;
+  readonly namespace?: string;
   readonly timeout: number;
   readonly yes: boolean;
   readonly dryRun: boolean;

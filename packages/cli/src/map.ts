@@ -10,7 +10,9 @@ export type Value = JsonValue | Uint8Array;
 
 /** One run of a command on the replicated map. */
 export interface MapUse {
+  /** In the namespace, if one was given. */
   readonly kv: KvClient<Value>;
+  /** It knows no namespace. */
   readonly node: KvNode;
   readonly invocation: Invocation;
   /** Options that end a call at Ctrl-C. */
@@ -35,7 +37,9 @@ export async function withMap(
     return invocation.isDry(what);
   };
   try {
-    const kv = new KvClient<Value>(remote);
+    const whole = new KvClient<Value>(remote);
+    const namespace = invocation.options.namespace ?? (io.env.RAFT_NAMESPACE || undefined);
+    const kv = namespace === undefined ? whole : whole.namespace(namespace);
     const code = await work({ kv, node: remote, invocation, call: { signal: io.signal }, isDryWrite });
     return code ?? ExitCode.healthy;
   } finally {

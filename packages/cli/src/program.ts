@@ -18,9 +18,11 @@ import { addLogCommands } from './commands/log.js';
 import { addMemberCommands } from './commands/members.js';
 import { addQueueCommands } from './commands/queue.js';
 import { addRecoveryCommands } from './commands/recovery.js';
+import { addRoleCommands } from './commands/role.js';
 import { addStartCommand } from './commands/start.js';
 import { addStateCommands } from './commands/state.js';
 import { addStorageCommands } from './commands/storage.js';
+import { addUserCommands } from './commands/user.js';
 import { defaultEndpoint } from './connection/endpoint.js';
 import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
 import type { Io } from './io.js';
@@ -28,6 +30,13 @@ import { formats } from './output/printer.js';
 import { terminalOf } from './output/terminal.js';
 import type { Shell } from './shell.js';
 import { cliVersion } from './version.js';
+
+/** Any other command would ignore the option, and `raft apply` would then write outside the namespace. */
+function checkNamespace(program: Command, command: Command): void {
+  if (program.opts().namespace === undefined || ['kv', 'lease', 'lock', 'queue', 'cron'].includes(command.name()))
+    return;
+  throw new RaftError('RAFT_VALIDATION', `\`raft ${command.name()}\` has no namespaces: leave out --namespace`);
+}
 
 export function makeProgram(shell: Shell): Command {
   const { io } = shell;
@@ -42,11 +51,13 @@ export function makeProgram(shell: Shell): Command {
     .option('--cert <file>', 'a client certificate; RAFT_CERT')
     .option('--key <file>', 'its key, unless it is in the same file; RAFT_KEY')
     .option('--context <name>', 'a context saved with `raft context add`; RAFT_CONTEXT')
+    .option('--namespace <prefix>', 'for kv, lock, queue and cron: work under this key prefix; RAFT_NAMESPACE')
     .addOption(new Option('-o, --output <format>', 'RAFT_OUTPUT (else table)').choices([...formats]))
     .addOption(new Option('--timeout <duration>', 'request timeout').argParser(milliseconds).default(30_000, '30s'))
     .option('-y, --yes', 'skip confirmation prompts', false)
     .option('--dry-run', 'run the checks, and change nothing', false)
     .version(cliVersion(), '-V, --version', 'print the version')
+    .hook('preSubcommand', checkNamespace)
     .exitOverride()
     .configureOutput({ writeOut: io.out, writeErr: io.note });
   addClusterCommands(program, shell);
@@ -57,6 +68,8 @@ export function makeProgram(shell: Shell): Command {
   addLockCommand(program, shell);
   addQueueCommands(program, shell);
   addCronCommands(program, shell);
+  addRoleCommands(program, shell);
+  addUserCommands(program, shell);
   addInitCommand(program, shell);
   addStartCommand(program, shell);
   addDevCommand(program, shell);

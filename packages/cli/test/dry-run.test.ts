@@ -11,7 +11,7 @@ const readOnly = [
   ...['status', 'members', 'health', 'why', 'events', 'metrics', 'read', 'completion', 'leader show', 'context list'],
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
   ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv export', 'kv watch', 'lease ttl', 'lease list'],
-  ...['queue list', 'queue show', 'cron list', 'cron show'],
+  ...['queue list', 'queue show', 'cron list', 'cron show', 'role list', 'user list'],
 ];
 
 const asReader = 'the same with the role read';
@@ -42,6 +42,16 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['cron resume', 'report', 'other', /no schedule/],
   ['cron run', 'report', asReader, /role/],
   ['cron remove', 'report', asReader, /role/],
+  ['role add', 'new --read x/', 'team', /exists already/],
+  ['role grant', 'team --write y/', asReader, /role/],
+  ['role revoke', 'team x/', 'team y/', /no permission/],
+  ['role remove', 'team', 'other', /no role/],
+  ['user add', 'new --role team', 'app', /exists already/],
+  ['user grant', 'app root', 'app other', /no role/],
+  ['user revoke', 'app team', 'app root', /does not have/],
+  ['user add-token', 'app', 'other', /no user/],
+  ['user remove-token', 'app $token', 'app 00000000', /no token/],
+  ['user remove', 'app', asReader, /role/],
   ['snapshot', '', asReader, /role/],
   ['check perf', '', asReader, /role/],
   ['check disk', '@', '@/missing', /missing/],
@@ -67,10 +77,16 @@ let cluster: StartedCluster;
 let spare: StartedCluster;
 const stopSpare = new AbortController();
 let lease = '';
+let tokenId = '';
 let spareRun: Promise<unknown>;
 
 function run(line: string, env: Record<string, string> = {}) {
-  const words = line.replace('$lease', lease).replaceAll('$c', String(spare.nodes[0]!.port)).split(' ').filter(Boolean);
+  const words = line
+    .replace('$lease', lease)
+    .replace('$token', tokenId)
+    .replaceAll('$c', String(spare.nodes[0]!.port))
+    .split(' ')
+    .filter(Boolean);
   const args = words.map((word) => word.replace('@', cluster.folder));
   // These read a configuration, which RAFT_… variables would override.
   return raft(['--yes', ...args], line.includes(' -c ') ? {} : { ...cluster.env, ...env });
@@ -105,10 +121,13 @@ beforeAll(async () => {
     ...contexts,
     'apply set {"key":"kept","value":1}',
     'kv put _coordination/cron/report/tick 0',
+    'role add team --read x/',
+    'user add app --role team',
   ]) {
     expect(await run(line), line).toMatchObject({ code: 0 });
   }
   lease = (await run('lease grant 1h')).out.trim();
+  tokenId = JSON.parse((await run('user add-token app -o json')).out).data.id;
 }, 120_000);
 
 afterAll(async () => {

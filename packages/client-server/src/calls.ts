@@ -1,5 +1,6 @@
-import { type ApplyResult, type ByteAccount, type Codec, RaftError, type RaftNode, type ReadResult } from '@raft/core';
+import { type ApplyResult, type ByteAccount, type Codec, RaftError, type ReadResult } from '@raft/core';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
+import type { StateCalls } from './contracts.js';
 
 export type Message<T> = Extract<ClientMessage, { readonly 0: T }>;
 export type Result = ApplyResult<unknown> | ReadResult<unknown>;
@@ -7,7 +8,7 @@ export type Result = ApplyResult<unknown> | ReadResult<unknown>;
 /** What the calls of one connection need. */
 export interface CallContext {
   /** Only the state machine knows its commands and queries, and it checks them. */
-  readonly node: Pick<RaftNode, 'apply' | 'read' | 'isLeader'>;
+  readonly node: StateCalls;
   readonly codec: Codec<unknown>;
   readonly account: ByteAccount;
   readonly signal: AbortSignal;

@@ -78,7 +78,8 @@ export class Connection {
     /** Set if results are to be encoded by the node's codec. */
     private readonly resultCodec: Codec<unknown> | undefined,
   ) {
-    const { node, codec } = host;
+    const { codec, node: unchecked } = host;
+    const node = permit.calls ?? unchecked;
     this.account = host.budget.open(() => carrier.terminate(), maxUnsentBytes);
     this.incoming = new IncomingFrame(this.account, host.maxFrameBytes, {
       changed: () => this.regulate(),

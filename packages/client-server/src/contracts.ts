@@ -1,4 +1,4 @@
-import type { RaftNode } from '@raft/core';
+import type { RaftNode, WatchBatch, WatchOptions } from '@raft/core';
 
 /** A node with any state machine. */
 export type AnyNode = RaftNode<never, unknown, never, unknown>;
@@ -16,8 +16,15 @@ export interface Carrier {
   terminate(): void;
 }
 
+/** What a connection needs of a node for its commands, queries and watches. */
+export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> & {
+  watch(query: unknown, options: WatchOptions): AsyncGenerator<WatchBatch<unknown>>;
+};
+
 /** What a client may do. It is asked at every use, because credentials can be revoked while a connection is open. */
 export interface Permit {
+  /** @internal Takes the place of the node, to check each request or to name its sender. */
+  readonly calls?: StateCalls;
   /** Throws unless the client may read. */
   checkRead(): void;
   /** Calls `propose` if the client may write these `count` commands, and otherwise `deny`. */

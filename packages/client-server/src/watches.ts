@@ -1,6 +1,6 @@
 import { type Gate, heapSizeOf, RaftError, type WatchBatch } from '@raft/core';
 import { clientWindows, type WatchFields } from '@raft/wire/client';
-import type { AnyNode } from './contracts.js';
+import type { StateCalls } from './contracts.js';
 import { malformed } from './frames.js';
 
 /** The watches of all connections of a server. */
@@ -39,7 +39,7 @@ export class Watches {
   private readonly byId = new Map<number, Watch>();
 
   constructor(
-    private readonly node: AnyNode,
+    private readonly node: StateCalls,
     private readonly count: WatchCount,
     private readonly output: WatchOutput,
   ) {}

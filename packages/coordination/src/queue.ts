@@ -93,7 +93,7 @@ class JobQueue<T> implements Queue<T> {
   pushStep(value: unknown, options?: JobOptions): KvPushStep<never> {
     const given = jobOptionsOf(this.#defaults, rules.pushStep.check(options, arguments[2]));
     // The value has the queue's type, so the step must fit a transaction of a client with any type of values.
-    return stepOf(this.#channel, value, given) as KvPushStep<never>;
+    return { ...stepOf(this.#channel, value, given), namespace: this.#channel.kv.prefix } as KvPushStep<never>;
   }
 
   work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker {

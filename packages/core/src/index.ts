@@ -132,6 +132,7 @@ export type {
   VoteResponse,
 } from './contracts/messages.js';
 export { laneOf } from './contracts/messages.js';
+export type { StateAccess, StatePrincipal } from './contracts/state-access.js';
 export type {
   AppliedEntry,
   Attachment,

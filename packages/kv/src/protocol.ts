@@ -1,7 +1,8 @@
 /** What `KvClient` and `KvStateMachine` exchange beyond `KvCommand` and `KvQuery`. All of it is JSON. */
+import type { AccessCommand, AccessResult, RequestAs } from './access/types.js';
 import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
-import type { DeliveryCondition, KvQueueQuery, QueueStep } from './queue/types.js';
+import type { DeliveryCondition, InNamespace, KvQueueQuery, QueueStep } from './queue/types.js';
 import type { KvRateResult, RateCommand } from './rate/command.js';
 import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
@@ -53,6 +54,7 @@ export type KvLimitChanges = { readonly [Name in keyof KvLimits]?: number | null
 export type Version3Command =
   | ({ readonly type: 'limit' } & KvLimitChanges)
   | RateCommand
+  | AccessCommand
   /** What a member says about itself. */
   | {
       readonly type: 'memberQuota';
@@ -75,6 +77,7 @@ export interface CommandResults {
   readonly limitHistory: { readonly ok: true };
   readonly limit: { readonly ok: true };
   readonly rate: KvRateResult;
+  readonly access: AccessResult;
   readonly memberQuota: { readonly ok: true };
 }
 
@@ -101,7 +104,8 @@ export type MapQuery =
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
   | { readonly type: 'usage' }
-  | ({ readonly type: 'queue' } & KvQueueQuery)
+  | ({ readonly type: 'queue' } & KvQueueQuery & InNamespace)
+  | { readonly type: 'access'; readonly [inProcess]?: true }
   | EtcdQuery;
 
 const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
@@ -114,10 +118,18 @@ const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
   'limitHistory',
 ]);
 
+const version3Types: ReadonlySet<unknown> = new Set<Version3Command['type'] | RequestAs['type']>([
+  'limit',
+  'rate',
+  'memberQuota',
+  'access',
+  'as',
+]);
+
 /** New behaviour needs a new type: version 1 ignores the fields of `set`, `cas` and `delete` that it does not know. */
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
-  if (type === 'limit' || type === 'rate' || type === 'memberQuota') return 3;
+  if (version3Types.has(type)) return 3;
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise } = command as TxnCommand;
     if (needsVersion3(conditions) || needsVersion3(then) || needsVersion3(otherwise)) return 3;

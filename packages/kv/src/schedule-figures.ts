@@ -1,31 +1,42 @@
 /** Reads the keys that `cron` of `@raft/coordination` keeps, for metrics. Anyone may write to them, so no shape is assumed. */
 import type { ScheduleFigures } from '@raft/core';
+import { qualifiedName } from './store/recipe-keys.js';
 import type { KvRecord } from './store/record.js';
 import type { TreeView } from './tree/view.js';
 
 const allPrefix = '_coordination/cron/';
 const maxValueLength = 8_192;
 
-/** By name. A schedule that only earlier releases have run has no figures. */
-export function scheduleFigures(view: TreeView<KvRecord>, wallNow: number): ScheduleFigures[] {
-  const figures: ScheduleFigures[] = [];
-  for (const [key, record] of view.entries(allPrefix)) {
-    if (!key.startsWith(allPrefix)) break;
-    if (!key.endsWith('/state')) continue;
+/** The schedules of all namespaces. One that only earlier releases have run has no `state`, and so no figures. */
+export class Schedules {
+  readonly #prefixes = new Set<string>();
+
+  /** `at` is the length of the key's namespace. */
+  replace(key: string, at: number, record: KvRecord | undefined): void {
+    if (!key.startsWith(allPrefix, at) || !key.endsWith('/state')) return;
     const prefix = key.slice(0, -'state'.length);
-    const part = (name: string): unknown => parsed(view.get(prefix + name));
-    const { due, claimed, missedTicks } = Object(parsed(record));
-    const tick = part('tick');
-    // An earlier release claims ticks without updating `state`.
-    const isUnclaimed = (tick === claimed || numberOf(due) > numberOf(tick)) && Object(part('control')).paused !== true;
-    figures.push({
-      name: prefix.slice(allPrefix.length, -1).replace(/%2[5F]/g, decodeURIComponent),
-      overdueMs: isUnclaimed && typeof due === 'number' ? Math.max(0, wallNow - due) : 0,
-      failures: numberOf(part('failures')),
-      missedTicks: numberOf(missedTicks),
-    });
+    if (record === undefined) this.#prefixes.delete(prefix);
+    else this.#prefixes.add(prefix);
   }
-  return figures;
+
+  /** In the order of their keys. */
+  figures(view: TreeView<KvRecord>, wallNow: number): ScheduleFigures[] {
+    return [...this.#prefixes].sort().map((prefix) => figuresOf(view, prefix, wallNow));
+  }
+}
+
+function figuresOf(view: TreeView<KvRecord>, prefix: string, wallNow: number): ScheduleFigures {
+  const part = (name: string): unknown => parsed(view.get(prefix + name));
+  const { due, claimed, missedTicks } = Object(part('state'));
+  const tick = part('tick');
+  // An earlier release claims ticks without updating `state`.
+  const isUnclaimed = (tick === claimed || numberOf(due) > numberOf(tick)) && Object(part('control')).paused !== true;
+  return {
+    name: qualifiedName(prefix),
+    overdueMs: isUnclaimed && typeof due === 'number' ? Math.max(0, wallNow - due) : 0,
+    failures: numberOf(part('failures')),
+    missedTicks: numberOf(missedTicks),
+  };
 }
 
 function parsed(record: KvRecord | undefined): unknown {

@@ -7,11 +7,16 @@ import {
   type JobFigures,
   RaftError,
   type SnapshotContext,
+  type StateAccess,
   type StateMachine,
   type WatchContext,
   type Watcher,
 } from '@raft/core';
-import { commandProblem } from './checks/commands.js';
+import { principalProblem } from './access/checks.js';
+import { mapAccess } from './access/map-access.js';
+import { applyAccess, isRequestAs } from './access/requests.js';
+import type { KvPrincipal } from './access/types.js';
+import { commandProblem, withoutPayload } from './checks/commands.js';
 import { isObject, type Problem } from './checks/fields.js';
 import { checkOptions } from './checks/options.js';
 import { queryProblem, watchProblem } from './checks/queries.js';
@@ -27,12 +32,13 @@ import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
 import { statusOf } from './queue/queries.js';
 import type { KvQueueStatus } from './queue/types.js';
 import { wake } from './queue/upkeep.js';
-import { scheduleFigures } from './schedule-figures.js';
 import { decodeSnapshot } from './snapshot/decode.js';
 import { encodeRecords } from './snapshot/records.js';
 import { encodeVersion1 } from './snapshot/version-1.js';
 import type { KeySelector } from './store/key-range.js';
+import type { Moment } from './store/lease-times.js';
 import type { KvStateMachineOptions } from './store/limits.js';
+import { qualifiedName } from './store/recipe-keys.js';
 import { Store } from './store/store.js';
 import type { KvAnswer, KvAnswerTo, KvCommand, KvQuery, KvResult } from './types.js';
 import { Watches } from './watch/watches.js';
@@ -44,13 +50,7 @@ const leastBytesForQuota = 1024 * 1024;
 const blocksPerTurn = 8;
 
 const notUpgraded = (version: number): string =>
-  `${version === 2 ? 'transactions, leases and bytes' : 'limits and the steps of queues'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
-
-/** Flattens the common command shape `{ type, payload: { key, … } }` to `{ type, key, … }`. */
-function withoutPayload(command: KvCommand & { readonly payload?: unknown }): unknown {
-  const { type, payload } = command ?? {};
-  return typeof payload === 'object' && payload !== null ? { ...payload, type } : command;
-}
+  `${version === 2 ? 'transactions, leases and bytes' : 'limits, users and the steps of queues'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
 
 /**
  * A replicated, ordered map from strings to JSON values or bytes, with transactions, leases and watches. Every key has a
@@ -59,10 +59,12 @@ function withoutPayload(command: KvCommand & { readonly payload?: unknown }): un
  * Values are stored as immutable text, so callers never hold a reference into the state.
  */
 export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
-  /** Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits, the quota and queues. */
+  /** Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits, the quota, queues and users. */
   readonly version: number = latestVersion;
   #store = this.#watched(new Store());
   readonly #watches = new Watches(this.#store);
+  /** @internal */
+  readonly access: StateAccess = mapAccess(() => this.#store);
   #options: KvStateMachineOptions = {};
   /** The last entry that this state is known to include; undefined after a restore that did not say. */
   #index: number | undefined = 0;
@@ -87,17 +89,16 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   /** Throws `CommandRejected` for an invalid command. */
   apply(entry: AppliedEntry<KvCommand>): KvResult {
     this.#advance(entry);
-    const given = withoutPayload(entry.command);
-    const problem = commandProblem(given);
+    const outer: unknown = entry.command;
+    const as = isRequestAs(outer) ? outer : undefined;
+    const given = withoutPayload(as === undefined ? outer : as.request);
+    const problem = (as && principalProblem(as.principal)) ?? commandProblem(given);
     if (problem !== undefined) throw invalid(problem);
-    const command = given as MapCommand;
-    if (versionOf(command) > this.#store.level) throw invalid(notUpgraded(versionOf(command)));
-    const result =
-      command.type === 'etcd'
-        ? applyEtcd(this.#store, command.request, entry)
-        : applyNative(this.#store, command, entry);
+    const version = versionOf(as ?? given);
+    if (version > this.#store.level) throw invalid(notUpgraded(version));
+    const moment = as === undefined ? entry : { ...entry, principal: as.principal };
     // The public types name only the commands that programs send themselves. `KvClient` knows the results of the others.
-    return result as KvResult;
+    return this.#run(given as MapCommand, moment) as KvResult;
   }
 
   /** Throws `RAFT_INVALID_COMMAND` for an invalid query, and `RAFT_COMPACTED` for a revision that is too old. */
@@ -122,10 +123,11 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     };
   }
 
-  openWatch(query: unknown, context: WatchContext): Watcher {
-    if (isObject(query) && query.type === 'etcd') return watchAll(this.#watches, context);
+  openWatch(given: unknown, context: WatchContext): Watcher {
+    const [query, principal] = unwrapped('watch', given);
+    if (isObject(query) && query.type === 'etcd') return watchAll(this.#watches, context, principal);
     check('watch', watchProblem(query));
-    return watchKeys(this.#watches, query as KeySelector, context);
+    return watchKeys(this.#watches, query as KeySelector, context, principal);
   }
 
   versionOf(command: KvCommand): number {
@@ -141,9 +143,12 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   }
 
   /** @internal */
-  attachmentsOf(command: unknown): readonly Attachment[] {
+  attachmentsOf(given: unknown): readonly Attachment[] {
+    const [command, path] = isRequestAs(given) ? [given.request, ['request']] : [given, []];
     if (this.#store.level < 3 || !isObject(command) || command.payload !== undefined) return [];
-    return command.type === 'etcd' ? etcdAttachments(command.request, ['request']) : nativeAttachments(command);
+    return command.type === 'etcd'
+      ? etcdAttachments(command.request, [...path, 'request'])
+      : nativeAttachments(command, path);
   }
 
   /**
@@ -158,7 +163,8 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   }
 
   /** @internal */
-  isLargeCommand(command: unknown): boolean {
+  isLargeCommand(given: unknown): boolean {
+    const command = isRequestAs(given) ? given.request : given;
     return isObject(command) && command.type === 'etcd';
   }
 
@@ -178,12 +184,18 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
 
   /** @internal The figures of every queue, for metrics. Ages are counted up to the date `wallNow`. */
   queueFigures(wallNow: number): KvQueueStatus[] {
-    return Array.from(this.#store.queues.byPrefix.entries(), ([, queue]) => statusOf(this.#store, queue, wallNow));
+    return Array.from(this.#store.queues.byPrefix.entries(), ([prefix, queue]) => ({
+      ...statusOf(this.#store, queue, wallNow),
+      name: qualifiedName(prefix),
+    }));
   }
 
   /** @internal */
   jobFigures(wallNow: number): JobFigures {
-    return { queues: this.queueFigures(wallNow), schedules: scheduleFigures(this.#store.tree.peek(), wallNow) };
+    return {
+      queues: this.queueFigures(wallNow),
+      schedules: this.#store.schedules.figures(this.#store.tree.peek(), wallNow),
+    };
   }
 
   nextWakeTime(): number | undefined {
@@ -219,9 +231,10 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
 
   /** An incremental hash, updated by every write. Members compare it to detect divergence. */
   digest(): string {
-    const { tree, fingerprint, leases, changeNumber, isUpgraded } = this.#store;
+    const { tree, fingerprint, leases, changeNumber, isUpgraded, access } = this.#store;
     const keys = `${tree.size}/${fingerprint >>> 0}`;
-    return isUpgraded ? `${keys}/${leases.size}/${changeNumber}` : keys;
+    const users = access.isInitial ? '' : `/${access.revision}`;
+    return isUpgraded ? `${keys}/${leases.size}/${changeNumber}${users}` : keys;
   }
 
   /**
@@ -240,10 +253,22 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return hash.digest('hex');
   }
 
-  #answer(given: unknown): Sliced<unknown> {
+  #run(command: MapCommand, moment: Moment): object {
+    const store = this.#store;
+    if (command.type === 'etcd') return applyEtcd(store, command.request, moment);
+    if (command.type !== 'access') return applyNative(store, command, moment);
+    const result = applyAccess(store, command, moment);
+    if (!('failure' in result)) this.#watches.accessChanged();
+    return result;
+  }
+
+  #answer(outer: unknown): Sliced<unknown> {
+    const [given, principal] = unwrapped('query', outer);
     check('query', queryProblem(given));
     const query = given as MapQuery;
-    return query.type === 'etcd' ? answerEtcd(this.#store, query, this.#watches) : answerNative(this.#store, query);
+    return query.type === 'etcd'
+      ? answerEtcd(this.#store, query, this.#watches, principal)
+      : answerNative(this.#store, query, principal);
   }
 
   #advance({ index, clusterTime }: Pick<EntryContext, 'index' | 'clusterTime'>): void {
@@ -263,6 +288,12 @@ const ownQuery = KvStateMachine.prototype.query;
 
 function check(what: string, problem: Problem): void {
   if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the ${what} is not valid: ${problem}`);
+}
+
+function unwrapped(what: string, given: unknown): readonly [request: unknown, principal: KvPrincipal | undefined] {
+  if (!isRequestAs(given)) return [given, undefined];
+  check(what, principalProblem(given.principal));
+  return [given.request, given.principal];
 }
 
 async function* stream(blocks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {

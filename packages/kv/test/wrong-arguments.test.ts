@@ -46,7 +46,13 @@ const leading = {
 };
 
 describe('a wrong argument is rejected before anything is sent', () => {
-  it.each(Object.getOwnPropertyNames(KvClient.prototype).slice(1))('by %s', async (method) => {
+  const withOptions = Object.getOwnPropertyNames(KvClient.prototype).filter(
+    (name) => !/^(constructor|namespace)$/.test(name),
+  );
+
+  it('by namespace, which has no options', () => expectRejected((kv) => kv.namespace('a/', { signal }), 'namespace'));
+
+  it.each(withOptions)('by %s', async (method) => {
     const calling =
       (...rest) =>
       (kv) =>

@@ -3,16 +3,18 @@ export {
   type AccessControlOptions,
   type AccessRequest,
   accessControl,
+  type UserAccessRequest,
 } from './access/access-control.js';
 export type { AuditRecord } from './access/audit.js';
 export { roleOfCertificate } from './access/certificate-role.js';
-export { includesRole, type Role, roles } from './access/roles.js';
+export { type CredentialRole, includesRole, type Role, roles } from './access/roles.js';
 export {
   type AccessToken,
   type Principal,
   type TokenAuthenticator,
   type TokenOptions,
   tokenAuthenticator,
+  type UserPrincipal,
 } from './access/token-authenticator.js';
 export { type AuthorityOptions, createAuthority, type RsaKeyBits } from './certificates/authority.js';
 export type { CertificateAndKey } from './certificates/certificate-and-key.js';

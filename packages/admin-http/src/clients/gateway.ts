@@ -5,6 +5,7 @@ import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client
 import { type ByteBudget, RaftError } from '@raft/core';
 import { clientProtocol } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
+import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes, reworded } from '../api.js';
 import { rejectForeignPages } from '../http/browsers.js';
 import { callerOf, credentialsOf } from '../http/caller.js';
@@ -16,6 +17,7 @@ import { handshakeOf, rejectHandshake } from './upgrade.js';
 /** Accepts the WebSocket connections of `@raft/client`, and carries their frames. */
 export class ClientGateway {
   private readonly clients: ClientServer;
+  private readonly identities: Identities | undefined;
   private server: WebSocketServer | undefined;
 
   constructor(
@@ -26,6 +28,7 @@ export class ClientGateway {
     private readonly checkName: (request: Request) => void,
   ) {
     const { maxBodyBytes: maxFrameBytes = defaultBodyBytes, maxClientConnections, maxClientWatches } = options;
+    this.identities = options.access && new Identities(node, options.access);
     const reword = (error: RaftError): Error => reworded(error, options);
     this.clients = new ClientServer(node, { maxFrameBytes, maxClientConnections, maxClientWatches, budget, reword });
   }
@@ -37,9 +40,11 @@ export class ClientGateway {
       this.checkName(request);
       await rejectForeignPages(request, this.options.corsOrigins ?? []);
       const server = this.server ?? (await this.createServer());
-      const permit = this.admit(request, message);
+      const permit = await this.admit(request, message);
       const resultsInCodec = new URL(request.url).searchParams.get('results') === 'codec';
-      server.handleUpgrade(message, socket, head, (ws) => this.carry(ws, socket, { permit, resultsInCodec }));
+      server.handleUpgrade(message, socket, head, (ws) =>
+        this.carry(ws, socket, { ...(permit && { permit }), resultsInCodec }),
+      );
     } catch (error) {
       await rejectHandshake(socket, reworded(RaftError.from(error), this.options));
     }
@@ -59,7 +64,7 @@ export class ClientGateway {
     return this.server;
   }
 
-  private admit({ url, headers }: Request, message: IncomingMessage): Permit {
+  private async admit({ url, headers }: Request, message: IncomingMessage): Promise<Permit | undefined> {
     const path = `${basePathOf(this.options)}/client`;
     const { pathname } = new URL(url);
     // A client that was given only a host and a port does not know the prefix.
@@ -74,8 +79,9 @@ export class ClientGateway {
     const credentials = credentialsOf(headers, callerOf(message));
     const isCertified = credentials.token === undefined && credentials.certificate !== undefined;
     const validUntil = isCertified ? Date.parse((message.socket as TLSSocket).getPeerCertificate().valid_to) : Infinity;
-    const permit = new Permit(this.options.access, credentials, validUntil);
-    permit.checkRead();
+    const { identities } = this;
+    await identities?.prepare(credentials);
+    const permit = identities && new Permit(identities, credentials, validUntil);
     this.clients.checkRoom();
     return permit;
   }

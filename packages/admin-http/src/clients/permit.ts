@@ -1,21 +1,26 @@
 import type { Permit as ClientPermit } from '@raft/client-server';
 import { RaftError } from '@raft/core';
-import type { AccessControl, AccessRequest } from '@raft/security';
-
-export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate'>;
+import type { Credentials, Identities, Identity } from '../access/identify.js';
+import { StateCalls } from '../access/state-calls.js';
 
 /** The credentials of a connection. They are checked at every use, because they can be revoked while it is open. */
 export class Permit implements ClientPermit {
+  readonly calls: StateCalls;
+  private readonly first: Identity;
+
+  /** Throws unless the client may read. */
   constructor(
-    private readonly access: AccessControl | undefined,
+    private readonly identities: Identities,
     private readonly credentials: Credentials,
     /** Wall-clock milliseconds at which the client certificate expires; infinite if it is not the credential. */
     private readonly validUntil: number,
-  ) {}
+  ) {
+    this.first = this.authorize('client connection', 'read');
+    this.calls = new StateCalls(identities, this.first);
+  }
 
-  /** Throws unless the client may read. */
   checkRead(): void {
-    this.access?.authorize(this.request('client connection', 'read'));
+    this.checkSame(this.authorize('client connection', 'read'));
   }
 
   /**
@@ -23,23 +28,35 @@ export class Permit implements ClientPermit {
    * them. Otherwise calls `deny`.
    */
   write(count: number, propose: () => readonly Promise<unknown>[], deny: (error: unknown) => void): void {
-    if (this.access === undefined) return void propose();
-    const action = `client apply (${count} ${count === 1 ? 'command' : 'commands'})`;
+    let identity: Identity;
+    try {
+      identity = this.authorize(`client apply (${count} ${count === 1 ? 'command' : 'commands'})`, 'write');
+      this.checkSame(identity);
+    } catch (error) {
+      return deny(error);
+    }
     let isAllowed = false;
-    this.access
-      .perform(this.request(action, 'write'), () => {
+    this.identities.access
+      .perform({ ...identity.request, changes: this.calls.collectChanges() }, async () => {
         isAllowed = true;
-        return Promise.all(propose());
+        const failed = (await Promise.allSettled(propose())).find(({ status }) => status === 'rejected');
+        if (failed?.status === 'rejected') throw failed.reason;
       })
       .catch((error: unknown) => {
         if (!isAllowed) deny(error);
       });
   }
 
-  private request(action: string, role: 'read' | 'write'): AccessRequest {
+  private authorize(action: string, role: 'read' | 'write'): Identity {
     if (Date.now() > this.validUntil) {
       throw new RaftError('RAFT_UNAUTHENTICATED', 'the client certificate has expired; renew it');
     }
-    return { action, role, ...this.credentials };
+    return this.identities.authorize(this.credentials, action, role, true);
+  }
+
+  /** A reload can give a token to another user. Its open watches still have the former, so the client must connect again. */
+  private checkSame({ name, isUser }: Identity): void {
+    if (isUser === this.first.isUser && (!isUser || name === this.first.name)) return;
+    throw new RaftError('RAFT_CONNECTION_FAILED', 'the token now belongs to another user; connect again');
   }
 }

@@ -48,6 +48,7 @@ export const clusterRoutes: readonly Route[] = [
     method: 'GET',
     path: '/map',
     role: 'read',
+    allowsUsers: true,
     summary: 'Whether the state machine answers the queries of `@raft/kv`.',
     handle: async ({ node }) => ({ available: await hasMap(node) }),
   }),
@@ -55,14 +56,15 @@ export const clusterRoutes: readonly Route[] = [
     method: 'POST',
     path: '/watch',
     role: 'read',
+    allowsUsers: true,
     summary: "The next events of the state machine's watch, or none after 2 seconds. Continue from `index` + 1.",
     body: z.strictObject({
       query: z.unknown().optional().describe('What to watch: any JSON value.'),
       from: z.number().int().min(0).optional().describe('The first log index. Default: the next.'),
     }),
-    handle: async ({ node, body: { query, from }, limits: { signal } }) => {
+    handle: async ({ calls, body: { query, from }, limits: { signal } }) => {
       const options = { signal, progressIntervalMs: watchWaitMs, ...(from !== undefined && { from }) };
-      for await (const batch of node.watch(query, options)) return batch;
+      for await (const batch of calls.watch(query, options)) return batch;
       return null;
     },
   }),
@@ -70,13 +72,17 @@ export const clusterRoutes: readonly Route[] = [
     method: 'GET',
     path: '/access',
     role: null,
-    summary: "The caller's name and role. The role is null, with the reason, if its credentials are missing or wrong.",
-    handle: ({ options: { access }, request, caller }) => {
-      if (access === undefined) return { name: null, role: 'admin', reason: null };
+    summary:
+      "The caller's name and role. The role is null, with the reason, for wrong credentials and for a user of the map.",
+    handle: async ({ identities, request, caller }) => {
+      if (identities === undefined) return { name: null, role: 'admin', reason: null };
       try {
-        const asked = { action: 'GET /access', role: 'read', ...credentialsOf(request.headers, caller) } as const;
-        const { name, role } = access.authorize(asked);
-        return { name, role, reason: null };
+        const credentials = credentialsOf(request.headers, caller);
+        await identities.prepare(credentials);
+        const { name, role } = identities.authorize(credentials, 'GET /access', 'read', true);
+        if (role !== 'user') return { name, role, reason: null };
+        const reason = `'${name}' is a user, which may only use its keys of the map. The console needs the role read`;
+        return { name, role: null, reason };
       } catch (error) {
         const { code, message } = RaftError.from(error);
         if (code !== 'RAFT_UNAUTHENTICATED') throw error;

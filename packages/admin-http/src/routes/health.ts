@@ -118,6 +118,7 @@ export const healthRoutes: readonly Route[] = [
     method: 'GET',
     path: '/why',
     role: 'read',
+    allowsUsers: true,
     summary: 'Why this node is not ready, is not the leader or rejects writes, in a sentence with the next step.',
     handle: ({ node, options }) => ({ why: worded(node.why(), options) }),
   }),

@@ -18,10 +18,14 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'GET',
     path: '/status',
     role: 'read',
+    allowsUsers: true,
     summary: 'The node, its statistics, and the cluster as it sees it.',
-    handle: ({ node, options }) => {
-      const cluster = node.clusterInfo();
-      const warnings = cluster.warnings?.map((warning) => ({
+    handle: ({ node, options, isUser }) => {
+      const { warnings: all, ...cluster } = node.clusterInfo();
+      const stats = node.stats();
+      // The size of the map counts the keys of others, and a warning can quote it.
+      const { stateBytes: _, quotaBytes: __, ...withoutSize } = stats;
+      const warnings = (isUser ? undefined : all)?.map((warning) => ({
         ...warning,
         message: worded(warning.message, options),
         nextStep: worded(warning.nextStep, options),
@@ -29,7 +33,7 @@ export const inspectionRoutes: readonly Route[] = [
       const { nodeId, clusterId, state, role, term, leader, isLeader } = node;
       return {
         node: { nodeId, clusterId, state, role, term, leader, isLeader },
-        stats: node.stats(),
+        stats: isUser ? withoutSize : stats,
         cluster: { ...cluster, ...(warnings && { warnings }) },
       };
     },
@@ -38,6 +42,7 @@ export const inspectionRoutes: readonly Route[] = [
     method: 'GET',
     path: '/leader',
     role: 'read',
+    allowsUsers: true,
     summary: 'The leader and the URL of its admin API; 503 while there is no leader.',
     handle: ({ node }) => {
       const { leader: leaderId, isLeader, term } = node;

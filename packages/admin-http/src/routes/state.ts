@@ -14,6 +14,7 @@ export const stateRoutes: readonly Route[] = [
       method: 'GET',
       path: `/access/${role}`,
       role,
+      allowsUsers: role === 'write',
       summary: `Succeeds for a caller with the role ${role}, and does nothing: for dry runs.`,
       handle: () => ({ role }),
     }),
@@ -35,6 +36,7 @@ export const stateRoutes: readonly Route[] = [
     method: 'POST',
     path: '/apply',
     role: 'write',
+    allowsUsers: true,
     summary: 'Applies a command through the leader, from any node; responds once it is applied on this node.',
     body: z
       .strictObject({
@@ -57,11 +59,11 @@ export const stateRoutes: readonly Route[] = [
         path: ['session'],
       }),
     shorthand: 'command',
-    handle: ({ node, body, limits, pacer }) => {
+    handle: ({ calls, body, limits, pacer }) => {
       const { type, payload, session: id, sequence } = body;
       const session = id === undefined || sequence === undefined ? {} : { session: { id, sequence } };
       const command = type === undefined ? (body.command_base64 ?? body.command) : { type, payload };
-      return pacer.start(() => node.apply(command as never, { ...limits, ...session }));
+      return pacer.start(() => calls.apply(command, { ...limits, ...session }));
     },
   }),
   route({
@@ -77,6 +79,7 @@ export const stateRoutes: readonly Route[] = [
     method: 'POST',
     path: '/read',
     role: 'read',
+    allowsUsers: true,
     summary: 'Queries the state machine.',
     body: z
       .strictObject({
@@ -92,11 +95,11 @@ export const stateRoutes: readonly Route[] = [
         message: 'give query or query_base64, not both',
       }),
     shorthand: 'query',
-    handle: ({ node, body, limits, request }) => {
+    handle: ({ calls, body, limits, request }) => {
       const gate = exchanges.get(request)?.gate;
       const { query, consistency, max_staleness: maxStalenessMs } = body;
       const bounds = { ...(consistency && { consistency }), ...(maxStalenessMs !== undefined && { maxStalenessMs }) };
-      return node.read((body.query_base64 ?? query) as never, { ...limits, ...bounds, ...(gate && { gate }) });
+      return calls.read(body.query_base64 ?? query, { ...limits, ...bounds, ...(gate && { gate }) });
     },
   }),
   route({

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { RaftError } from '@raft/core';
 import {
   type CertificateAndKey,
+  type CredentialRole,
   createAuthority,
   inspectCertificates,
   issueCertificate,
   issueClientCertificate,
-  type Role,
   readCertificateFile,
   renewCertificate,
   roles,
@@ -73,29 +73,36 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
   withDir(certs.command('issue'))
     .argument('<name>', 'the id of a node, or the name of a client')
     .argument('[hosts...]', 'host names and IP addresses of the node')
-    .addOption(new Option('--role <role>', 'issue a client certificate with this role at the admin API').choices(roles))
+    .addOption(
+      new Option(
+        '--role <role>',
+        'issue a client certificate with this role; with user, for the user of that name',
+      ).choices([...roles, 'user']),
+    )
     .description('issue the certificate of a node, or with --role of a client')
     .action(
-      act(async (name: string, hosts: string[], { dir, role }: Folder & { role?: Role }, command: Command) => {
-        const invocation = Invocation.of(command, io);
-        if (role !== undefined && hosts.length > 0) {
-          throw new RaftError(
-            'RAFT_VALIDATION',
-            'a client certificate has no hosts: leave them out, or leave out --role',
-          );
-        }
-        const files = fileNames(dir, name);
-        const authority = readAuthority(dir, io.env);
-        const issued = await (role === undefined
-          ? issueCertificate({ authority, nodeId: name, hosts })
-          : issueClientCertificate({ authority, name, role }));
-        await checkNew(dir, name);
-        if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
-        await writeCertificateFiles(files, issued);
-        const details = { ...files, ...inspectCertificates(issued.cert)[0] };
-        invocation.print.one('certificate', details, `${dir}/${name}.crt and ${dir}/${name}.key`);
-        return ExitCode.healthy;
-      }),
+      act(
+        async (name: string, hosts: string[], { dir, role }: Folder & { role?: CredentialRole }, command: Command) => {
+          const invocation = Invocation.of(command, io);
+          if (role !== undefined && hosts.length > 0) {
+            throw new RaftError(
+              'RAFT_VALIDATION',
+              'a client certificate has no hosts: leave them out, or leave out --role',
+            );
+          }
+          const files = fileNames(dir, name);
+          const authority = readAuthority(dir, io.env);
+          const issued = await (role === undefined
+            ? issueCertificate({ authority, nodeId: name, hosts })
+            : issueClientCertificate({ authority, name, role }));
+          await checkNew(dir, name);
+          if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
+          await writeCertificateFiles(files, issued);
+          const details = { ...files, ...inspectCertificates(issued.cert)[0] };
+          invocation.print.one('certificate', details, `${dir}/${name}.crt and ${dir}/${name}.key`);
+          return ExitCode.healthy;
+        },
+      ),
     );
   withDir(certs.command('renew'))
     .argument('<name>', 'the id of a node, or the name of a client')
@@ -127,7 +134,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
             'days left': ({ daysLeft }) => daysLeft,
             names: ({ hosts, uris = [] }) => [...hosts, ...uris].join(',') || null,
           },
-          wide: { role: ({ role }) => role, issuer: ({ issuer }) => issuer },
+          wide: { role: ({ role, user }) => (user === undefined ? role : 'user'), issuer: ({ issuer }) => issuer },
         });
         const early = found.filter(({ notBefore }) => notBefore.getTime() > Date.now());
         for (const { subject, notBefore } of early) {

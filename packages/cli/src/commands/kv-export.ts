@@ -48,7 +48,11 @@ async function write({ kv, node, call }: MapUse, batch: readonly Pair[]): Promis
   const { key, value, encoding } = batch[0]!;
   if (!isEtcdKey(key)) return kv.forText.txn({ then: batch.map((pair) => ({ ...pair, type: 'set' })) }, call);
   const text = encoding === undefined ? JSON.stringify(value) : `${encoding === 'base64' ? '#' : ''}${value}`;
-  const result = await writeEtcd(node, { op: 'put', key: byteKey(key), text, lease: '', previous: false }, call);
+  const result = await writeEtcd(
+    node,
+    { op: 'put', key: byteKey(kv.prefix + key), text, lease: '', previous: false },
+    call,
+  );
   if ('failure' in result) throw new RaftError('RAFT_COMMAND_REJECTED', `cannot write '${key}': ${result.failure}`);
   return result;
 }

@@ -57,7 +57,8 @@ class Copy {
       throw new RaftError(error.code, message, { cause: error });
     });
     if (!isFailed(result)) this.copied += success.length;
-    // Only a lease that has ended since it was copied can fail a put.
+    else if (result.failure !== 'leaseNotFound') throw refusal(result, success[0]!.key);
+    // A lease has ended since it was copied.
     else if (success.length === 1) this.expired++;
     else for (const put of success) await this.#write([put]);
   }
@@ -75,8 +76,15 @@ class Copy {
 
 const isFailed = (result: object): result is EtcdFailed => 'failure' in result;
 
+function refusal({ failure }: EtcdFailed, key: string): RaftError {
+  const code = failure === 'permissionDenied' ? 'RAFT_FORBIDDEN' : 'RAFT_COMMAND_REJECTED';
+  return new RaftError(code, `the map has rejected the keys from '${key}' on: ${failure}`);
+}
+
 async function importKeys(use: MapUse, source: EtcdSource, flags: SourceFlags): Promise<undefined> {
   const { kv, call, invocation } = use;
+  if (kv.prefix !== '')
+    throw new RaftError('RAFT_VALIDATION', 'an import from etcd keeps whole keys: use --prefix, and no namespace');
   const { revision, count } = await source.count();
   const what = `copy ${keys(count)} from ${flags.fromEtcd}`;
   if (await use.isDryWrite(what)) return;

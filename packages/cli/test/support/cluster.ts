@@ -20,7 +20,7 @@ export interface Member {
 export class Cluster {
   readonly members: Member[] = [];
 
-  static async start(ids: readonly string[]): Promise<Cluster> {
+  static async start(ids: readonly string[], options = {}): Promise<Cluster> {
     const cluster = new Cluster();
     const network = new MemoryNetwork();
     const peers = ids.map((id, i) => ({ id, address: 'memory', port: i + 1 }));
@@ -30,7 +30,7 @@ export class Cluster {
       const adminUrl = `http://127.0.0.1:${port}/consensus`;
       const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage(), transport };
       const node = new RaftNode({ nodeId, peers, adminUrl, ...parts }) as unknown as Member['node'];
-      const server = adminServer(node, { port });
+      const server = adminServer(node, { ...options, port });
       await server.start();
       cluster.members.push({ node, server });
     }

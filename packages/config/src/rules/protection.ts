@@ -45,6 +45,11 @@ export const protectionRules: readonly Rule[] = [
   },
   {
     key: 'admin_api.tokens',
+    must: 'give each token with the role `user` the `name` of that user',
+    holds: ({ admin_api: { tokens } }) => tokens.every(({ role, name }) => role !== 'user' || name !== undefined),
+  },
+  {
+    key: 'admin_api.tokens',
     must: 'differ from each other, and from `admin_api.api_key`',
     holds: ({ admin_api: { api_key, tokens } }) => {
       const texts = [...tokens.map(({ token }) => token), ...(api_key === undefined ? [] : [api_key])].filter(

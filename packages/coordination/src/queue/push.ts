@@ -6,7 +6,7 @@ import type { Channel } from './channel.js';
 import { rules } from './rules.js';
 import type { JobOptions, PushManyOptions } from './types.js';
 
-type StepOptions = Omit<KvPushStep, 'type' | 'queue' | 'value'>;
+type StepOptions = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'>;
 type Step = KvPushStep<unknown>;
 
 /** Of one write. The size is half the default limit of a command, which leaves room for the steps around the values. */

@@ -71,21 +71,23 @@ export class Waiter {
   }
 }
 
-/** The command that is being collected, for each node or connection. */
-const leaving = new WeakMap<Holdings, { readonly then: object[]; readonly sent: Promise<unknown> }>();
+/** The command that is being collected, for each node or connection and each of its namespaces. */
+const leaving = new WeakMap<Holdings, Map<string, { readonly then: object[]; readonly sent: Promise<unknown> }>>();
 
 /** Waiters that leave at the same time, as when they share a signal, share one log entry. */
 function leaveTogether(channel: Channel, step: object): Promise<unknown> {
-  const { holdings, clock } = channel.kv;
-  let batch = leaving.get(holdings);
+  const { holdings, clock, prefix } = channel.kv;
+  if (!leaving.has(holdings)) leaving.set(holdings, new Map());
+  const batches = leaving.get(holdings)!;
+  let batch = batches.get(prefix);
   if (batch === undefined || batch.then.length === leavesPerCommand) {
     const then: object[] = [];
     const sent = new Promise<void>((resolve) => clock.defer(resolve)).then(() => {
-      if (leaving.get(holdings)?.then === then) leaving.delete(holdings);
+      if (batches.get(prefix)?.then === then) batches.delete(prefix);
       return channel.send('take', { then }, { timeoutMs: leaveWithinMs }).catch(() => {});
     });
     batch = { then, sent };
-    leaving.set(holdings, batch);
+    batches.set(prefix, batch);
   }
   batch.then.push(step);
   return batch.sent;

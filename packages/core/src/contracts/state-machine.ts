@@ -1,4 +1,5 @@
 import type { JobFigures } from './job-figures.js';
+import type { StateAccess } from './state-access.js';
 
 /** The position and times of a committed entry. They are identical on every node. */
 export interface EntryContext {
@@ -184,6 +185,8 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
   quotaUsage?(): { readonly bytes: number; readonly quotaBytes: number };
   /** @internal For the metrics of `@raft/kv`. Ages are counted up to the date `wallNow`. */
   jobFigures?(wallNow: number): JobFigures;
+  /** @internal The users of `@raft/kv`. Without it, servers refuse the credentials of users. */
+  readonly access?: StateAccess;
 }
 
 /**

@@ -8,6 +8,7 @@ import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
 import type { JobFigures } from '../contracts/job-figures.js';
+import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
@@ -123,6 +124,13 @@ export abstract class ReportingNode {
   jobFigures(): JobFigures | null {
     const { stateMachine, clock } = this.parts.options;
     return stateMachine.jobFigures?.(clock.wallNow()) ?? null;
+  }
+
+  /** @internal Undefined unless the state machine is the map. */
+  get access(): StateAccess | undefined {
+    const { access } = this.parts.options.stateMachine;
+    // An application's state machine may have a property of this name for its own purposes.
+    return typeof access?.needsAdmin === 'function' ? access : undefined;
   }
 
   /** The transport's metrics since its start; null if it collects none. */

@@ -11,6 +11,7 @@ export const Status = {
   unimplemented: 12,
   internal: 13,
   unavailable: 14,
+  unauthenticated: 16,
 } as const;
 
 export class GrpcError extends Error {

@@ -19,6 +19,8 @@ const errors = {
   tooManyRequests: [Status.resourceExhausted, 'too many requests'],
   quotaExceeded: [Status.resourceExhausted, 'mvcc: database space exceeded'],
   permissionDenied: [Status.permissionDenied, 'permission denied'],
+  invalidAuthToken: [Status.unauthenticated, 'invalid auth token'],
+  userEmpty: [Status.invalidArgument, 'user name is empty'],
   noLeader: [Status.unavailable, 'no leader'],
   stopped: [Status.unavailable, 'server stopped'],
   timeout: [Status.unavailable, 'request timed out'],

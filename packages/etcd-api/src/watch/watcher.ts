@@ -59,6 +59,7 @@ export class Watcher {
   /** The next events, or the oldest revision if they were compacted. */
   take(): readonly Portion[] | { readonly oldest: number } {
     const taken = this.#cursor.take();
+    if ('failure' in taken) return [];
     if ('oldest' in taken) return taken;
     const wanted = taken.events.filter(({ pair }) => !(pair === null ? this.#omits.deletes : this.#omits.puts));
     const portions: Portion[] = [];

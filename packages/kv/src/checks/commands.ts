@@ -1,3 +1,4 @@
+import { accessChangesProblem } from '../access/checks.js';
 import { isJsonText } from '../etcd/bytes.js';
 import { etcdWriteProblem } from '../etcd/checks.js';
 import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../queue/checks.js';
@@ -23,6 +24,12 @@ import {
 import { queryProblem } from './queries.js';
 
 const comparisons: readonly unknown[] = [undefined, '=', '!=', '<', '<=', '>', '>='];
+
+/** Flattens the common command shape `{ type, payload: { key, … } }` to `{ type, key, … }`. */
+export function withoutPayload(command: unknown): unknown {
+  const { type, payload } = (command ?? {}) as Fields;
+  return typeof payload === 'object' && payload !== null ? { ...payload, type } : command;
+}
 
 /** Commands are untrusted, so every field is checked. The result depends only on the command, so all nodes agree. */
 export function commandProblem(command: unknown): Problem {
@@ -61,6 +68,8 @@ export function commandProblem(command: unknown): Problem {
       return only(command, ...Object.keys(limitRanges)) ?? limitsProblem(command);
     case 'rate':
       return rateProblem(command);
+    case 'access':
+      return only(command, 'changes') ?? accessChangesProblem(command.changes);
     case 'memberQuota':
       return only(command, 'member', 'quotaBytes', 'members') ?? memberQuotaProblem(command);
     default:

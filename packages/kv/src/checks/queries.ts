@@ -35,6 +35,7 @@ export function queryProblem(query: unknown): Problem {
       return queueQueryProblem(query);
     case 'history':
     case 'usage':
+    case 'access':
       return undefined;
     default:
       return "a query's type must be get, range or count";

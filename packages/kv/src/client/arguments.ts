@@ -84,10 +84,12 @@ export const rules = {
     call: 'new KvClient',
     code,
     requests: [
-      { names: /^(timeout|consistency|session|namespace|codec)$/, advice: 'the client has no defaults for its calls' },
+      { names: /^namespace$/, advice: 'use its method namespace' },
+      { names: /^(timeout|consistency|session|codec)$/, advice: 'the client has no defaults for its calls' },
     ],
     types: { clock: (value) => (typeof (value as { now?: unknown }).now === 'function' ? undefined : 'a Clock') },
   }),
+  namespace: strict.with({ call: 'namespace' }),
   get: readAtRevision.with({ call: 'get', requests: [{ names: /^(default(value)?|fallback|encoding)$/ }] }),
   set: set.with({ call: 'set' }),
   setMany: set.with({ call: 'setMany' }),

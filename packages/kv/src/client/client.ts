@@ -12,6 +12,7 @@ import {
 } from '@raft/core';
 import type { JsonFields, JsonValue, KvInput, KvStepInput } from '../json.js';
 import type { KvLimitChanges, KvUsage } from '../protocol.js';
+import { namespaceProblem } from '../store/recipe-keys.js';
 import type { KvCondition, KvExpiry, KvLeaseStatus, KvOperation, KvTxn, KvTxnResult } from '../txn-types.js';
 import type {
   KvCommand,
@@ -27,7 +28,18 @@ import type {
 import { checkNode, entriesOf, expectationOf, rules } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
-import { applyOnce, checked, inOrder, type KvNode, leaseExpired, notProposed, query, typedError } from './node.js';
+import { namespaced } from './namespace.js';
+import {
+  applyOnce,
+  checked,
+  countOfNothing,
+  inOrder,
+  type KvNode,
+  leaseExpired,
+  notProposed,
+  query,
+  typedError,
+} from './node.js';
 import { plainTxn, plainValue } from './plain-value.js';
 import { QueueAccess } from './queue-access.js';
 import { RateAccess } from './rate-access.js';
@@ -61,6 +73,7 @@ export interface KvGrantOptions extends ApplyOptions {
 export interface KvHistory {
   /** The lowest `from` that every watch can have. Keys whose values were not dropped can be watched from earlier. */
   readonly oldestRevision: number;
+  /** The number of changes in the history; 0 for a user, who may not count those of others. */
   readonly changes: number;
   /** The oldest revisions are compacted when there are more changes than this. Default 1,000,000. */
   readonly maxChanges: number;
@@ -80,6 +93,8 @@ export interface KvHistory {
 export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue> {
   /** Times the renewal of leases, and the recipes of `@raft/coordination`. Replace it to test in virtual time. */
   readonly clock: Clock;
+  /** What this client puts before every key: the prefixes of its namespaces, or ''. */
+  readonly prefix: string;
   /** @internal What this process holds through the node, which hands it over when it stops. */
   readonly holdings: Holdings;
   /** @internal */
@@ -93,11 +108,25 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
+    this.prefix = node.inNamespace?.prefix ?? '';
     this.forQueues = new QueueAccess(node, this);
     this.forRates = new RateAccess(node);
     this.forText = new TextAccess(node);
     this.holdings = node.holdings ?? new Holdings();
     this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
+  }
+
+  /**
+   * A client for the keys under `prefix`, which it adds to every key that it sends, and takes off every key that it returns. Namespaces
+   * nest, and the recipes of `@raft/coordination` work in them. Revisions, leases and limits stay those of the whole map.
+   */
+  namespace<W extends JsonValue | Uint8Array | JsonFields<W> = V>(prefix: string): KvClient<W> {
+    rules.namespace.check(undefined, arguments[1]);
+    const isText = typeof prefix === 'string' && prefix !== '';
+    const problem = isText ? namespaceProblem(this.prefix + prefix) : "give a prefix, such as 'team-a/'";
+    if (problem !== undefined) throw rules.namespace.error(`is not valid: ${problem}`);
+    const node = namespaced(this.#node.inNamespace?.of ?? this.#node, this.prefix + prefix, this.holdings);
+    return new KvClient<W>(node, { clock: this.clock });
   }
 
   /** Reads `key`; returns null if it is absent. Linearizable by default. */
@@ -221,7 +250,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** The current revision: read several things at it, and watch from the next. */
   async revision(options?: ReadOptions): Promise<number> {
-    return (await query(this.#node, { type: 'count' }, rules.revision.check(options, arguments[1]))).index;
+    return (await query(this.#node, countOfNothing, rules.revision.check(options, arguments[1]))).index;
   }
 
   /**

@@ -7,6 +7,8 @@ import {
   type ReadOptions,
   type ReadResult,
 } from '@raft/core';
+import { requestAs } from '../access/requests.js';
+import type { KvPrincipal } from '../access/types.js';
 import { commandProblem } from '../checks/commands.js';
 import { isObject } from '../checks/fields.js';
 import type { CommandResults, MapCommand, MapQuery, Version2Command, Version3Command } from '../protocol.js';
@@ -23,6 +25,8 @@ export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
     readonly holdings?: Holdings;
     /** @internal */
     readonly renewer?: Renewer;
+    /** @internal Set if it adds `prefix` to the keys, and passes the calls on to `of`. */
+    readonly inNamespace?: { readonly prefix: string; readonly of: KvNode };
   };
 
 /** The same node with the whole protocol. `KvNode` names only the commands and queries that programs send themselves. */
@@ -46,12 +50,13 @@ export async function applyOnce<C extends Version2Command | Version3Command>(
   node: KvNode,
   command: C,
   options: ApplyOptions | undefined,
+  principal?: KvPrincipal,
 ): Promise<ApplyResult<CommandResults[C['type']]>> {
   checked(command);
   try {
     const isOurs = node.session !== undefined && options?.session === undefined;
     const target: Pick<ProtocolNode, 'apply'> = isOurs ? sessionOf(node) : node;
-    return (await target.apply(command, options)) as ApplyResult<CommandResults[C['type']]>;
+    return (await target.apply(requestAs(principal, command) as C, options)) as ApplyResult<CommandResults[C['type']]>;
   } catch (error) {
     throw typedError(error);
   }
@@ -63,6 +68,7 @@ export function typedError(error: unknown): unknown {
   if (!isObject(given)) return error;
   const { code, problem, ...details } = given;
   if (code === 'LEASE_EXPIRED') return leaseExpired(String(details.lease), error);
+  if (code === 'FORBIDDEN') return new RaftError('RAFT_FORBIDDEN', String(problem), { cause: error });
   if (code === 'LIMIT_EXCEEDED')
     return new RaftError('RAFT_LIMIT_EXCEEDED', String(problem), { cause: error, details });
   if (code === 'QUOTA_EXCEEDED')
@@ -82,13 +88,24 @@ export function inOrder(node: KvNode, options: ApplyOptions | undefined): ApplyO
   return session?.isBusy === true && options?.session === undefined ? { ...options, session } : options;
 }
 
+/** A query for the sake of its index. It selects no key, so it needs no permission. */
+export const countOfNothing: MapQuery = { type: 'count', end: '' };
+
 /** Reads, and makes sure that the node has reached the query's revision. */
-export async function query<A>(node: KvNode, asked: MapQuery, options?: ReadOptions): Promise<ReadResult<A>> {
+export async function query<A>(
+  node: KvNode,
+  asked: MapQuery,
+  options?: ReadOptions,
+  principal?: KvPrincipal,
+): Promise<ReadResult<A>> {
   const revision = 'revision' in asked ? asked.revision : undefined;
   const mayBeStale = options?.consistency === 'local' || options?.consistency === 'bounded';
   const waits = revision !== undefined && mayBeStale && revision > (options.minIndex ?? 0);
   const target: ProtocolNode = node;
-  const result = await target.read(asked, waits ? { ...options, minIndex: revision } : options);
+  const result = await target.read(
+    requestAs(principal, asked) as MapQuery,
+    waits ? { ...options, minIndex: revision } : options,
+  );
   if (revision === undefined || revision <= result.index) return result as ReadResult<A>;
   throw new RaftError('RAFT_INVALID_COMMAND', `revision ${revision} is in the future: the latest is ${result.index}`);
 }

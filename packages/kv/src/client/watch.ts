@@ -3,7 +3,7 @@ import { watchProblem } from '../checks/queries.js';
 import { keyAfter } from '../store/key-range.js';
 import type { KvEvent, KvKeys, KvPage, KvRange } from '../types.js';
 import { fromWire } from './bytes.js';
-import { type KvNode, query } from './node.js';
+import { countOfNothing, type KvNode, query } from './node.js';
 
 /** Give either `key`, or a `prefix` or other range. */
 export interface KvWatchOptions extends KvKeys, Pick<WatchOptions, 'signal'> {
@@ -92,7 +92,7 @@ async function listing<V>(
 ): Promise<WatchBatch<KvEvent<V>>> {
   const local = { ...call, consistency: 'local' } as const;
   // A remote node has opened the watch once it answers a later read. A listing of one page would have none.
-  if (first.next === null) await query(node, { type: 'count' }, local);
+  if (first.next === null) await query(node, countOfNothing, local);
   const events: KvEvent<V>[] = [];
   for (let page = first; ; ) {
     for (const { key, value, version } of page.entries.map(fromWire)) events.push({ type: 'put', key, value, version });
@@ -102,7 +102,7 @@ async function listing<V>(
 }
 
 /** Makes `return` end the source first: a generator would queue it behind a `next` that may wait forever. */
-function closing<T>(
+export function closing<T>(
   generator: AsyncGenerator<T, void>,
   close: () => Promise<unknown> | undefined,
 ): AsyncGenerator<T, void> {

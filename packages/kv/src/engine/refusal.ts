@@ -1,4 +1,7 @@
+import type { Denial } from '../access/types.js';
+
 export type Reason =
+  | { readonly kind: Denial; readonly problem: string }
   /** `oldest` is the first revision from which nothing is missing. */
   | { readonly kind: 'compacted'; readonly revision: number; readonly oldest: number }
   | { readonly kind: 'futureRevision' | 'keyNotFound' | 'leaseExists' | 'resultTooLarge' }

@@ -1,3 +1,4 @@
+import { type Guard, guardOf } from '../access/guard.js';
 import { sequenceDigits } from '../checks/fields.js';
 import { QueueEditor } from '../queue/editor.js';
 import { runQueueStep } from '../queue/steps.js';
@@ -37,10 +38,12 @@ export function commandMeter(store: Store): Meter {
 
 /** Runs a program atomically, as one revision. If it throws, nothing has changed. */
 export function runCommand(store: Store, program: Program, moment: Moment, meter = commandMeter(store)): Outcome {
+  const guard = guardOf(store, moment.principal);
+  guard?.step(program.root);
   const { bytes, sequence } = store;
   const { data } = store.sizes;
   try {
-    const writing = new Writing(store, meter, moment, program);
+    const writing = new Writing(store, meter, moment, program, guard);
     const outcome = writing.run();
     if (store.bytes > store.quotaBytes) checkQuota(store, bytes + writing.exemptBytes, data + writing.exemptData);
     settleQueues(store, moment, sequence);
@@ -75,6 +78,7 @@ class Writing extends Reading {
     meter: Meter,
     private readonly moment: Moment,
     private readonly program: Program,
+    private readonly guard: Guard | undefined,
   ) {
     super(store, meter);
   }
@@ -132,7 +136,9 @@ class Writing extends Reading {
         return this.#revoke(step);
       case 'timeLeft': {
         const id = typeof step.of === 'string' ? step.of : yield* this.#firstLease(step.of);
-        return this.outcome({ lease: statusOf(this.store, id, this.moment) });
+        const status = statusOf(this.store, id, this.moment);
+        // The lease of a key that the user may read can have other keys too.
+        return this.outcome({ lease: status && { ...status, keys: this.guard?.countKeys(id) ?? status.keys } });
       }
     }
   }
@@ -246,7 +252,7 @@ class Writing extends Reading {
     const { store, moment } = this;
     if (store.leases.get(lease) !== undefined) throw new Refusal({ kind: 'leaseExists' });
     const id = lease || newLeaseId(store, moment);
-    store.grant(leaseOf(id, ttlMs, moment.clusterTime, false));
+    store.grant(leaseOf(id, ttlMs, moment.clusterTime, false, this.guard?.user));
     return this.outcome({ name: id });
   }
 
@@ -254,7 +260,8 @@ class Writing extends Reading {
   #renew({ lease: id }: Of<'renew'>): Outcome {
     const { leases } = this.store;
     const lease = leases.live(id, this.moment.clusterTime);
-    if (lease !== undefined) leases.set(leaseOf(id, lease.ttlMs, this.moment.clusterTime, lease.isImplicit));
+    if (lease !== undefined)
+      leases.set(leaseOf(id, lease.ttlMs, this.moment.clusterTime, lease.isImplicit, lease.owner));
     return this.outcome({ held: lease !== undefined, value: lease?.ttlMs ?? 0 });
   }
 

@@ -1,4 +1,5 @@
 import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/core';
+import type { KvPrincipal } from '../access/types.js';
 import { applyOnce, type KvNode, query } from '../client/node.js';
 import { inProcess } from '../protocol.js';
 import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from './types.js';
@@ -8,16 +9,20 @@ export async function writeEtcd<W extends EtcdWrite>(
   node: KvNode,
   request: W,
   options?: ApplyOptions,
+  principal?: KvPrincipal,
 ): Promise<EtcdResult<W['op']> | EtcdFailed> {
-  return (await applyOnce(node, { type: 'etcd', request }, options)).value as EtcdResult<W['op']> | EtcdFailed;
+  return (await applyOnce(node, { type: 'etcd', request }, options, principal)).value as
+    | EtcdResult<W['op']>
+    | EtcdFailed;
 }
 
 export function readEtcd<R extends EtcdRead>(
   node: KvNode,
   request: R,
   options?: ReadOptions,
+  principal?: KvPrincipal,
 ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
-  return query(node, { type: 'etcd', request, [inProcess]: true }, options);
+  return query(node, { type: 'etcd', request, [inProcess]: true }, options, principal);
 }
 
 /** Whether a state machine is the map, or wraps it and passes on its versions and watches. */

@@ -87,7 +87,7 @@ const operations: Shapes<EtcdOperation> = {
   txn: { compare: listOf(comparison, maxTxnLength), success: branch, failure: branch },
 };
 
-const writes: Shapes<EtcdWrite> = {
+export const writes: Shapes<EtcdWrite> = {
   ...operations,
   compact: { revision: integer },
   grant: { lease, ttlMs: (value) => ttlProblem(value) === undefined },
@@ -97,7 +97,7 @@ const writes: Shapes<EtcdWrite> = {
   advertise: { member: name, url: name, members: listOf(name, 1_000) },
 };
 
-const reads: Shapes<EtcdRead> = {
+export const reads: Shapes<EtcdRead> = {
   range: operations.range,
   txn: operations.txn,
   status: {},

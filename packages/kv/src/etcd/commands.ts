@@ -1,3 +1,4 @@
+import { checkUnconfined } from '../access/guard.js';
 import { atOnce, type Outcome, type Write } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import { commandMeter, runCommand } from '../engine/writing.js';
@@ -20,6 +21,7 @@ function resultOf(store: Store, request: EtcdWrite, moment: Moment): object {
   const run = (root: Write): Outcome => runCommand(store, { root }, moment);
   switch (request.op) {
     case 'compact':
+      checkUnconfined(store, moment.principal, 'compact the history');
       compact(store, request.revision);
       return {};
     case 'grant':
@@ -32,6 +34,7 @@ function resultOf(store: Store, request: EtcdWrite, moment: Moment): object {
     case 'timeToLive':
       return { status: run({ op: 'timeLeft', of: request.lease }).lease };
     case 'advertise':
+      checkUnconfined(store, moment.principal, 'change the URLs of members');
       for (const id of store.clientUrls.keys()) if (!request.members.includes(id)) store.clientUrls.delete(id);
       store.clientUrls.set(request.member, request.url);
       return {};

@@ -92,7 +92,7 @@ function attached(holder: object, name: string): string | undefined {
 
 /** The values of a request that are valid and worth attaching. The request has not been checked, and `apply` trusts an attachment. */
 export function etcdAttachments(request: unknown, path: Attachment['path']): Attachment[] {
-  if (!isObject(request) || path.length > 2 * maxTxnDepth + 1) return [];
+  if (!isObject(request) || path.length > 2 * maxTxnDepth + 2) return [];
   if (request.op === 'txn') {
     return ['compare', 'success', 'failure'].flatMap((name) => {
       const list: unknown = request[name];

@@ -5,8 +5,13 @@ import type { WatchScope } from '../watch/watch-index.js';
 import type { EtcdKeys } from './types.js';
 
 /** A range of byte strings. */
-function byteRange({ key, end }: EtcdKeys): KeyRange {
+export function byteRange({ key, end }: EtcdKeys): KeyRange {
   return { start: key, end: end === '' ? keyAfter(key) : end === '\0' ? null : end };
+}
+
+/** The reverse of `byteRange`. */
+export function etcdKeysOf({ start, end }: KeyRange): EtcdKeys {
+  return { key: start, end: end === keyAfter(start) ? '' : (end ?? '\0') };
 }
 
 export function keysOf(keys: EtcdKeys): Keys {

@@ -1,4 +1,6 @@
 import { RaftError } from '@raft/core';
+import { guardOf } from '../access/guard.js';
+import type { KvPrincipal } from '../access/types.js';
 import { byteKey } from '../engine/byte-keys.js';
 import { Meter } from '../engine/meter.js';
 import type { Sliced } from '../engine/operations.js';
@@ -9,24 +11,36 @@ import type { ReadableStore } from '../store/store.js';
 import { portableOf } from '../store/value.js';
 import type { Watches } from '../watch/watches.js';
 import { compileRead } from './compile.js';
+import { keysOf } from './keys.js';
 import { asStored, failureOf, render, resultLimit } from './render.js';
 import { EtcdWatches, eventsFrom } from './watches.js';
 
-export function* answerEtcd(store: ReadableStore, query: EtcdQuery, watches: Watches): Sliced<object> {
+export function* answerEtcd(
+  store: ReadableStore,
+  query: EtcdQuery,
+  watches: Watches,
+  principal: KvPrincipal | undefined,
+): Sliced<object> {
   const revision = store.changeNumber;
   if (revision === 0) {
     const message = "etcd's protocol needs application version 2 of the map: upgrade all members";
     throw new RaftError('RAFT_UNSUPPORTED_VERSION', message);
   }
   try {
-    return { ...(yield* resultOf(store, query, watches)), revision };
+    return { ...(yield* resultOf(store, query, watches, principal)), revision };
   } catch (error) {
     return failureOf(error);
   }
 }
 
-function* resultOf(store: ReadableStore, query: EtcdQuery, watches: Watches): Sliced<object> {
+function* resultOf(
+  store: ReadableStore,
+  query: EtcdQuery,
+  watches: Watches,
+  principal: KvPrincipal | undefined,
+): Sliced<object> {
   const { request } = query;
+  const guard = guardOf(store, principal);
   // The server in this process streams its answers. For any other caller they become one JSON text, and must be smaller.
   const streams = query[inProcess] === true;
   const meter = new Meter(store.queryLimits(streams));
@@ -34,19 +48,20 @@ function* resultOf(store: ReadableStore, query: EtcdQuery, watches: Watches): Sl
     case 'status':
       return {};
     case 'watches':
-      return streams ? { watches: new EtcdWatches(watches) } : {};
+      return streams ? { watches: new EtcdWatches(watches, principal) } : {};
     case 'leases': {
       const leases: string[] = [];
       for (const [id] of store.leases.view().entries()) {
         meter.produce(id.length);
-        leases.push(id);
-        if (meter.pauses(0.25)) yield;
+        if (guard?.listsLease(id) !== false) leases.push(id);
+        if (meter.pauses(guard === undefined ? 0.25 : 1 + store.leases.countKeys(id))) yield;
       }
       return { leases };
     }
     case 'clientUrls':
       return { urls: [...store.clientUrls] };
     case 'leaseKeys': {
+      guard?.lease('read', request.lease);
       const keys: string[] = [];
       for (const key of store.leases.keysOf(request.lease)) {
         meter.touch(key.length);
@@ -56,9 +71,11 @@ function* resultOf(store: ReadableStore, query: EtcdQuery, watches: Watches): Sl
       return { keys: yield* sorted(keys, compareText, meter) };
     }
     case 'events':
+      guard?.keys('read', keysOf(request));
       return eventsFrom(watches, request.from, request);
     default: {
       const program = { root: compileRead(request), ...(!streams && { checkResult: resultLimit(meter) }) };
+      guard?.step(program.root);
       return yield* render(
         request,
         yield* new Reading(store, meter).query(program),

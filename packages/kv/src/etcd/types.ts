@@ -2,6 +2,7 @@
  * The requests and results of etcd's protocol, as JSON. A key is a byte string: one character per byte, so that strings compare as
  * bytes do. A value is text: see `textOfBytes` and `bytesOfText`. A revision is a change number, and a lease id is '' for none.
  */
+import type { Denial } from '../access/types.js';
 
 /** An `end` of '' means `key` alone, and '\0' every key from `key` on. */
 export interface EtcdKeys {
@@ -102,6 +103,8 @@ export interface EtcdEvent {
 /** The changes on one member. */
 export interface EtcdWatchSource {
   readonly revision: number;
+  /** Why the source's principal may not watch these keys; undefined if it may. */
+  denial(keys: EtcdKeys): EtcdFailed | undefined;
   /** `notify` is called while an entry is applied, so it must put off the `take`. */
   open(keys: EtcdKeys, from: number, needsPrevious: boolean, notify: () => void): EtcdCursor;
 }
@@ -110,8 +113,11 @@ export interface EtcdWatchSource {
 export interface EtcdCursor {
   /** It has given out every event up to the source's revision. */
   readonly isCurrent: boolean;
-  /** Complete revisions, up to `through` if more may follow; or the `oldest` revision, if the next one was compacted. */
-  take(): { readonly events: readonly EtcdEvent[]; readonly through: number | undefined } | { readonly oldest: number };
+  /** Complete revisions, up to `through` if more may follow; or the `oldest` revision, if the next one was compacted; or a denial. */
+  take():
+    | { readonly events: readonly EtcdEvent[]; readonly through: number | undefined }
+    | { readonly oldest: number }
+    | EtcdFailed;
   close(): void;
 }
 
@@ -137,6 +143,7 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
 export type EtcdResult<Op extends keyof EtcdResults> = EtcdResults[Op] & { readonly revision: number };
 
 export type EtcdFailure =
+  | Denial
   | 'compacted'
   | 'futureRevision'
   | 'keyNotFound'

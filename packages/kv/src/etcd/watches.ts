@@ -1,38 +1,57 @@
 import type { WatchContext, Watcher } from '@raft/core';
+import { guardOf } from '../access/guard.js';
+import type { KvPrincipal } from '../access/types.js';
 import { Refusal } from '../engine/refusal.js';
 import { asWatcher } from '../native/queries.js';
 import { portableOf } from '../store/value.js';
-import type { Cursor } from '../watch/cursor.js';
-import type { Watches } from '../watch/watches.js';
-import { storedScopeOf } from './keys.js';
-import { asStored, eventOf, type ValueForm } from './render.js';
-import type { EtcdCursor, EtcdEvent, EtcdKeys, EtcdResults, EtcdWatchSource } from './types.js';
+import type { OpenCursor, Watches } from '../watch/watches.js';
+import { keysOf, storedScopeOf } from './keys.js';
+import { asStored, eventOf, failureOf, type ValueForm } from './render.js';
+import type { EtcdCursor, EtcdEvent, EtcdFailed, EtcdKeys, EtcdResults, EtcdWatchSource } from './types.js';
 
 /** The history of this member, for the server in the same process. */
 export class EtcdWatches implements EtcdWatchSource {
   readonly #watches: Watches;
+  readonly #principal: KvPrincipal | undefined;
 
-  constructor(watches: Watches) {
+  constructor(watches: Watches, principal: KvPrincipal | undefined) {
     this.#watches = watches;
+    this.#principal = principal;
   }
 
   get revision(): number {
     return this.#watches.store.changeNumber;
   }
 
+  denial(keys: EtcdKeys): EtcdFailed | undefined {
+    try {
+      guardOf(this.#watches.store, this.#principal)?.keys('read', keysOf(keys));
+      return undefined;
+    } catch (error) {
+      return failureOf(error);
+    }
+  }
+
   open(keys: EtcdKeys, from: number, needsPrevious: boolean, notify: () => void): EtcdCursor {
-    const cursor = this.#watches.open({ scope: storedScopeOf(keys), scale: 'number', from, needsPrevious, notify });
+    const options = { scope: storedScopeOf(keys), scale: 'number', from, needsPrevious, notify } as const;
+    const cursor = this.#watches.open(options, keysOf(keys), this.#principal);
     return {
       get isCurrent() {
         return cursor.isCurrent;
       },
-      take: () => take(cursor, asStored),
+      take() {
+        try {
+          return take(cursor, asStored);
+        } catch (error) {
+          return failureOf(error);
+        }
+      },
       close: () => cursor.close(),
     };
   }
 }
 
-function take(cursor: Cursor, form: ValueForm): ReturnType<EtcdCursor['take']> {
+function take(cursor: OpenCursor, form: ValueForm): Exclude<ReturnType<EtcdCursor['take']>, EtcdFailed> {
   try {
     const { changes, through } = cursor.take();
     return { events: changes.map((change) => eventOf(change, form)), through };
@@ -44,7 +63,8 @@ function take(cursor: Cursor, form: ValueForm): ReturnType<EtcdCursor['take']> {
 
 /** One page of events. It serves the first release of `@raft/etcd-api`, as `watchAll` does. */
 export function eventsFrom(watches: Watches, from: number, keys: EtcdKeys): EtcdResults['events'] {
-  const cursor = watches.open({ scope: storedScopeOf(keys), scale: 'number', from, needsPrevious: true, notify() {} });
+  const options = { scope: storedScopeOf(keys), scale: 'number', from, needsPrevious: true, notify() {} } as const;
+  const cursor = watches.open(options, keysOf(keys), undefined);
   const taken = take(cursor, portableOf);
   cursor.close();
   if ('oldest' in taken) return { events: [], through: from - 1, oldest: taken.oldest };
@@ -55,8 +75,13 @@ export function eventsFrom(watches: Watches, from: number, keys: EtcdKeys): Etcd
   };
 }
 
-export function watchAll(watches: Watches, { from, notify }: WatchContext): Watcher<EtcdEvent> {
+export function watchAll(
+  watches: Watches,
+  { from, notify }: WatchContext,
+  principal: KvPrincipal | undefined,
+): Watcher<EtcdEvent> {
   const scope = { prefix: '', isOneKey: false, has: () => true };
-  const cursor = watches.open({ scope, scale: 'version', from, needsPrevious: true, notify });
+  const options = { scope, scale: 'version', from, needsPrevious: true, notify } as const;
+  const cursor = watches.open(options, { kind: 'range', range: { start: '', end: null } }, principal);
   return asWatcher(cursor, (change) => eventOf(change, portableOf));
 }

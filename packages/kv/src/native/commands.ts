@@ -1,4 +1,5 @@
 import type { Attachment } from '@raft/core';
+import { checkUnconfined } from '../access/guard.js';
 import { type Fields, maxOperations } from '../checks/fields.js';
 import type { Meter } from '../engine/meter.js';
 import { atOnce, type Outcome, type Program } from '../engine/operations.js';
@@ -14,8 +15,8 @@ import { invalid, maxReadEntries, rejectionOf } from './errors.js';
 import { answerOf } from './queries.js';
 import { attachmentOf, entryOf } from './values.js';
 
-export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' }>;
-type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etcd'>];
+export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' | 'access' }>;
+type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etcd' | 'access'>];
 
 /** The effects and results of these commands must never change, since old logs replay through them. Throws `CommandRejected`. */
 export function applyNative(store: Store, command: NativeCommand, moment: Moment): NativeResult {
@@ -46,6 +47,20 @@ function resultOf(store: Store, command: NativeCommand, moment: Moment): NativeR
       const { held, count } = runCommand(store, { root }, moment);
       return { ok: true, existed: held, deleted: count };
     }
+    case 'rate':
+      return applyRate(store, command, moment);
+    default:
+      checkUnconfined(store, moment.principal, 'change the limits or the history of the map');
+      return applyToMap(store, command, moment);
+  }
+}
+
+function applyToMap(
+  store: Store,
+  command: Extract<NativeCommand, { readonly type: 'compact' | 'limitHistory' | 'limit' | 'memberQuota' }>,
+  moment: Moment,
+): NativeResult {
+  switch (command.type) {
     case 'compact':
       if (command.revision > moment.index) throw invalid(`revision ${command.revision} is in the future`);
       store.history.compact(command.revision);
@@ -58,8 +73,6 @@ function resultOf(store: Store, command: NativeCommand, moment: Moment): NativeR
       store.setLimits(changes);
       return { ok: true };
     }
-    case 'rate':
-      return applyRate(store, command, moment);
     case 'memberQuota':
       store.setMemberQuota(command.member, command.quotaBytes, command.members);
       return { ok: true };
@@ -125,8 +138,8 @@ function stepResultOf(operation: WireOperation, outcome: Outcome, version: numbe
 }
 
 /** The command has not been checked. */
-export function nativeAttachments(command: Fields): Attachment[] {
-  if (command.type === 'set' || command.type === 'cas') return attachmentOf(command, [], undefined);
+export function nativeAttachments(command: Fields, path: Attachment['path']): Attachment[] {
+  if (command.type === 'set' || command.type === 'cas') return attachmentOf(command, path, undefined);
   if (command.type !== 'txn') return [];
   return ['if', 'then', 'else'].flatMap((name) => {
     const list: unknown = command[name];
@@ -135,7 +148,7 @@ export function nativeAttachments(command: Fields): Attachment[] {
     const isAttached = (item: Fields | null): boolean =>
       name === 'if' ? item?.encoding !== undefined : item?.type !== 'queue';
     return list.flatMap((item: Fields | null, i) =>
-      isAttached(item) ? attachmentOf(item, [name, i], item?.encoding) : [],
+      isAttached(item) ? attachmentOf(item, [...path, name, i], item?.encoding) : [],
     );
   });
 }

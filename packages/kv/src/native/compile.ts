@@ -68,8 +68,7 @@ function pageKeys({ prefix, start, end, after, reverse }: KvRange): Keys {
 }
 
 function conditionOf(condition: WireCondition): Condition {
-  if (isOfQueue(condition))
-    return { on: 'delivery', prefix: queuePrefix(condition.queue), delivery: condition, is: '=' };
+  if (isOfQueue(condition)) return { on: 'delivery', prefix: queuePrefix(condition), delivery: condition, is: '=' };
   if ('exists' in condition)
     return { on: 'count', keys: one(condition.key), is: '=', operand: Number(condition.exists) };
   const { op: is = '=' } = condition;
@@ -99,12 +98,12 @@ function stepOf(operation: WireOperation): Step {
     case 'push': {
       const { delayMs, priority, dedupeKey, group, attempts, backoff } = operation;
       const step = { action: 'push', delayMs, priority, dedupeKey, group, attempts, backoff } as const;
-      return { op: 'queue', prefix: queuePrefix(operation.queue), step, value: storedValue(operation) };
+      return { op: 'queue', prefix: queuePrefix(operation), step, value: storedValue(operation) };
     }
     case 'queue': {
       const hasValue = operation.action === 'ack' && operation.value !== undefined;
       const value = hasValue ? storedValue(operation as WireValue) : undefined;
-      return { op: 'queue', prefix: queuePrefix(operation.queue), step: operation, value };
+      return { op: 'queue', prefix: queuePrefix(operation), step: operation, value };
     }
     case 'timeToLive':
       return { op: 'timeLeft', of: 'lease' in operation ? operation.lease : all(operation) };

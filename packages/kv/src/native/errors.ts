@@ -16,6 +16,10 @@ export function compacted(revision: number, oldestRevision: number): RaftError {
 export function rejectionOf(error: unknown): unknown {
   if (!(error instanceof Refusal)) return error;
   const { reason } = error;
+  if ('problem' in reason) {
+    const problem = denialProblem(reason.problem);
+    return new CommandRejected(problem, { code: 'FORBIDDEN', problem });
+  }
   switch (reason.kind) {
     case 'leaseNotFound':
       return new CommandRejected(`lease ${reason.lease} has expired or was revoked`, {
@@ -48,11 +52,16 @@ export function rejectionOf(error: unknown): unknown {
 export function readErrorOf(error: unknown): unknown {
   const reason = error instanceof Refusal ? error.reason : undefined;
   if (reason?.kind === 'compacted') return compacted(reason.revision, reason.oldest);
+  if (reason !== undefined && 'problem' in reason)
+    return new RaftError('RAFT_FORBIDDEN', denialProblem(reason.problem));
   if (reason?.kind !== 'limitExceeded') return error;
   return new RaftError('RAFT_LIMIT_EXCEEDED', limitProblem(reason), {
     details: { limit: reason.limit, max: reason.max },
   });
 }
+
+const denialProblem = (problem: string): string =>
+  `${problem}. Check the key and the namespace, or ask an administrator: see docs/permissions.md`;
 
 function limitProblem({ limit, max }: Extract<Reason, { kind: 'limitExceeded' }>): string {
   const what =

@@ -1,47 +1,68 @@
 import type { WatchContext, Watcher } from '@raft/core';
+import { type Guard, guardOf } from '../access/guard.js';
+import { withoutHashes } from '../access/requests.js';
+import type { KvPrincipal } from '../access/types.js';
 import { Meter } from '../engine/meter.js';
 import type { Outcome, Sliced } from '../engine/operations.js';
 import { Reading } from '../engine/reading.js';
-import type { KvTextQuery, KvUsage, MapQuery, WireEntry, WireEvent } from '../protocol.js';
+import {
+  inProcess,
+  type KvTextQuery,
+  type KvUsage,
+  type MapQuery,
+  type WireEntry,
+  type WireEvent,
+} from '../protocol.js';
 import { answerQueue } from '../queue/queries.js';
 import type { Change } from '../store/change.js';
 import { contains, type KeySelector, keyAfter, rangeOf, sharedPrefix } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
 import { isBytes } from '../store/value.js';
 import type { KvAnswer, KvQuery } from '../types.js';
-import type { Cursor } from '../watch/cursor.js';
-import type { Watches } from '../watch/watches.js';
+import type { OpenCursor, Watches } from '../watch/watches.js';
 import { compileQuery } from './compile.js';
 import { readErrorOf } from './errors.js';
 import { entryOf, eventOf, leastUnparsedLength, textEntryOf } from './values.js';
 
 const leasesPerPage = 1_000;
 
+type NativeQuery = Exclude<MapQuery, { readonly type: 'etcd' }>;
+
 export function* answerNative(
   store: ReadableStore,
-  query: Exclude<MapQuery, { readonly type: 'etcd' }>,
+  query: NativeQuery,
+  principal: KvPrincipal | undefined,
 ): Sliced<unknown> {
-  const { history, tree, leases, restoredRevision } = store;
-  switch (query.type) {
-    case 'leases':
-      return leasesAfter(store, query.after);
-    case 'history': {
-      const { historyMaxChanges: maxChanges, historyMaxBytes: maxBytes } = store.limits;
-      const restored = restoredRevision > 0 && { restoredRevision };
-      return { oldestRevision: history.complete.watch, changes: history.length, maxChanges, maxBytes, ...restored };
-    }
-    case 'queue':
-      return answerQueue(store, query);
-    case 'usage':
-      return { keys: tree.size, leases: leases.size, bytes: store.bytes, limits: store.limits } satisfies KvUsage;
-  }
-  const meter = new Meter(store.queryLimits(false));
   try {
-    const outcome = yield* new Reading(store, meter).query({ root: compileQuery(query) });
-    return yield* answerOf(query.type, outcome, meter, query.values);
+    return yield* resultOf(store, query, guardOf(store, principal));
   } catch (error) {
     throw readErrorOf(error);
   }
+}
+
+function* resultOf(store: ReadableStore, query: NativeQuery, guard: Guard | undefined): Sliced<unknown> {
+  const { history, tree, leases, restoredRevision } = store;
+  switch (query.type) {
+    case 'leases':
+      return yield* leasesAfter(store, query.after, guard);
+    case 'history': {
+      const { historyMaxChanges: maxChanges, historyMaxBytes: maxBytes } = store.limits;
+      const restored = restoredRevision > 0 && { restoredRevision };
+      const changes = guard === undefined ? history.length : 0;
+      return { oldestRevision: history.complete.watch, changes, maxChanges, maxBytes, ...restored };
+    }
+    case 'queue':
+      return answerQueue(store, query, guard);
+    case 'usage':
+      guard?.prefix('read', '');
+      return { keys: tree.size, leases: leases.size, bytes: store.bytes, limits: store.limits } satisfies KvUsage;
+    case 'access':
+      if (guard !== undefined) throw guard.denial('read users or roles');
+      return query[inProcess] === true ? store.access : withoutHashes(store.access);
+  }
+  const [root, meter] = [compileQuery(query), new Meter(store.queryLimits(false))];
+  guard?.step(root);
+  return yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);
 }
 
 export function* answerOf(
@@ -64,26 +85,40 @@ export function* answerOf(
   return type === 'get' ? (entries[0] ?? null) : { entries, next: more ? entries.at(-1)!.key : null };
 }
 
-function leasesAfter({ leases }: ReadableStore, after: string | undefined): unknown[] {
-  const page: unknown[] = [];
-  for (const [id, { ttlMs }] of leases.peek().entries(after === undefined ? '' : keyAfter(after))) {
-    if (page.push({ id, ttlMs, keys: leases.countKeys(id) }) === leasesPerPage) break;
+function* leasesAfter(
+  { leases }: ReadableStore,
+  after: string | undefined,
+  guard: Guard | undefined,
+): Sliced<unknown[]> {
+  const [page, meter]: [unknown[], Meter] = [[], new Meter(null)];
+  // A user may have to pass any number of other leases, which needs pauses and so an immutable view.
+  const view = guard === undefined ? leases.peek() : leases.view();
+  for (const [id, { ttlMs }] of view.entries(after === undefined ? '' : keyAfter(after))) {
+    const keys = leases.countKeys(id);
+    if (guard?.listsLease(id) !== false && page.push({ id, ttlMs, keys }) === leasesPerPage) break;
+    if (guard !== undefined && meter.pauses(1 + keys)) yield;
   }
   return page;
 }
 
-export function watchKeys(watches: Watches, selector: KeySelector, { from, notify }: WatchContext): Watcher<WireEvent> {
+export function watchKeys(
+  watches: Watches,
+  selector: KeySelector,
+  { from, notify }: WatchContext,
+  principal: KvPrincipal | undefined,
+): Watcher<WireEvent> {
   const range = rangeOf(selector);
   const scope = {
     prefix: selector.key ?? sharedPrefix(range),
     isOneKey: selector.key !== undefined,
     has: (key: string) => contains(range, key),
   };
-  return asWatcher(watches.open({ scope, scale: 'version', from, needsPrevious: false, notify }), eventOf);
+  const options = { scope, scale: 'version', from, needsPrevious: false, notify } as const;
+  return asWatcher(watches.open(options, { kind: 'range', range }, principal), eventOf);
 }
 
 /** A cursor as core needs it. */
-export function asWatcher<E>(cursor: Cursor, toEvent: (change: Change) => E): Watcher<E> {
+export function asWatcher<E>(cursor: OpenCursor, toEvent: (change: Change) => E): Watcher<E> {
   return {
     take() {
       try {

@@ -10,6 +10,7 @@ import {
   unknownFieldProblem,
   wireValueProblem,
 } from '../checks/fields.js';
+import { namespaceProblem } from '../store/recipe-keys.js';
 import { isJobId } from './layout.js';
 
 export const maxPriority = 1_000_000_000;
@@ -25,8 +26,8 @@ export const jobOptionNames = ['delayMs', 'priority', 'dedupeKey', 'group', 'att
 
 export function pushProblem(step: Fields): Problem {
   return (
-    unknownFieldProblem('push', step, ['type', 'queue', 'value', 'encoding', ...jobOptionNames]) ??
-    queueProblem(step.queue) ??
+    unknownFieldProblem('push', step, ['type', 'queue', 'namespace', 'value', 'encoding', ...jobOptionNames]) ??
+    queueProblem(step) ??
     wireValueProblem(step) ??
     jobOptionsProblem(step)
   );
@@ -62,7 +63,7 @@ function backoffProblem(backoff: unknown): Problem {
 
 export function queueStepProblem(step: Fields): Problem {
   const only = (...known: readonly string[]): Problem =>
-    unknownFieldProblem('this step', step, ['type', 'queue', 'action', ...known]) ?? queueProblem(step.queue);
+    unknownFieldProblem('this step', step, ['type', 'queue', 'namespace', 'action', ...known]) ?? queueProblem(step);
   switch (step.action) {
     case 'claim':
       return (
@@ -102,8 +103,8 @@ export function queueStepProblem(step: Fields): Problem {
 
 export function deliveryConditionProblem(condition: Fields): Problem {
   return (
-    unknownFieldProblem('this condition', condition, ['queue', 'id', 'token']) ??
-    queueProblem(condition.queue) ??
+    unknownFieldProblem('this condition', condition, ['queue', 'namespace', 'id', 'token']) ??
+    queueProblem(condition) ??
     deliveryProblem(condition)
   );
 }
@@ -121,21 +122,22 @@ export function queueSettingsProblem({ paused = false, concurrency, rate = null 
   );
 }
 
-export function queueQueryProblem({ read, queue, now, id, state, limit, after }: Fields): Problem {
+export function queueQueryProblem(query: Fields): Problem {
+  const { read, namespace = '', now, id, state, limit, after } = query;
   const date = Number.isFinite(now) ? undefined : 'now must be a number';
   switch (read) {
     case 'version':
       return undefined;
     case 'queues':
-      return date ?? optionalTextProblem('after', after);
+      return date ?? namespaceProblem(namespace) ?? optionalTextProblem('after', after);
     case 'status':
-      return date ?? queueProblem(queue);
+      return date ?? queueProblem(query);
     case 'job':
     case 'trace':
-      return queueProblem(queue) ?? idProblem(id);
+      return queueProblem(query) ?? idProblem(id);
     case 'jobs':
       return (
-        queueProblem(queue) ??
+        queueProblem(query) ??
         stateProblem(state) ??
         integerProblem('limit', limit, 1, maxJobsPerStep) ??
         optionalTextProblem('after', after)
@@ -175,8 +177,8 @@ function noteProblem(name: string, note: unknown): Problem {
   return isValid ? undefined : `${name} must be a string of at most ${maxErrorLength} characters`;
 }
 
-function queueProblem(name: unknown): Problem {
-  return nameProblem('the name of a queue', name) ?? keyProblem(name);
+function queueProblem({ queue, namespace = '' }: Fields): Problem {
+  return nameProblem('the name of a queue', queue) ?? keyProblem(queue) ?? namespaceProblem(namespace);
 }
 
 function nameProblem(what: string, name: unknown): Problem {

@@ -1,11 +1,13 @@
+import type { Guard } from '../access/guard.js';
 import { keyAfter } from '../store/key-range.js';
+import { recipeName } from '../store/recipe-keys.js';
 import type { KvRecord } from '../store/record.js';
 import type { ReadableStore } from '../store/store.js';
 import type { Job } from './job-index.js';
-import { queueName, queuePrefix } from './layout.js';
+import { queuePrefix, queuesPrefix } from './layout.js';
 import { QueueIndex } from './queue-index.js';
 import { countOf, workerOf } from './records.js';
-import type { KvJobInfo, KvJobTrace, KvQueueQuery, KvQueueStatus } from './types.js';
+import type { InNamespace, KvJobInfo, KvJobTrace, KvQueueQuery, KvQueueStatus } from './types.js';
 import { withValue } from './values.js';
 
 const queuesPerPage = 1_000;
@@ -13,14 +15,24 @@ const queuesPerPage = 1_000;
 const bytesPerPage = 2 * 1024 * 1024;
 
 /** Each answer is bounded, and is made in one slice, because the indexes have no immutable views. */
-export function answerQueue(store: ReadableStore, query: KvQueueQuery): unknown {
-  const named = ({ queue }: { readonly queue: string }): QueueIndex =>
-    store.queues.byPrefix.get(queuePrefix(queue)) ?? new QueueIndex(queuePrefix(queue));
+export function answerQueue(
+  store: ReadableStore,
+  query: KvQueueQuery & InNamespace,
+  guard: Guard | undefined,
+): unknown {
+  const named = (asked: InNamespace & { readonly queue: string }): QueueIndex => {
+    const prefix = queuePrefix(asked);
+    guard?.prefix('read', prefix);
+    return store.queues.byPrefix.get(prefix) ?? new QueueIndex(prefix);
+  };
   switch (query.read) {
     case 'version':
       return store.level;
-    case 'queues':
-      return statusPage(store, query.now, query.after);
+    case 'queues': {
+      const prefix = (query.namespace ?? '') + queuesPrefix;
+      guard?.prefix('read', prefix);
+      return statusPage(store, prefix, query.now, query.after);
+    }
     case 'status':
       return statusOf(store, named(query), query.now);
     case 'jobs':
@@ -41,7 +53,7 @@ export function statusOf({ queues }: ReadableStore, queue: QueueIndex, now: numb
   const oldest = waiting.first()?.[1];
   const since = oldest && queues.dates.dateOf(oldest.meta.since ?? Number(oldest.id));
   return {
-    name: queueName(queue.prefix),
+    name: recipeName(queue.prefix),
     waiting: waiting.size,
     delayed: delayed.size,
     active: active.size,
@@ -54,9 +66,15 @@ export function statusOf({ queues }: ReadableStore, queue: QueueIndex, now: numb
   };
 }
 
-function statusPage(store: ReadableStore, now: number, after = ''): { queues: KvQueueStatus[]; next: string | null } {
+function statusPage(
+  store: ReadableStore,
+  all: string,
+  now: number,
+  after = '',
+): { queues: KvQueueStatus[]; next: string | null } {
   const queues: KvQueueStatus[] = [];
-  for (const [prefix, queue] of store.queues.byPrefix.entries(keyAfter(after))) {
+  for (const [prefix, queue] of store.queues.byPrefix.entries(after < all ? all : keyAfter(after))) {
+    if (!prefix.startsWith(all)) break;
     if (queues.push(statusOf(store, queue, now)) === queuesPerPage) return { queues, next: prefix };
   }
   return { queues, next: null };

@@ -39,10 +39,11 @@ export class Queues {
     return queue;
   }
 
-  replace(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
-    if (key.charCodeAt(0) !== 0x5f || !key.startsWith(queuesPrefix)) return;
-    const end = key.indexOf('/', queuesPrefix.length) + 1;
-    if (end <= queuesPrefix.length + 1) return;
+  /** `at` is the length of the key's namespace. */
+  replace(key: string, at: number, previous: KvRecord | undefined, record: KvRecord | undefined): void {
+    if (!key.startsWith(queuesPrefix, at)) return;
+    const end = key.indexOf('/', at + queuesPrefix.length) + 1;
+    if (end <= at + queuesPrefix.length + 1) return;
     const [queue, path] = [this.open(key.slice(0, end)), key.slice(end)];
     queue.changed(path, previous, record);
     if (previous !== undefined) this.lapses?.push({ queue, path, record: previous });

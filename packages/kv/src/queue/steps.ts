@@ -11,7 +11,7 @@ import { countInWindow } from './upkeep.js';
 import { withValue } from './values.js';
 
 type Action<Name> = KvQueueAction & { readonly action: Name };
-export type PushAction = Omit<KvPushStep, 'type' | 'queue' | 'value'> & { readonly action: 'push' };
+export type PushAction = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'> & { readonly action: 'push' };
 
 /* These decide the results of commands, so they must be equal in every release that has application version 3. */
 const defaultBackoff = { delayMs: 1_000 };

@@ -12,8 +12,13 @@ export interface KvBackoff {
   readonly jitter?: number | undefined;
 }
 
+export interface InNamespace {
+  /** The whole prefix of the queue's namespace. Default: that of the client. */
+  readonly namespace?: string | undefined;
+}
+
 /** A step of a transaction that adds a job to a queue. Make it with `pushStep` of a queue from `@raft/coordination`. */
-export interface KvPushStep<V = JsonValue> {
+export interface KvPushStep<V = JsonValue> extends InNamespace {
   readonly type: 'push';
   readonly queue: string;
   readonly value: V;
@@ -75,10 +80,10 @@ export type KvQueueAction =
   | { readonly action: 'removeAll'; readonly state: KvJobState }
   | ({ readonly action: 'configure'; readonly paused?: boolean } & Partial<KvQueueLimits>);
 
-export type QueueStep = { readonly type: 'queue'; readonly queue: string } & KvQueueAction;
+export type QueueStep = { readonly type: 'queue'; readonly queue: string } & InNamespace & KvQueueAction;
 
 /** Holds if the delivery can be acknowledged. */
-export interface DeliveryCondition extends Delivery {
+export interface DeliveryCondition extends Delivery, InNamespace {
   readonly queue: string;
 }
 

@@ -2,6 +2,7 @@
  * A sliding window has two kinds of keys. A key that continues its prefix with a digit is one call, and ends with its lease. The key
  * `batches` holds any number of calls in at most 65 batches, each as `[ms, cost]`: it leaves the window `ms` before that key's lease ends.
  */
+import { guardOf } from '../access/guard.js';
 import type { Write } from '../engine/operations.js';
 import { runCommand } from '../engine/writing.js';
 import type { Moment } from '../store/lease-times.js';
@@ -23,6 +24,10 @@ const batchesText = new RegExp(String.raw`^\[${batchText}(,${batchText}){0,99}\]
 
 export function applyRate(store: Store, command: RateCommand, moment: Moment): KvRateResult {
   const { prefix, shared, limit, windowMs, cost } = command;
+  // The window is read without the engine, and its answer needs no write.
+  const guard = guardOf(store, moment.principal);
+  guard?.prefix('write', prefix);
+  for (const read of [prefix, shared]) guard?.prefix('read', read);
   const now = moment.clusterTime;
   const batches = batchesOf(store, `${prefix}batches`, now);
   const sharedKeys = countKeys(store, shared);

@@ -1,7 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { RaftError } from '@raft/core';
-import { queuesPrefix } from '../queue/layout.js';
 import type { Store } from '../store/store.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
@@ -14,21 +13,24 @@ export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise
   const decoder = new SnapshotDecoder();
   for await (const chunk of chunks) decoder.push(chunk);
   const store = decoder.finish();
-  await indexQueues(store);
+  await indexRecipes(store);
   return store;
 }
 
 /** Number of keys to index before yielding to the event loop: some tens of milliseconds. */
 const keysPerTurn = 20_000;
 
-async function indexQueues({ tree, queues }: Store): Promise<void> {
+/** A namespace can begin anywhere, so every key is looked at. */
+async function indexRecipes(store: Store): Promise<void> {
   let count = 0;
-  for (const [key, record] of tree.peek().entries(queuesPrefix)) {
-    if (!key.startsWith(queuesPrefix)) break;
-    queues.replace(key, undefined, record);
-    if (++count % keysPerTurn === 0) await nextTurn();
+  for (const { keys, values } of store.tree.peek().leaves()) {
+    for (let i = 0; i < keys.length; i++) store.index(keys[i]!, undefined, values[i]);
+    count += keys.length;
+    if (count < keysPerTurn) continue;
+    count = 0;
+    await nextTurn();
   }
-  queues.flush();
+  store.queues.flush();
 }
 
 class SnapshotDecoder {

@@ -2,17 +2,20 @@
  * Formats 2 and 3 have these records, in this order, each after its kind. Fields are `SnapshotWriter`'s numbers and texts.
  *
  *     0 header   change number, sequence; the history's start (read, watch, number) and limits (changes, bytes)
- *     1 lease    id, TTL, deadline, 1 if implicit                          ascending by id
+ *     1 lease    id, TTL, deadline, 0, or 1 if implicit, or 2 and its owner      ascending by id
  *     2 key      key, value                                                ascending by key
  *     3 change   key, version, change number, 0, or 1 and previous value, or 2 if that was dropped; oldest first
  *     4 etcd     compacted change number, count, and that many member ids with their client URLs; only if there are any
  *     5 limits   the start of all changes (read, watch, number), how many come before the shared ones, and the JSON of the cluster's
  *                limits, the members' quotas and the dates of job ids; only in format 3
+ *     6 access   the JSON of the users and roles; only in format 3, and only if they were ever changed
  *
  * A key is 0 and UTF-8, or 1 and UTF-16 if it is not well-formed. A value is text, version, lease, modified, created, writes. A
  * change's new value is not written: it is the previous value of the key's next change, or its current one. Bytes are in their
  * portable form in format 2, and as stored in format 3.
  */
+import { AccessModel } from '../access/model.js';
+import type { AccessImage } from '../access/types.js';
 import type { DateMark } from '../queue/dates.js';
 import type { Change } from '../store/change.js';
 import { History, type HistoryStart, raise, raisePast } from '../store/history.js';
@@ -27,7 +30,8 @@ import type { BlockReader, RecordDecoder } from './block-reader.js';
 import { corrupt } from './format.js';
 import { SnapshotWriter, section } from './writer.js';
 
-const Kind = { header: 0, lease: 1, key: 2, change: 3, etcd: 4, limits: 5 } as const;
+const Kind = { header: 0, lease: 1, key: 2, change: 3, etcd: 4, limits: 5, access: 6 } as const;
+const LeaseForm = { granted: 0, implicit: 1, owned: 2 } as const;
 const Previous = { none: 0, present: 1, dropped: 2 } as const;
 
 /** A snapshot has this much of the history's older changes, without their values. It must stay small, since the disk holds several. */
@@ -35,7 +39,7 @@ const older = { maxBytes: 2 * 1024 * 1024, overheadBytes: 22 };
 
 /** Captures the state at the call, and encodes it lazily, in the format of its application version. */
 export function encodeRecords(store: Store): Generator<Uint8Array> {
-  const { tree, leases, history, changeNumber, sequence, compactedNumber, level: format } = store;
+  const { tree, leases, history, changeNumber, sequence, compactedNumber, access, level: format } = store;
   const urls = [...store.clientUrls];
   const { shared, limits } = history;
   const header = [changeNumber, sequence, shared.read, shared.watch, shared.number, limits.maxChanges, limits.maxBytes];
@@ -65,6 +69,11 @@ export function encodeRecords(store: Store): Generator<Uint8Array> {
       writer.text(settings);
       writer.endRecord();
     }
+    if (!access.isInitial) {
+      writer.number(Kind.access);
+      writer.text(JSON.stringify(access.image));
+      writer.endRecord();
+    }
     yield* writer.finish();
   }
   return blocks();
@@ -89,12 +98,13 @@ function newestThatFit(changes: readonly Change[], reach: HistoryStart): readonl
   return changes.slice(last + 1);
 }
 
-function writeLease(writer: SnapshotWriter, id: string, { ttlMs, deadline, isImplicit }: Lease): void {
+function writeLease(writer: SnapshotWriter, id: string, { ttlMs, deadline, isImplicit, owner }: Lease): void {
   writer.number(Kind.lease);
   writer.text(id);
   writer.number(ttlMs);
   writer.number(deadline);
-  writer.number(Number(isImplicit));
+  writer.number(owner !== undefined ? LeaseForm.owned : isImplicit ? LeaseForm.implicit : LeaseForm.granted);
+  if (owner !== undefined) writer.text(owner);
 }
 
 function writePair(writer: SnapshotWriter, key: string, record: KvRecord, format: number): void {
@@ -160,6 +170,7 @@ export class RecordsDecoder implements RecordDecoder {
   readonly #changes: Omit<Change, 'record'>[] = [];
   #header: (Pick<History, 'shared' | 'limits'> & Pick<Store, 'changeNumber' | 'sequence'>) | undefined;
   #limits: { readonly reach: HistoryStart; readonly olderCount: number; readonly settings: string } | undefined;
+  #access = new AccessModel();
   #fingerprint = 0;
   #compactedNumber = 0;
   readonly #clientUrls = new Map<string, string>();
@@ -171,8 +182,9 @@ export class RecordsDecoder implements RecordDecoder {
     if (kind === Kind.key) this.#readPair(reader);
     else if (kind === Kind.change) this.#readChange(reader);
     else if (kind === Kind.lease) {
-      const [id, ttlMs, deadline] = [reader.text(), reader.number(), reader.number()];
-      this.#leases.set({ id, ttlMs, deadline, isImplicit: reader.number() === 1 });
+      const [id, ttlMs, deadline, form] = [reader.text(), reader.number(), reader.number(), reader.number()];
+      const lease = { id, ttlMs, deadline, isImplicit: form === LeaseForm.implicit };
+      this.#leases.set(form === LeaseForm.owned ? { ...lease, owner: reader.text() } : lease);
     } else if (kind === Kind.etcd) {
       this.#compactedNumber = reader.number();
       for (let left = reader.number(); left > 0; left--) this.#clientUrls.set(readKey(reader), readKey(reader));
@@ -185,6 +197,8 @@ export class RecordsDecoder implements RecordDecoder {
       };
     } else if (kind === Kind.limits && this.format >= 3) {
       this.#limits = { reach: readStart(reader), olderCount: reader.number(), settings: reader.text() };
+    } else if (kind === Kind.access && this.format >= 3) {
+      this.#access = AccessModel.of(JSON.parse(reader.text()) as AccessImage);
     } else throw corrupt(`it has a record of the unknown kind ${kind}`);
   }
 
@@ -212,6 +226,7 @@ export class RecordsDecoder implements RecordDecoder {
     ];
     store.queues.dates.marks = marks;
     store.level = this.format;
+    store.access = this.#access;
     store.changeNumber = changeNumber;
     store.sequence = sequence;
     store.compactedNumber = this.#compactedNumber;

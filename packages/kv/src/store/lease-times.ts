@@ -1,3 +1,4 @@
+import type { KvPrincipal } from '../access/types.js';
 import { maxOperations } from '../checks/fields.js';
 import type { KvLeaseStatus } from '../txn-types.js';
 import type { Store } from './store.js';
@@ -7,6 +8,8 @@ export interface Moment {
   readonly index: number;
   readonly clusterTime: number;
   readonly wallTime?: number;
+  /** On whose behalf its command runs. Default: the command may do everything. */
+  readonly principal?: KvPrincipal;
 }
 
 /** A wake-up ends about this many leases or keys, and leaves the rest to the next, so that it does not block the node. */

@@ -9,11 +9,14 @@ export interface Lease {
   readonly deadline: number;
   /** Made for a key's `ttlMs`: it ends with its last key. */
   readonly isImplicit: boolean;
+  /** The user that granted it, if that was confined to some keys. */
+  readonly owner?: string;
 }
 
 /** Rounded up, so that a lease never ends early. */
-export function leaseOf(id: string, ttlMs: number, clusterTime: number, isImplicit: boolean): Lease {
-  return { id, ttlMs, deadline: Math.ceil(clusterTime + ttlMs), isImplicit };
+export function leaseOf(id: string, ttlMs: number, clusterTime: number, isImplicit: boolean, owner?: string): Lease {
+  const lease = { id, ttlMs, deadline: Math.ceil(clusterTime + ttlMs), isImplicit };
+  return owner === undefined ? lease : { ...lease, owner };
 }
 
 function deadlineKey({ deadline, id }: Lease): string {

@@ -1,3 +1,4 @@
+import { namespaceLength } from './recipe-keys.js';
 import { type KvRecord, recordOverheadBytes } from './record.js';
 
 /** What the heap needs for a lease, or for the entry of a key in its lease. */
@@ -19,7 +20,8 @@ export class KeySizes {
 
   replace(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     const growth = sizeOf(record) - sizeOf(previous);
-    const match = key.charCodeAt(0) === 0x5f ? recipeKey.exec(key) : null;
+    const at = namespaceLength(key);
+    const match = at < 0 ? null : recipeKey.exec(key.slice(at));
     if (match === null) this.data += growth;
     else if (match[1] === undefined) this.recipes += growth;
     else this.data += growth + jobOverheadBytes * (Number(record !== undefined) - Number(previous !== undefined));

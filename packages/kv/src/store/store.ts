@@ -1,9 +1,12 @@
+import { AccessModel } from '../access/model.js';
 import { Queues } from '../queue/queues.js';
+import { Schedules } from '../schedule-figures.js';
 import { Tree } from '../tree/tree.js';
 import type { Change } from './change.js';
 import { defaultSharedLimits, History, type ReadableHistory } from './history.js';
 import { type Lease, Leases } from './leases.js';
 import { defaultHistory, defaultWork, heapShares, type KvLimits, type KvStateMachineOptions } from './limits.js';
+import { namespaceLength } from './recipe-keys.js';
 import { type KvRecord, plainRecord, recordOf } from './record.js';
 import { KeySizes, leaseOverheadBytes } from './size.js';
 
@@ -12,11 +15,22 @@ type WorkLimits = Pick<KvLimits, keyof typeof defaultWork>;
 /** What a query gets: nothing in it changes the replicated state. */
 export interface ReadableStore
   extends Readonly<
-    Pick<Store, 'level' | 'changeNumber' | 'sequence' | 'restoredRevision' | 'bytes' | 'limits' | 'queryLimits'>
+    Pick<
+      Store,
+      | 'level'
+      | 'changeNumber'
+      | 'sequence'
+      | 'restoredRevision'
+      | 'bytes'
+      | 'limits'
+      | 'queryLimits'
+      | 'workLimits'
+      | 'access'
+    >
   > {
   readonly queues: Pick<Queues, 'byPrefix' | 'dates'>;
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
-  readonly leases: Pick<Leases, 'size' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
+  readonly leases: Pick<Leases, 'size' | 'get' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
   readonly history: ReadableHistory;
   readonly clientUrls: ReadonlyMap<string, string>;
 }
@@ -30,6 +44,9 @@ export class Store {
   level = 1;
   readonly sizes = new KeySizes();
   readonly queues = new Queues();
+  readonly schedules = new Schedules();
+  /** The users and roles, from application version 3. */
+  access = new AccessModel();
   /** The limits that were set for the cluster, from application version 3. */
   clusterLimits: Partial<KvLimits> = {};
   /** The size that each member can hold, of those that have said it. */
@@ -257,7 +274,15 @@ export class Store {
 
   #replace(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     this.sizes.replace(key, previous, record);
-    this.queues.replace(key, previous, record);
+    this.index(key, previous, record);
+  }
+
+  /** Brings the indexes of recipes up to date with the change of a key. */
+  index(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
+    const at = namespaceLength(key);
+    if (at < 0) return;
+    this.queues.replace(key, at, previous, record);
+    this.schedules.replace(key, at, record);
   }
 
   get #nextNumber(): number {

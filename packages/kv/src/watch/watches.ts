@@ -1,3 +1,6 @@
+import { guardOf } from '../access/guard.js';
+import type { KvPrincipal } from '../access/types.js';
+import type { Keys } from '../engine/operations.js';
 import type { Change } from '../store/change.js';
 import type { ReadableHistory } from '../store/history.js';
 import { heapShares } from '../store/limits.js';
@@ -8,9 +11,13 @@ import { WatchIndex } from './watch-index.js';
 /** Showing one entry's changes to the live cursors may take this many steps. Beyond, they all read it from the history, in slices. */
 const maxStepsPerEntry = 2_000_000;
 
+export type OpenCursor = Pick<Cursor, 'isCurrent' | 'take' | 'close'>;
+
 /** The watches on this member. They are not replicated state. */
 export class Watches implements CursorHost {
   readonly #live = new WatchIndex<Cursor>();
+  /** Of the cursors that have a principal. */
+  readonly #guarded = new Set<CursorOptions>();
   readonly #holding = new Set<Cursor>();
   /** A change counts once for each cursor that holds it. That is too much, and only makes them fall behind earlier. */
   #heldBytes = 0;
@@ -22,8 +29,29 @@ export class Watches implements CursorHost {
     return this.store.history;
   }
 
-  open(options: CursorOptions): Cursor {
-    return new Cursor(this, options);
+  /** `keys` are those of the scope. A principal must be allowed to read them at every `take`, which otherwise throws a `Refusal`. */
+  open(options: CursorOptions, keys: Keys, principal: KvPrincipal | undefined): OpenCursor {
+    const cursor = new Cursor(this, options);
+    if (principal === undefined) return cursor;
+    this.#guarded.add(options);
+    return {
+      get isCurrent() {
+        return cursor.isCurrent;
+      },
+      take: () => {
+        guardOf(this.store, principal)?.keys('read', keys);
+        return cursor.take();
+      },
+      close: () => {
+        this.#guarded.delete(options);
+        cursor.close();
+      },
+    };
+  }
+
+  /** Makes the readers that have a principal call `take`, so that one which has lost its permission learns it at once. */
+  accessChanged(): void {
+    for (const { notify } of this.#guarded) notify();
   }
 
   changed(change: Change): void {
@@ -44,6 +72,7 @@ export class Watches implements CursorHost {
     const next = { version: index + 1, number: this.store.changeNumber + 1 };
     this.store = store;
     for (const cursor of this.#live.all()) cursor.fallBehind(next);
+    this.accessChanged();
   }
 
   setLive(cursor: Cursor, isLive: boolean): void {

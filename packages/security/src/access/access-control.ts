@@ -1,10 +1,10 @@
 import type { PeerCertificate } from 'node:tls';
 import { type Clock, type LoggerLike, RaftError, silentLogger, systemClock } from '@raft/core';
-import { Audit, type AuditRecord } from './audit.js';
-import { roleOfCertificate } from './certificate-role.js';
+import { Audit, type AuditRecord, type Entry } from './audit.js';
+import { roleOfCertificate, userOfCertificate } from './certificate-role.js';
 import { FailureLimiter } from './failure-limiter.js';
 import { includesRole, type Role } from './roles.js';
-import type { Principal, TokenAuthenticator } from './token-authenticator.js';
+import type { Principal, TokenAuthenticator, UserPrincipal } from './token-authenticator.js';
 
 export interface AccessControlOptions {
   /** Authenticates callers by token. Default: no token is accepted. */
@@ -40,25 +40,55 @@ export interface AccessRequest {
   readonly token?: string | undefined;
   /** The caller's certificate, verified by TLS. Used when there is no token. */
   readonly certificate?: Pick<PeerCertificate, 'subject' | 'subjectaltname'> | undefined;
+  /** For `perform`: says after the operation what it has changed, for the audit log. */
+  readonly changes?: () => readonly string[];
+}
+
+/** @internal A request of a server that passes users on to the map. */
+export interface UserAccessRequest extends AccessRequest {
+  /** Accepts a user, whatever `role` is. The server must then name it in every request to the state machine. */
+  readonly allowsUsers: boolean;
+  /** The users of the map. Default: any name is accepted, and only configured tokens are. */
+  readonly users?: { has(name: string): boolean; nameOfToken(token: string): string | undefined };
 }
 
 /** Authorizes requests and audits them. */
 export interface AccessControl {
+  /** @internal */
+  authorize(request: UserAccessRequest): Principal | UserPrincipal;
   /**
    * Returns the caller. Rejections are audited.
    *
    * @throws {RaftError} `RAFT_UNAUTHENTICATED` for missing or invalid credentials, `RAFT_FORBIDDEN` for an insufficient
-   * role, `RAFT_RATE_LIMITED` with `details.retryAfterMs` after too many wrong tokens.
+   * role and for a user of the map, `RAFT_RATE_LIMITED` with `details.retryAfterMs` after too many wrong tokens.
    */
   authorize(request: AccessRequest): Principal;
   /** Authorizes, runs `operation`, audits its result and returns it. */
   perform<T>(request: AccessRequest, operation: (principal: Principal) => T | Promise<T>): Promise<T>;
+  /** @internal The user that a configured token or a certificate stands for. It neither audits nor limits guesses. */
+  userOf?(credentials: Pick<AccessRequest, 'token' | 'certificate'>): string | undefined;
+  /** @internal Writes a record. `error` is undefined for a success. */
+  audit?(entry: Entry, error?: unknown): void;
 }
 
 const rateLimited = (retryAfterMs: number): RaftError => {
   const message = `too many wrong tokens from this address; try again in ${Math.ceil(retryAfterMs / 1000)} s`;
   return new RaftError('RAFT_RATE_LIMITED', message, { details: { retryAfterMs: Math.ceil(retryAfterMs) } });
 };
+
+type Request = AccessRequest & Partial<UserAccessRequest>;
+
+function checkedUser(user: UserPrincipal, { action, role, allowsUsers, users }: Request): UserPrincipal {
+  if (allowsUsers !== true) {
+    const message = `'${user.name}' is a user, which may only use its keys of the map, and '${action}' requires the role ${role}`;
+    throw new RaftError('RAFT_FORBIDDEN', message);
+  }
+  if (users?.has(user.name) !== false) return user;
+  throw new RaftError(
+    'RAFT_FORBIDDEN',
+    `there is no user '${user.name}': an administrator adds it with \`raft user add\``,
+  );
+}
 
 class Access implements AccessControl {
   readonly #options: AccessControlOptions;
@@ -77,12 +107,15 @@ class Access implements AccessControl {
     this.#audit = new Audit({ listener, logger, clock });
   }
 
-  authorize(request: AccessRequest): Principal {
+  authorize(request: UserAccessRequest): Principal | UserPrincipal;
+  authorize(request: AccessRequest): Principal;
+  authorize(request: Request): Principal | UserPrincipal {
     const { action: what, address: from, role } = request;
     let who: string | null = null;
     try {
       const principal = this.#identify(request);
       who = principal.name;
+      if (principal.role === 'user') return checkedUser(principal, request);
       if (includesRole(principal.role, role)) return principal;
       throw new RaftError('RAFT_FORBIDDEN', `'${who}' has the role ${principal.role}, and '${what}' requires ${role}`);
     } catch (error) {
@@ -94,18 +127,32 @@ class Access implements AccessControl {
   async perform<T>(request: AccessRequest, operation: (principal: Principal) => T | Promise<T>): Promise<T> {
     const principal = this.authorize(request);
     const entry = { who: principal.name, what: request.action, from: request.address };
+    const ended = (): Entry => (request.changes === undefined ? entry : { ...entry, changes: request.changes() });
     try {
       const result = await operation(principal);
-      this.#audit.record(entry);
+      this.#audit.record(ended());
       return result;
     } catch (error) {
-      this.#audit.record(entry, error);
+      this.#audit.record(ended(), error);
       throw error;
     }
   }
 
-  #identify({ token, address, certificate, action, role }: AccessRequest): Principal {
-    if (token !== undefined) return this.#byToken(token, address);
+  userOf({ token, certificate }: Pick<AccessRequest, 'token' | 'certificate'>): string | undefined {
+    if (token !== undefined) return this.#options.authenticator?.userOf?.(token);
+    return certificate && userOfCertificate(certificate);
+  }
+
+  audit(entry: Entry, error?: unknown): void {
+    const isDenial = error instanceof RaftError && ['RAFT_FORBIDDEN', 'RAFT_UNAUTHENTICATED'].includes(error.code);
+    if (isDenial) this.#audit.rejected(entry, error);
+    else this.#audit.record(entry, error);
+  }
+
+  #identify({ token, address, certificate, action, role, users }: Request): Principal | UserPrincipal {
+    if (token !== undefined) return this.#byToken(token, address, users);
+    const user = this.userOf({ certificate });
+    if (user !== undefined) return { name: user, role: 'user' };
     const certified = certificate && roleOfCertificate(certificate);
     const name = certificate?.subject?.CN ?? certificate?.subjectaltname ?? 'certificate without a name';
     if (certified !== undefined) return { name: String(name), role: certified };
@@ -115,11 +162,13 @@ class Access implements AccessControl {
     throw new RaftError('RAFT_UNAUTHENTICATED', message);
   }
 
-  #byToken(token: string, address: string): Principal {
+  #byToken(token: string, address: string, users: Request['users']): Principal | UserPrincipal {
     const blockedMs = this.#limiter.blockedMs(address);
     if (blockedMs > 0) throw rateLimited(blockedMs);
     const principal = this.#options.authenticator?.authenticate(token);
     if (principal !== undefined) return principal;
+    const user = this.userOf({ token }) ?? users?.nameOfToken(token);
+    if (user !== undefined) return { name: user, role: 'user' };
     const waitMs = this.#limiter.failed(address, token);
     if (waitMs > 0) throw rateLimited(waitMs);
     throw new RaftError('RAFT_UNAUTHENTICATED', 'the token is not valid on this node; check whether it was replaced');
@@ -127,4 +176,4 @@ class Access implements AccessControl {
 }
 
 /** Creates access control with roles, tokens, client certificates and an audit log. It is independent of HTTP. */
-export const accessControl = (options: AccessControlOptions = {}): AccessControl => new Access(options);
+export const accessControl = (options: AccessControlOptions = {}): Required<AccessControl> => new Access(options);

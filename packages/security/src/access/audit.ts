@@ -18,11 +18,16 @@ export interface AuditRecord {
   readonly what: string;
   /** The caller's address. */
   readonly from: string;
+  /** The keys, prefixes, leases, users and roles that it changed, such as `delete the prefix "billing/"`. Never a value. */
+  readonly changes?: readonly string[];
   /** `ok`, or the code of the error. */
   readonly result: 'ok' | RaftErrorCode;
 }
 
-type Entry = Omit<AuditRecord, 'time' | 'result'>;
+export type Entry = Omit<AuditRecord, 'time' | 'result'>;
+
+/** More changes than this are spread over several records, which keeps each line within what log collectors take. */
+const changesPerRecord = 32;
 
 export interface AuditOptions {
   readonly listener: ((record: AuditRecord) => void) | undefined;
@@ -51,14 +56,19 @@ export class Audit {
     this.#write(entry, error, this.#bounded);
   }
 
-  #write(entry: Entry, error: unknown, logger: LoggerLike): void {
+  #write({ changes = [], ...entry }: Entry, error: unknown, logger: LoggerLike): void {
+    if (changes.length === 0) this.#writeOne(entry, error, logger);
+    for (let at = 0; at < changes.length; at += changesPerRecord) {
+      this.#writeOne({ ...entry, changes: changes.slice(at, at + changesPerRecord) }, error, logger);
+    }
+  }
+
+  #writeOne(entry: Entry, error: unknown, logger: LoggerLike): void {
     const { listener, clock } = this.#options;
     const result = error === undefined ? 'ok' : RaftError.from(error).code;
     const record: AuditRecord = { time: clock.wallNow(), ...entry, result };
-    logger.info(
-      { audit: record },
-      `audit: ${entry.who ?? 'unauthenticated'} at ${entry.from}: ${entry.what}: ${result}`,
-    );
+    const what = entry.changes === undefined ? entry.what : `${entry.what}: ${entry.changes.join(', ')}`;
+    logger.info({ audit: record }, `audit: ${entry.who ?? 'unauthenticated'} at ${entry.from}: ${what}: ${result}`);
     try {
       listener?.(record);
     } catch (thrown) {

@@ -5,5 +5,12 @@ export type Role = (typeof roles)[number];
 
 export const isRole = (value: unknown): value is Role => (roles as readonly unknown[]).includes(value);
 
+/** What a token or certificate can have. With `user`, its name is that of a user of the map, whose roles confine it to some keys. */
+export type CredentialRole = Role | 'user';
+
+export const credentialRoles: readonly CredentialRole[] = Object.freeze([...roles, 'user']);
+
+export const isCredentialRole = (value: unknown): value is CredentialRole => value === 'user' || isRole(value);
+
 /** Whether `role` includes the privileges of `needed`. */
 export const includesRole = (role: Role, needed: Role): boolean => roles.indexOf(role) >= roles.indexOf(needed);

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { invalid } from '../errors.js';
-import { isRole, type Role, roles } from './roles.js';
+import { type CredentialRole, credentialRoles, isCredentialRole, type Role } from './roles.js';
 
 /** An authenticated caller. */
 export interface Principal {
@@ -9,7 +9,16 @@ export interface Principal {
   readonly role: Role;
 }
 
-export interface AccessToken extends Principal {
+/** @internal An authenticated user of the map. The map's state machine decides what it may do. */
+export interface UserPrincipal {
+  readonly name: string;
+  readonly role: 'user';
+}
+
+export interface AccessToken {
+  /** The name in the audit log. With the role `user`, also the name of that user. */
+  readonly name: string;
+  readonly role: CredentialRole;
   /** The secret. Make it long and random: `openssl rand -base64 32`. */
   readonly token: string;
 }
@@ -23,8 +32,10 @@ export interface TokenOptions {
 
 /** Authenticates callers by token. */
 export interface TokenAuthenticator {
-  /** The token's owner; `undefined` for an unknown token. Compares in constant time. */
+  /** The token's owner; `undefined` for an unknown token, and for a user's. Compares in constant time. */
   authenticate(token: string): Principal | undefined;
+  /** @internal The name in a token with the role `user`. */
+  userOf?(token: string): string | undefined;
   /**
    * Replaces all tokens atomically.
    *
@@ -33,7 +44,7 @@ export interface TokenAuthenticator {
   replace(options: TokenOptions): void;
 }
 
-interface KnownToken extends Principal {
+interface KnownToken extends Omit<AccessToken, 'token'> {
   readonly digest: Buffer;
 }
 
@@ -42,7 +53,8 @@ function* problemsOf(tokens: readonly AccessToken[]): Generator<string> {
   for (const [at, { token, role, name }] of tokens.entries()) {
     const which = `token ${typeof name === 'string' && name !== '' ? name : `number ${at + 1}`}`;
     if (typeof name !== 'string' || name === '') yield `${which}: must have a name`;
-    if (!isRole(role)) yield `${which}: role must be one of ${roles.join(', ')}, not ${String(role)}`;
+    if (!isCredentialRole(role))
+      yield `${which}: role must be one of ${credentialRoles.join(', ')}, not ${String(role)}`;
     if (typeof token !== 'string' || token === '') yield `${which}: must not be empty`;
     else if (seen.has(token)) yield `${which}: is the same as another one`;
     seen.add(token);
@@ -53,17 +65,20 @@ class Tokens implements TokenAuthenticator {
   /** Random for each instance, so that the digests are useless elsewhere. */
   readonly #secret = randomBytes(32);
   #known: readonly KnownToken[] = [];
+  #hasUsers = false;
 
   constructor(options: TokenOptions) {
     this.replace(options);
   }
 
   authenticate(token: string): Principal | undefined {
-    const digest = this.#digestOf(token);
-    let found: Principal | undefined;
-    // No early exit: the time must not depend on the match.
-    for (const known of this.#known) if (timingSafeEqual(known.digest, digest)) found = known;
-    return found && { name: found.name, role: found.role };
+    const found = this.#find(token);
+    return found === undefined || found.role === 'user' ? undefined : { name: found.name, role: found.role };
+  }
+
+  userOf(token: string): string | undefined {
+    const found = this.#hasUsers ? this.#find(token) : undefined;
+    return found?.role === 'user' ? found.name : undefined;
   }
 
   replace({ apiKey, tokens = [] }: TokenOptions): void {
@@ -71,6 +86,15 @@ class Tokens implements TokenAuthenticator {
     const problems = [...problemsOf(all)];
     if (problems.length > 0) throw invalid('access tokens', problems);
     this.#known = all.map(({ token, name, role }) => ({ name, role, digest: this.#digestOf(token) }));
+    this.#hasUsers = all.some(({ role }) => role === 'user');
+  }
+
+  #find(token: string): KnownToken | undefined {
+    const digest = this.#digestOf(token);
+    let found: KnownToken | undefined;
+    // No early exit: the time must not depend on the match.
+    for (const known of this.#known) if (timingSafeEqual(known.digest, digest)) found = known;
+    return found;
   }
 
   /** Digests have a fixed length, which `timingSafeEqual` needs and which hides the length of the tokens. */

@@ -1,5 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import { roleOfCertificate } from '../access/certificate-role.js';
+import { roleOfCertificate, userOfCertificate } from '../access/certificate-role.js';
 import type { Role } from '../access/roles.js';
 import { invalid, reasonOf } from '../errors.js';
 import { certificatesIn } from './pem.js';
@@ -15,6 +15,8 @@ export interface CertificateDetails {
   readonly nodeId: string | undefined;
   /** The holder's role at the admin API. */
   readonly role: Role | undefined;
+  /** Instead of a role: the user of the map that the holder is. */
+  readonly user?: string;
   /** DNS names and IP addresses. */
   readonly hosts: readonly string[];
   /** URIs among the alternative names, such as a SPIFFE id. Absent if there are none. */
@@ -54,12 +56,14 @@ function detailsOf(certificate: X509Certificate): CertificateDetails {
   const { subject } = certificate.toLegacyObject();
   const commonName = [subject?.CN ?? ''].flat().join(', ');
   const uris = alternativeNames(certificate, 'URI');
+  const user = userOfCertificate({ subject });
   const notAfter = new Date(certificate.validTo);
   return {
     subject: oneLine(certificate.subject),
     commonName,
     nodeId: !certificate.ca && isNodeId(commonName) ? commonName : undefined,
     role: roleOfCertificate({ subject }),
+    ...(user !== undefined && { user }),
     hosts: alternativeNames(certificate, 'DNS', 'IP Address'),
     ...(uris.length > 0 && { uris }),
     isAuthority: certificate.ca,

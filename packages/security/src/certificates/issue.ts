@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { TlsCredentials } from '@raft/core';
-import { isRole, type Role, roles } from '../access/roles.js';
+import { type CredentialRole, credentialRoles, isCredentialRole } from '../access/roles.js';
 import { invalid } from '../errors.js';
 import { keyProblems, type RsaKeyBits } from './authority.js';
 import type { CertificateAndKey } from './certificate-and-key.js';
@@ -31,8 +31,8 @@ export interface NodeCertificateOptions extends IssueOptions {
 export interface ClientCertificateOptions extends IssueOptions {
   /** The client's name in the audit log. */
   readonly name: string;
-  /** The client's role at the admin API. */
-  readonly role: Role;
+  /** The client's role at the admin API. With `user`, `name` is that of a user of the map. */
+  readonly role: CredentialRole;
 }
 
 function alternativeNames({ commonName, hosts, uris = [] }: CertificateSubject): object[] {
@@ -91,7 +91,7 @@ export async function issueCertificate(options: NodeCertificateOptions): Promise
 export async function issueClientCertificate(options: ClientCertificateOptions): Promise<TlsCredentials> {
   const { name, role } = options;
   const problems = [...nameProblems('name', name), ...validityProblems(options), ...keyProblems(options.keyBits)];
-  if (!isRole(role)) problems.push(`role: must be one of ${roles.join(', ')}, not ${String(role)}`);
+  if (!isCredentialRole(role)) problems.push(`role: must be one of ${credentialRoles.join(', ')}, not ${String(role)}`);
   if (problems.length > 0) throw invalid('issueClientCertificate', problems);
   return issueTo({ commonName: clientPrefix + name, role, hosts: [] }, options);
 }

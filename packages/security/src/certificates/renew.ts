@@ -28,9 +28,10 @@ export async function renewCertificate(options: RenewOptions): Promise<TlsCreden
     );
   }
   if (old === undefined || problems.length > 0) throw invalid('renewCertificate', problems);
-  const isNode = old.nodeId !== undefined && old.role === undefined;
+  const role = old.user === undefined ? old.role : 'user';
+  const isNode = old.nodeId !== undefined && role === undefined;
   const hosts = isNode ? [...new Set([old.nodeId, ...old.hosts])] : old.hosts;
   // A node may be named by a URI alone. A client with a URI must not become a server.
   const isServer = old.uris !== undefined && (certificatesIn(options.cert)[0]?.keyUsage?.includes(serverAuth) ?? true);
-  return issueTo({ ...old, hosts, isServer }, options);
+  return issueTo({ ...old, role, hosts, isServer }, options);
 }

@@ -1,0 +1,57 @@
+import type { AccessControl, AccessRequest, CredentialRole, Role, UserAccessRequest } from '@raft/security';
+import type { AnyNode } from '../node.js';
+
+export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate'>;
+
+/** Who has made a request, and what is needed to ask about it again. */
+export interface Identity {
+  readonly name: string;
+  readonly role: CredentialRole;
+  /** It is confined to the keys that its roles in the map allow. */
+  readonly isUser: boolean;
+  readonly request: UserAccessRequest;
+}
+
+/** Identifies the callers of one node. Some are users, which are replicated state of the map. */
+export class Identities {
+  #hasCaughtUp = false;
+  #catchingUp: Promise<void> | undefined;
+
+  constructor(
+    readonly node: AnyNode,
+    readonly access: AccessControl,
+  ) {}
+
+  /** Throws what `AccessControl.authorize` does. */
+  authorize(credentials: Credentials, action: string, role: Role, allowsUsers: boolean): Identity {
+    const map = this.node.access;
+    const users = {
+      has: (name: string) => map?.hasUser(name) === true,
+      nameOfToken: (token: string) => map?.principalOf(token)?.user,
+    };
+    const request = { action, role, ...credentials, allowsUsers: allowsUsers && map !== undefined, users };
+    const caller = this.access.authorize(request);
+    return { name: caller.name, role: caller.role, isUser: caller.role === 'user', request };
+  }
+
+  /**
+   * Call it before the first `authorize` of a request or connection. A user must not be judged by the state of a member that is still
+   * replaying its log, and one that was added a moment ago must not be rejected. Rejects if the member cannot catch up.
+   */
+  async prepare(credentials: Credentials): Promise<void> {
+    const { access: map } = this.node;
+    if (map === undefined) return;
+    const replicated = credentials.token === undefined ? undefined : map.principalOf(credentials.token);
+    const name = replicated === undefined ? this.access.userOf?.(credentials) : replicated?.user;
+    if (replicated !== null && (name === undefined || (this.#hasCaughtUp && map.hasUser(name)))) return;
+    this.#catchingUp ??= this.#catchUp().finally(() => {
+      this.#catchingUp = undefined;
+    });
+    await this.#catchingUp;
+  }
+
+  async #catchUp(): Promise<void> {
+    await this.node.read({ type: 'history' } as never);
+    this.#hasCaughtUp = true;
+  }
+}

@@ -1,0 +1,104 @@
+import { createHash } from 'node:crypto';
+import {
+  type ApplyOptions,
+  type ApplyResult,
+  RaftError,
+  type ReadOptions,
+  type ReadResult,
+  type WatchBatch,
+  type WatchOptions,
+} from '@raft/core';
+import type { Identities, Identity } from './identify.js';
+
+/** The way of one caller to the state machine. It names the caller in each request of a user, and notes changes for the audit log. */
+export class StateCalls {
+  /** The changes of each command, once it has ended. */
+  #changes: (readonly string[])[] = [];
+
+  constructor(
+    private readonly identities: Identities,
+    private readonly identity: Identity,
+  ) {}
+
+  get isLeader(): boolean {
+    return this.identities.node.isLeader;
+  }
+
+  /** Starts a new list. The function gives the changes of the commands that are applied from now on, until the next call. */
+  collectChanges(): () => string[] {
+    const changes: (readonly string[])[] = [];
+    this.#changes = changes;
+    return () => changes.flat();
+  }
+
+  async apply(command: unknown, options: ApplyOptions = {}): Promise<ApplyResult<unknown>> {
+    const { node } = this.identities;
+    const [changes, changesOf] = [this.#changes, node.access?.describe(command) ?? (() => [])];
+    const place = changes.push([]) - 1;
+    try {
+      const result = await node.apply(this.#named(command), this.#inOwnSession(options));
+      changes[place] = changesOf(result.value);
+      return result;
+    } catch (thrown) {
+      const error = asForbidden(thrown);
+      const { code, indeterminate } = RaftError.from(error);
+      changes[place] = changesOf().map((change) => `${change} (${indeterminate ? 'outcome unknown' : code})`);
+      throw error;
+    }
+  }
+
+  read(query: unknown, options?: ReadOptions): Promise<ReadResult<unknown>> {
+    const result = this.identities.node.read(this.#named(query), options);
+    return this.identity.isUser ? result.catch(this.#auditDenial) : result;
+  }
+
+  watch(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<unknown>> {
+    const batches = this.identities.node.watch(this.#named(query), options);
+    const next = batches.next.bind(batches);
+    if (this.identity.isUser) batches.next = () => next().catch(this.#auditDenial);
+    return batches;
+  }
+
+  /** The request as the state machine is to get it. Only the state machine knows its type. */
+  #named(request: unknown): never {
+    const { identities, identity } = this;
+    const map = identities.node.access;
+    const { token, address, certificate } = identity.request;
+    if (identity.isUser) {
+      const replicated = token === undefined ? undefined : map!.principalOf(token);
+      if (replicated === null) throw new RaftError('RAFT_FORBIDDEN', 'the token was revoked');
+      return map!.as(replicated ?? { user: identity.name }, request) as never;
+    }
+    if (map?.needsAdmin(request) === true)
+      identities.authorize({ token, address, certificate }, 'users and roles', 'admin', false);
+    return request as never;
+  }
+
+  /**
+   * A session keeps the results of its commands, and its id is the client's choice. So each user has its own ids, and can neither get
+   * the results of another's session nor disturb it.
+   */
+  #inOwnSession(options: ApplyOptions): ApplyOptions {
+    const { session } = options;
+    if (!this.identity.isUser || session === undefined || !('sequence' in session)) return options;
+    const hash = createHash('sha256').update(`${this.identity.name}\0${session.id}`).digest('base64url');
+    // A node tells the ids that clients generate by their shape, which must stay.
+    const mark = /^~[\w-]{16,22}$/.test(session.id) ? '~' : '@';
+    return { ...options, session: { ...session, id: mark + hash.slice(0, 22) } };
+  }
+
+  readonly #auditDenial = (error: unknown): never => {
+    const { name: who, request } = this.identity;
+    const { code, message } = RaftError.from(error);
+    if (code === 'RAFT_FORBIDDEN')
+      this.identities.access.audit?.({ who, what: `${request.action}: ${message}`, from: request.address }, error);
+    throw error;
+  };
+}
+
+/** The state machine can only reject a command. Callers expect the code and the status of any other denial. */
+function asForbidden(error: unknown): unknown {
+  if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_REJECTED') return error;
+  const isDenial = Object(error.details.reason).code === 'FORBIDDEN';
+  return isDenial ? new RaftError('RAFT_FORBIDDEN', error.message, { details: { index: error.details.index } }) : error;
+}

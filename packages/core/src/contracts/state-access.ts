@@ -1,0 +1,33 @@
+/**
+ * On whose behalf a server makes a request. A null `user` is a caller without a name. `login` and `token` name the credential, so that
+ * a request fails if that was revoked meanwhile.
+ * @internal
+ */
+export interface StatePrincipal {
+  readonly user: string | null;
+  readonly login?: number;
+  readonly token?: string;
+}
+
+/**
+ * The users of `@raft/kv`, for the servers of other `@raft` packages. It shows this member's state at the time of each call.
+ * @internal
+ */
+export interface StateAccess {
+  /** Whether the cluster's application version has users. */
+  readonly isAvailable: boolean;
+  /** The users and roles. Only `@raft/kv` knows their shape. */
+  readonly view: unknown;
+  hasUser(name: string): boolean;
+  /** Null for a token that has the form of a user's and is unknown; undefined for any other token. */
+  principalOf(token: string): (StatePrincipal & { readonly user: string }) | null | undefined;
+  /** A command, query or watch that the state machine checks against the principal's permissions. */
+  as(principal: StatePrincipal, request: unknown): unknown;
+  /** Whether a request reads or changes users and roles, or names a principal. Only an administrator may send it as it is. */
+  needsAdmin(request: unknown): boolean;
+  /**
+   * Call it before the command is proposed. The function that it returns lists the changes for the audit log, without values: given the
+   * result, those that were made, and otherwise those that were asked for. Neither throws.
+   */
+  describe(command: unknown): (result?: unknown) => string[];
+}

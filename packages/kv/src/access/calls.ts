@@ -1,0 +1,26 @@
+import type { ApplyOptions, ReadOptions, StateAccess } from '@raft/core';
+import { applyOnce, type KvNode, query } from '../client/node.js';
+import { inProcess } from '../protocol.js';
+import { AccessModel } from './model.js';
+import type { AccessChange, AccessImage, AccessResult, AccessView, KvPrincipal } from './types.js';
+
+/** Makes all the changes or none, once. */
+export async function changeAccess(
+  node: KvNode,
+  changes: readonly AccessChange[],
+  options?: ApplyOptions,
+  principal?: KvPrincipal,
+): Promise<AccessResult> {
+  return (await applyOnce(node, { type: 'access', changes }, options, principal)).value;
+}
+
+/** Only a caller in the member's own process gets the hashes of passwords and tokens. */
+export async function readAccess(node: KvNode, options?: ReadOptions): Promise<AccessView> {
+  const { value } = await query<AccessView | AccessImage>(node, { type: 'access', [inProcess]: true }, options);
+  return Array.isArray(value.users) ? AccessModel.of(value as AccessImage) : (value as AccessView);
+}
+
+/** What this member has applied so far. Undefined if its state machine wraps the map without passing on `access`. */
+export function accessViewOf({ access }: { readonly access: StateAccess | undefined }): AccessView | undefined {
+  return access?.view as AccessView | undefined;
+}

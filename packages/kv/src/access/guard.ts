@@ -1,0 +1,150 @@
+import { Meter } from '../engine/meter.js';
+import type { Condition, Expiry, Keys, Step } from '../engine/operations.js';
+import { Refusal } from '../engine/refusal.js';
+import { rangeOf } from '../store/key-range.js';
+import type { ReadableStore } from '../store/store.js';
+import { type Grants, rootRole } from './model.js';
+import { byteRangeOf } from './ranges.js';
+import { tokenIdOf } from './tokens.js';
+import type { Denial, KvPrincipal } from './types.js';
+import { keysText } from './words.js';
+
+type Need = keyof Grants;
+
+const one = (key: string): Keys => ({ kind: 'one', key });
+const withPrefix = (prefix: string): Keys => ({ kind: 'range', range: rangeOf({ prefix }) });
+const denied = (kind: Denial, problem: string): Refusal => new Refusal({ kind, problem });
+
+/** Undefined if the request may do everything. Throws a `Refusal` for a principal that may do nothing. */
+export function guardOf(store: ReadableStore, principal: KvPrincipal | undefined): Guard | undefined {
+  if (principal === undefined) return undefined;
+  const { access } = store;
+  const { user: name, login, token } = principal;
+  if (name === null) {
+    if (access.enabled) throw denied('userEmpty', 'authentication is enabled, and the request names no user');
+    return undefined;
+  }
+  const user = access.users.get(name);
+  const hasToken = token === undefined || user?.tokens.some((hash) => tokenIdOf(hash) === token) === true;
+  if (!hasToken || (login !== undefined && login !== user?.login))
+    throw denied('invalidAuthToken', `the credential of the user '${name}' was revoked`);
+  if (user === undefined) throw denied('permissionDenied', `there is no user '${name}'`);
+  return user.roles.includes(rootRole) ? undefined : new Guard(store, name, access.grantsOf(user));
+}
+
+/** For a command that is no program of the engine, and concerns the whole map. `what` continues "may not". */
+export function checkUnconfined(store: ReadableStore, principal: KvPrincipal | undefined, what: string): void {
+  const guard = guardOf(store, principal);
+  if (guard !== undefined) throw guard.denial(what);
+}
+
+/**
+ * Checks one request of a user, against the state in which the request runs. It sees the engine's operations, so every protocol has the
+ * same rules. Its methods throw a `Refusal`.
+ */
+export class Guard {
+  /** The leases that were found to be allowed, as `NEED ID`. */
+  readonly #leases = new Set<string>();
+  readonly #meter: Meter;
+
+  constructor(
+    private readonly store: ReadableStore,
+    readonly user: string,
+    private readonly grants: Grants,
+  ) {
+    this.#meter = new Meter(store.workLimits);
+  }
+
+  /** Both sides of a branch are checked, so that a denial reveals nothing about its conditions. */
+  step(step: Step): void {
+    switch (step.op) {
+      case 'branch':
+        for (const condition of step.conditions) this.keys('read', keysOf(condition));
+        for (const inner of step.ifHeld) this.step(inner);
+        for (const inner of step.otherwise) this.step(inner);
+        return;
+      case 'read':
+        return this.keys('read', step.keys);
+      case 'put':
+        return this.#write(one(step.key), step.returnsPrevious === true, step.expiry);
+      case 'append':
+        return this.#write(withPrefix(step.prefix), false, step.expiry);
+      case 'increment':
+        return this.#write(one(step.key), true, step.expiry);
+      case 'delete':
+        return this.#write(step.keys, step.returnsPrevious === true, null);
+      case 'queue':
+        return this.#write(withPrefix(step.prefix), true, null);
+      case 'grant':
+        if (this.grants.write.isEmpty) throw this.denial('grant a lease, since it may write no key');
+        return;
+      case 'renew':
+      case 'revoke':
+        return this.lease('write', step.lease);
+      case 'timeLeft':
+        return typeof step.of === 'string' ? this.lease('read', step.of) : this.keys('read', step.of);
+      default:
+        step satisfies never;
+    }
+  }
+
+  keys(need: Need, keys: Keys): void {
+    if (!this.#allows(need, keys)) throw this.denial(`${need} ${keysText(keys)}`);
+  }
+
+  prefix(need: Need, prefix: string): void {
+    this.keys(need, withPrefix(prefix));
+  }
+
+  lease(need: Need, id: string): void {
+    if (this.#leases.has(`${need} ${id}`)) return;
+    // Counted beforehand, because the order of a lease's keys differs between members.
+    this.#meter.visit(this.store.leases.countKeys(id));
+    if (!this.#allowsLease(need, id)) throw this.denial(`use lease ${id}, which belongs to others`);
+    this.#leases.add(`${need} ${id}`);
+  }
+
+  /** False for a lease that has ended since the list was begun, because its owner is no longer known. */
+  listsLease(id: string): boolean {
+    return this.store.leases.get(id) !== undefined && this.#allowsLease('read', id);
+  }
+
+  /** A lease stands for its keys. While it has none, it belongs to the user that granted it. */
+  #allowsLease(need: Need, id: string): boolean {
+    const { leases } = this.store;
+    const keys = leases.keysOf(id);
+    if (keys.length > 0) return keys.every((key) => this.#allows(need, one(key)));
+    const lease = leases.get(id);
+    return lease === undefined || lease.owner === this.user;
+  }
+
+  /** How many keys of a lease the user may read. */
+  countKeys(lease: string): number {
+    const keys = this.store.leases.keysOf(lease);
+    this.#meter.visit(keys.length);
+    return keys.filter((key) => this.#allows('read', one(key))).length;
+  }
+
+  /** `what` continues "may not". */
+  denial(what: string): Refusal {
+    return denied('permissionDenied', `the user '${this.user}' may not ${what}`);
+  }
+
+  #allows(need: Need, keys: Keys): boolean {
+    const range = byteRangeOf(keys);
+    return range === null || this.grants[need].covers(range);
+  }
+
+  #write(keys: Keys, alsoReads: boolean, expiry: Expiry | null): void {
+    this.keys('write', keys);
+    if (alsoReads) this.keys('read', keys);
+    if (typeof expiry !== 'string' || expiry === '') return;
+    // The owner is spared the check, with which filling a lease would take quadratic time.
+    if (this.store.leases.get(expiry)?.owner !== this.user) this.lease('write', expiry);
+  }
+}
+
+function keysOf(condition: Condition): Keys {
+  if (condition.on === 'delivery') return withPrefix(condition.prefix);
+  return condition.on === 'value' ? one(condition.key) : condition.keys;
+}

@@ -1,0 +1,28 @@
+import type { StateAccess } from '@raft/core';
+import { isObject } from '../checks/fields.js';
+import type { ReadableStore } from '../store/store.js';
+import { describeChanges } from './describe.js';
+import { isRequestAs, requestAs } from './requests.js';
+import { hashOfToken, isUserToken, tokenIdOf } from './tokens.js';
+
+/** What servers need of the map. `current` gives the store, which a snapshot replaces. */
+export function mapAccess(current: () => ReadableStore): StateAccess {
+  return {
+    get isAvailable() {
+      return current().level >= 3;
+    },
+    get view() {
+      return current().access;
+    },
+    hasUser: (name) => current().access.users.has(name),
+    principalOf(token) {
+      if (!isUserToken(token)) return undefined;
+      const hash = hashOfToken(token);
+      const user = current().access.userOfToken(hash);
+      return user === undefined ? null : { user, token: tokenIdOf(hash) };
+    },
+    as: requestAs,
+    needsAdmin: (request) => isRequestAs(request) || (isObject(request) && request.type === 'access'),
+    describe: (command) => describeChanges(current(), command),
+  };
+}

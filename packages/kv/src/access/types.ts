@@ -1,0 +1,87 @@
+/** Users, roles and their permissions. All of it is JSON, and needs application version 3. */
+import type { StatePrincipal } from '@raft/core';
+import type { KeyRange } from '../store/key-range.js';
+
+export type KvPrincipal = StatePrincipal;
+
+/** The bounds are byte strings, as in etcd's protocol: see `byte-keys.ts`. */
+export interface Permission extends KeyRange {
+  readonly access: 'read' | 'write' | 'readwrite';
+}
+
+export interface AccessUser {
+  /** Sorted. */
+  readonly roles: readonly string[];
+  /** A server computes and compares it, so that no password enters the log. */
+  readonly passwordHash: string | null;
+  /** The revision at which the user was added, or its password was last changed. */
+  readonly login: number;
+  /** The SHA-256 of each token, in hexadecimal. */
+  readonly tokens: readonly string[];
+}
+
+/** Immutable. */
+export interface AccessView {
+  /** Whether a caller without a name is refused. Users are confined either way. */
+  readonly enabled: boolean;
+  /** Starts at 1, and counts the commands that have changed users or roles. */
+  readonly revision: number;
+  readonly users: ReadonlyMap<string, AccessUser>;
+  /** The permissions of a role are sorted by their start. */
+  readonly roles: ReadonlyMap<string, readonly Permission[]>;
+}
+
+export type AccessChange =
+  | { readonly op: 'addUser'; readonly user: string; readonly passwordHash?: string | null }
+  | { readonly op: 'removeUser'; readonly user: string }
+  | { readonly op: 'setPassword'; readonly user: string; readonly passwordHash: string | null }
+  | { readonly op: 'grantRole' | 'revokeRole'; readonly user: string; readonly role: string }
+  | { readonly op: 'addToken'; readonly user: string; readonly hash: string }
+  | { readonly op: 'removeToken'; readonly user: string; readonly id: string }
+  /** Removing a role also takes it from its users. */
+  | { readonly op: 'addRole' | 'removeRole'; readonly role: string }
+  /** Replaces a permission with the same bounds. */
+  | ({ readonly op: 'permit'; readonly role: string } & Permission)
+  | ({ readonly op: 'forbid'; readonly role: string } & KeyRange)
+  | { readonly op: 'enable' | 'disable' };
+
+/** Makes all of its changes, or none. */
+export interface AccessCommand {
+  readonly type: 'access';
+  readonly changes: readonly AccessChange[];
+}
+
+/** A command, query or watch on behalf of a principal. Only a server makes it. */
+export interface RequestAs {
+  readonly type: 'as';
+  readonly principal: KvPrincipal;
+  readonly request: unknown;
+}
+
+/** Why a principal's request was refused. The names are those of etcd's errors. */
+export type Denial = 'permissionDenied' | 'invalidAuthToken' | 'userEmpty';
+
+export type AccessFailure =
+  | Denial
+  | 'userExists'
+  | 'userNotFound'
+  | 'roleExists'
+  | 'roleNotFound'
+  | 'roleNotGranted'
+  | 'permissionNotGranted'
+  | 'tokenNotFound'
+  | 'rootUserMissing'
+  | 'rootRoleMissing'
+  | 'rootRequired'
+  | 'tooLarge';
+
+/** `mapRevision` is the revision of etcd's protocol. After a failure, nothing was changed. */
+export type AccessResult =
+  | { readonly revision: number; readonly mapRevision: number }
+  | { readonly failure: AccessFailure; readonly problem: string };
+
+/** An `AccessView` as JSON. */
+export interface AccessImage extends Pick<AccessView, 'enabled' | 'revision'> {
+  readonly users: readonly (readonly [name: string, user: AccessUser])[];
+  readonly roles: readonly (readonly [name: string, permissions: readonly Permission[]])[];
+}

@@ -1,0 +1,109 @@
+import type {
+  ApplyOptions,
+  ApplyResult,
+  Holdings,
+  ReadOptions,
+  ReadResult,
+  WatchBatch,
+  WatchOptions,
+} from '@raft/core';
+import type { Fields } from '../checks/fields.js';
+import { isOfQueue, type MapCommand, type MapQuery, type TxnCommand, type TxnOutcome } from '../protocol.js';
+import type { KvCommand, KvEvent, KvPage } from '../types.js';
+import { applyOnce, checked, inOrder, type KvNode } from './node.js';
+import { closing } from './watch.js';
+
+/** A node as a client under a prefix needs it. Its commands share the session of `node`, and so keep their order with the others. */
+export function namespaced(node: KvNode, namespace: string, holdings: Holdings): KvNode {
+  const keys = new Keys(namespace);
+  const apply = async (command: MapCommand, options?: ApplyOptions): Promise<ApplyResult<unknown>> => {
+    const outer = keys.command(command);
+    const result = await (isOfOneKey(outer)
+      ? node.apply(checked(outer), inOrder(node, options))
+      : applyOnce(node, outer, options));
+    return { ...result, value: keys.result(command, result.value) };
+  };
+  const read = async (query: MapQuery, options?: ReadOptions): Promise<ReadResult<unknown>> => {
+    const result = await node.read(keys.query(query) as never, options);
+    return { ...result, value: keys.answer(query.type, result.value) };
+  };
+  const applyMany: KvNode['applyMany'] = async (commands, options) => {
+    const outer = commands.map((command) => checked(keys.command(command) as KvCommand));
+    return node.applyMany(outer, inOrder(node, options));
+  };
+  const watch = (selector: Fields, options?: WatchOptions): AsyncGenerator<WatchBatch<KvEvent>, void> => {
+    const batches = node.watch!<KvEvent>(keys.selector(selector), options);
+    async function* inner(): AsyncGenerator<WatchBatch<KvEvent>, void> {
+      for await (const { events, index } of batches) yield { events: events.map((one) => keys.entry(one)), index };
+    }
+    return closing(inner(), () => batches.return(undefined));
+  };
+  const [{ renewer }, inNamespace] = [node, { prefix: namespace, of: node }];
+  // `KvNode` names only the commands and queries that programs send themselves.
+  return { apply, applyMany, read, holdings, renewer, inNamespace, ...(node.watch && { watch }) } as KvNode;
+}
+
+function isOfOneKey(command: MapCommand): command is KvCommand {
+  return command.type === 'set' || command.type === 'cas' || command.type === 'delete';
+}
+
+/** Puts the prefix before the keys of requests, and takes it off those of results. */
+class Keys {
+  constructor(private readonly namespace: string) {}
+
+  command(command: MapCommand): MapCommand {
+    if (isOfOneKey(command)) return this.selector(command);
+    const { namespace } = this;
+    if (command.type === 'rate')
+      return { ...command, prefix: namespace + command.prefix, shared: namespace + command.shared };
+    if (command.type !== 'txn') return command;
+    const lists = (['if', 'then', 'else'] as const).map((name) => [name, command[name]?.map((one) => this.#item(one))]);
+    return { ...command, ...Object.fromEntries(lists.filter(([, list]) => list !== undefined)) };
+  }
+
+  query(query: MapQuery): MapQuery {
+    if (query.type === 'queue') return { ...query, namespace: this.namespace };
+    return query.type === 'get' || query.type === 'range' || query.type === 'count' ? this.selector(query) : query;
+  }
+
+  /** A field that is invalid stays so, for the state machine to reject. */
+  selector<T extends object>(given: T): T {
+    const outer: Record<string, unknown> = { ...(given as Fields) };
+    if (outer.key === undefined && outer.prefix === undefined) outer.prefix = '';
+    for (const name of ['key', 'prefix', 'start', 'end', 'after']) {
+      const text = outer[name];
+      if (typeof text === 'string' && (text !== '' || name !== 'key')) outer[name] = this.namespace + text;
+    }
+    return outer as T;
+  }
+
+  result(command: MapCommand, result: unknown): unknown {
+    if (command.type === 'txn') return this.#outcome(command, result as TxnOutcome);
+    const { current } = result as Fields;
+    return current === undefined ? result : { ...(result as Fields), current: this.entry(current) };
+  }
+
+  answer(type: string, answer: unknown): unknown {
+    if (type !== 'range') return this.entry(answer);
+    const { entries, next } = answer as KvPage;
+    return { entries: entries.map((one) => this.entry(one)), next: next?.slice(this.namespace.length) ?? null };
+  }
+
+  /** For anything that may have a `key`. */
+  entry<T>(entry: T): T {
+    const key = (entry as Fields | null)?.key;
+    return typeof key === 'string' ? { ...entry, key: key.slice(this.namespace.length) } : entry;
+  }
+
+  #item(item: object): object {
+    const { type, lease, namespace = this.namespace } = item as Fields;
+    // A step from `pushStep` knows where its queue is, so it fits the transaction of any client.
+    if (isOfQueue(item)) return { ...(item as Fields), namespace };
+    return type === 'timeToLive' && lease !== undefined ? item : this.selector(item);
+  }
+
+  #outcome(txn: TxnCommand, { ok, results }: TxnOutcome): TxnOutcome {
+    const steps = (ok ? txn.then : txn.else) ?? [];
+    return { ok, results: results.map((result, i) => this.answer(steps[i]!.type, result)) };
+  }
+}

@@ -1,0 +1,22 @@
+/** `@raft/coordination` keeps its keys under `_coordination/KIND/NAME/`, after the prefix of the client's namespace. */
+export const recipesPrefix = '_coordination/';
+
+/** The length of the namespace of a recipe's key; -1 for any other key. */
+export const namespaceLength = (key: string): number => key.indexOf(recipesPrefix);
+
+/** The name of the recipe whose keys have this prefix. */
+export function recipeName(prefix: string): string {
+  return prefix.slice(prefix.lastIndexOf('/', prefix.length - 2) + 1, -1).replace(/%2[5F]/g, decodeURIComponent);
+}
+
+/** The same for metrics, which show all namespaces together. */
+export function qualifiedName(prefix: string): string {
+  const namespace = prefix.slice(0, namespaceLength(prefix));
+  return namespace === '' ? recipeName(prefix) : `${recipeName(prefix)}@${namespace}`;
+}
+
+export function namespaceProblem(namespace: unknown): string | undefined {
+  if (typeof namespace !== 'string' || namespace.length > 1_000 || /\p{Surrogate}/u.test(namespace))
+    return 'a namespace must be well-formed text of at most 1000 characters';
+  return namespace.includes(recipesPrefix) ? `a namespace must not contain '${recipesPrefix}'` : undefined;
+}
