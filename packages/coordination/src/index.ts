@@ -31,4 +31,5 @@ export type {
 } from './queue/types.js';
 export { listQueues, queue } from './queue.js';
 export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit.js';
+export { listReadWriteLocks, type ReadWriteContender, type ReadWriteLock, readWriteLock } from './read-write-lock.js';
 export type { WaitOptions } from './waiting.js';

@@ -7,6 +7,7 @@ export type Kv = KvClient<JsonValue | object>;
 
 type Kind =
   | 'lock'
+  | 'read-write-lock'
   | 'semaphore'
   | 'semaphore-permits'
   | 'election'

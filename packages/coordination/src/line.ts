@@ -3,7 +3,7 @@
  * `permits` keys hold. A key never gains a predecessor, so a stale read can delay a contender but never admit one too many.
  */
 import { RaftError } from '@raft/core';
-import type { JsonValue, KvCondition, KvEntry, KvRenewedLease } from '@raft/kv';
+import type { JsonValue, KvCondition, KvEntry, KvKeys, KvRenewedLease } from '@raft/kv';
 import { isEmpty, nextProof, surveyOf } from './agreement.js';
 import type { Kv } from './keys.js';
 import { checkCallback, rules } from './rules.js';
@@ -43,18 +43,39 @@ const watchAfterMs = 20;
 /** How long a contender that gives up waits for its key to be removed. */
 const leaveWithinMs = 1_000;
 
+/** A contender whose turn has come. `index` is a revision at which its key is known to exist. */
+export interface Turn {
+  readonly key: string;
+  readonly version: number;
+  readonly sequence: number;
+  readonly index: number;
+}
+
 /** One attempt. Without `waits`, which is for lines without `markers`, returns null if all permits are taken. */
-export async function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> {
-  const lease = await kv.grant({ ttlMs: line.ttlMs, renew: true, ...withSignal(signal) });
+export function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> {
+  return contend(kv, line.ttlMs, signal, async (lease, limit) => {
+    const joined = await join(kv, line, waits, lease, limit);
+    if (joined === null) return null;
+    const [{ entries: ahead }, own] = joined;
+    return { ...own, index: await waitForTurn(kv, line, own.key, ahead, own.version, limit) };
+  });
+}
+
+/** Gives `awaitTurn` a lease for its key, and revokes that unless the turn comes. */
+export async function contend(
+  kv: Kv,
+  ttlMs: number,
+  signal: AbortSignal | undefined,
+  awaitTurn: (lease: string, signal: AbortSignal) => Promise<Turn | null>,
+): Promise<Held | null> {
+  const lease = await kv.grant({ ttlMs, renew: true, ...withSignal(signal) });
   let held: Held | null = null;
   try {
     using scope = new Scope(signal, lease.signal);
-    const joined = await join(kv, line, waits, lease.id, scope.signal);
-    if (joined === null) return null;
-    const [{ entries: ahead }, { key, version, sequence }] = joined;
-    const index = await waitForTurn(kv, line, key, ahead, version, scope.signal);
+    const turn = await awaitTurn(lease.id, scope.signal);
+    if (turn === null) return null;
     scope.signal.throwIfAborted();
-    held = hold(kv, lease, { key, version }, sequence, index);
+    held = hold(kv, lease, { key: turn.key, version: turn.version }, turn.sequence, turn.index);
     return held;
   } finally {
     if (held === null) await lease.revoke({ timeoutMs: leaveWithinMs }).catch(() => {});
@@ -95,17 +116,22 @@ async function waitForTurn(
   let [ahead, revision] = [nearest, enteredAt];
   while (ahead.length >= permits) {
     const start = ahead.at(-1)!.key;
-    revision = await nextEvent(kv, { start, end, from: revision + 1, signal }).catch((error: unknown) => {
-      // A watch that resumes on another node may find its position compacted. That must not cost the place in the line.
-      if (RaftError.from(error).code !== 'RAFT_COMPACTED' || signal.aborted) throw error;
-      return kv.revision({ signal });
-    });
+    revision = await nextChange(kv, { start, end }, revision, signal);
     const range = { prefix, end, reverse: true, limit: permits + 1 };
     const [own, ...others] = (await kv.range(range, { consistency: 'local', minIndex: revision, signal })).entries;
     if (own?.key !== key) throw removed(key);
     ahead = others;
   }
   return revision;
+}
+
+/** Waits for a change of these keys after a revision, and returns one that includes it. It may return without a change. */
+export function nextChange(kv: Kv, keys: KvKeys, revision: number, signal: AbortSignal): Promise<number> {
+  return nextEvent(kv, { ...keys, from: revision + 1, signal }).catch((error: unknown) => {
+    // A watch that resumes on another node may find its position compacted. That must not cost the place in the line.
+    if (RaftError.from(error).code !== 'RAFT_COMPACTED' || signal.aborted) throw error;
+    return kv.revision({ signal });
+  });
 }
 
 function hold(
@@ -145,7 +171,7 @@ export async function revokeQuietly(lease: KvRenewedLease): Promise<void> {
   }
 }
 
-function removed(key: string): RaftError {
+export function removed(key: string): RaftError {
   const message = `${key} was removed: its lease has expired or was revoked. Stop the work that it protects`;
   return new RaftError('RAFT_LEASE_EXPIRED', message, { details: { key } });
 }

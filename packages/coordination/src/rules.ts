@@ -22,6 +22,18 @@ export const rules = {
   lock: waiting.with({ call: 'lock' }),
   withLock: waiting.with({ call: 'withLock' }),
   tryLock: holding.with({ call: 'tryLock', requests: [{ names: /^timeout$/, advice: 'it does not wait; use lock' }] }),
+  readWriteLock: none.with({
+    call: 'readWriteLock',
+    requests: [{ names: /^(ttl|timeout|signal|mode)$/, advice: 'call read or write, which take the options' }],
+  }),
+  read: waiting.with({ call: 'read' }),
+  write: waiting.with({ call: 'write' }),
+  tryRead: holding.with({ call: 'tryRead', requests: [{ names: /^timeout$/, advice: 'it does not wait; use read' }] }),
+  tryWrite: holding.with({
+    call: 'tryWrite',
+    requests: [{ names: /^timeout$/, advice: 'it does not wait; use write' }],
+  }),
+  listReadWriteLocks: none.with({ call: 'listReadWriteLocks' }),
   semaphore: waiting.with({ call: 'semaphore', types: { permits: 'unknown' } }),
   elect: waiting.with({ call: 'elect', types: { value: 'unknown' } }),
   campaign: holding.with({
