@@ -16,6 +16,11 @@ allowBuilds:
   better-sqlite3: false
   sqlite3: false
 
+# Keyv's conformance suite imports neither, and its SQLite driver would be compiled with ours.
+overrides:
+  "@keyv/test-suite>sqlite3": "-"
+  "@keyv/test-suite>@vitest/coverage-v8": "-"
+
 # A script never installs by itself; tooling/scripts/run.mjs decides when an install is due.
 verifyDepsBeforeRun: false
 

@@ -15,6 +15,7 @@ const options = {
   typeRoots: [join(root, 'node_modules/@types')],
   skipLibCheck: true,
   allowJs: true,
+  experimentalDecorators: true,
 };
 
 /** Each block is a module. It imports what the package of its page has, and then what the tooling has. */

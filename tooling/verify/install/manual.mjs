@@ -26,8 +26,8 @@ export function gettingStartedProgram() {
  * A program that a page prints below a comment with its name.
  * @param {string} name
  */
-export function printedProgram(name, pageName = '../README.md') {
-  const blocks = page(pageName).split('```js\n');
+export function printedProgram(name, pageName = '../README.md', language = 'js') {
+  const blocks = page(pageName).split(`\`\`\`${language}\n`);
   const program = blocks.find((block) => block.startsWith(`// ${name}\n`))?.split('```')[0];
   if (program === undefined) throw new Error(`${pageName} has no block that begins with "// ${name}"`);
   return program;

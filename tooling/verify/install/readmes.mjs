@@ -29,8 +29,8 @@ export function readmeOf({ folder, manifest }) {
     names: [...new Set([manifest.name, ...named])],
     needsDriver: /better-sqlite3|SQLite driver/.test(needs),
     program: block('ts'),
-    /** The program uses names that it does not declare. */
-    isFragment: section.includes('<!-- context:'),
+    /** The program uses names that it does not declare, or decorators, which `verify -- service nest` compiles. */
+    isFragment: section.includes('<!-- context:') || /^@\w+\(/m.test(section),
     block,
   };
 }

@@ -6,14 +6,18 @@ import { root } from '../../scripts/lib/workspace.mjs';
 
 const resolutions = { node16: 'node16', bundler: 'preserve' };
 
+/** They import an optional library. `npm run verify -- service nest` installs those, and checks them. */
+export const needLibraries = ['@raft/nestjs', '@raft/adapters/express-session'];
+
 /**
- * The import names of a package's modules.
+ * The import names of a package's modules, without `needLibraries`.
  * @param {Package} source
  */
 export function entryPoints({ manifest }) {
   return Object.entries(manifest.publishConfig.exports)
     .filter(([, target]) => typeof target === 'object')
-    .map(([entry]) => `${manifest.name}${entry.slice(1)}`);
+    .map(([entry]) => `${manifest.name}${entry.slice(1)}`)
+    .filter((name) => !needLibraries.includes(name));
 }
 
 /**

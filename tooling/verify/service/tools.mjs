@@ -11,10 +11,10 @@ import { writeExample } from './shapes.mjs';
 /** @typedef {import('../install/project.mjs').Project} Project */
 
 /** On a connection of its own, because Node's server resets an idle one when it closes. @param {string} url @returns {Promise<number>} */
-function visit(url) {
+export function visit(url, method = 'GET') {
   return new Promise((resolve, reject) => {
-    get(url, { agent: false }, (response) => {
-      if (response.statusCode === 200) resolve(text(response).then(Number));
+    get(url, { agent: false, method }, (response) => {
+      if (Number(response.statusCode) < 300) resolve(text(response).then(Number));
       else reject(new Error(`HTTP ${response.resume().statusCode}`));
     }).on('error', reject);
   });

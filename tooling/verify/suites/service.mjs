@@ -1,5 +1,5 @@
 /**
- * Runs the examples of docs/deploying.md from installed packages, also under the real pm2 and Next.js.
+ * Runs the examples of docs/deploying.md from installed packages, also under the real pm2 and Next.js, and that of @raft/nestjs.
  *
  *   npm run verify -- service           every check
  *   npm run verify -- service NAME…     some of them
@@ -7,10 +7,11 @@
 import { printedLines } from '../install/manual.mjs';
 import { linkDriver, projectWithTarballs } from '../install/routes.mjs';
 import { openSite, thisNode } from '../install/site.mjs';
+import { nest } from '../service/nest.mjs';
 import { oneMachine, replicas, threeMachines } from '../service/shapes.mjs';
 import { next, pm2, watchAndBundle } from '../service/tools.mjs';
 
-const checks = { oneMachine, threeMachines, replicas, pm2, watchAndBundle, next };
+const checks = { oneMachine, threeMachines, replicas, pm2, watchAndBundle, next, nest };
 const handOverLimitMs = 1_000;
 
 /** @param {{ args: string[], log: (line: string) => void }} context */

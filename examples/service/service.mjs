@@ -1,0 +1,51 @@
+// One instance of a web service that needs no Redis: node service.mjs ID PEERS PORT FOLDER
+import { randomBytes } from 'node:crypto';
+import { RaftRateLimitStore } from '@raft/adapters/express-rate-limit';
+import { RaftSessionStore } from '@raft/adapters/express-session';
+import { cron, queue } from '@raft/coordination';
+import { joinCluster } from '@raft/node';
+import express from 'express';
+import { rateLimit } from 'express-rate-limit';
+import session from 'express-session';
+
+const [id = 'a', peers = 'a=127.0.0.1:7001', port = '3000', dir = 'data'] = process.argv.slice(2);
+const { kv, stop } = await joinCluster({ id, peers, dir });
+
+// The first instance chooses the secret that signs the cookies of all.
+await kv.cas('cookie-secret', { version: 0 }, randomBytes(32).toString('hex'));
+const secret = String((await kv.get('cookie-secret'))?.value);
+
+const mails = queue(kv, 'mails');
+mails.work(async (job) => {
+  console.log(`${id} sends a mail to ${job.value}`);
+  // The count and the acknowledgement commit together, so each job counts once.
+  await job.ack({ then: [{ type: 'increment', key: 'mails-sent' }] });
+});
+
+const mailsSent = async () => (await kv.get('mails-sent'))?.value ?? 0;
+cron(kv, 'report', '*/5 * * * * *', async () => console.log(`${id} reports: ${await mailsSent()} mails sent`));
+
+const app = express();
+const store = new RaftSessionStore(kv, { touchAfterMs: 60_000 });
+app.use(session({ store, secret, resave: false, saveUninitialized: false, cookie: { sameSite: 'lax' } }));
+
+/** @param {express.Request} request */
+const sessionOf = (request) => /** @type {typeof request.session & { user?: string }} */ (request.session);
+
+app.get('/', async (request, response) => {
+  response.json({ instance: id, user: sessionOf(request).user ?? null, mailsSent: await mailsSent() });
+});
+
+// A real service would check a password here.
+const logins = rateLimit({ store: new RaftRateLimitStore(kv), windowMs: 60_000, limit: 5 });
+app.post('/login/:user', logins, async (request, response) => {
+  const user = String(request.params.user);
+  sessionOf(request).user = user;
+  response.json({ instance: id, user, job: await mails.push(user) });
+});
+
+const server = app.listen(Number(port), '127.0.0.1', (error) => {
+  if (error) throw error;
+  console.log(`${id} serves http://127.0.0.1:${port} as process ${process.pid}`);
+});
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => server.close(() => stop()));

@@ -1,0 +1,77 @@
+import { RaftError } from '@raft/core';
+import { expiryOf, Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
+
+interface Hits {
+  totalHits: number;
+  resetTime: Date;
+}
+
+const rules = storeRules.with({
+  call: 'RaftRateLimitStore',
+  requests: [{ names: /^(window|limit|max|expiry)$/, advice: 'give it to rateLimit' }],
+});
+
+/**
+ * A store for express-rate-limit. A client's window begins with its first request. The default `prefix` is `rate-limit/`; give each
+ * limiter its own.
+ */
+export class RaftRateLimitStore {
+  readonly localKeys: boolean = false;
+  /** express-rate-limit tells the stores of one request apart by it. */
+  prefix: string;
+  readonly #all: Folder;
+  #window: { readonly folder: Folder; readonly ms: number } | undefined;
+
+  constructor(kv: Kv, options?: StoreOptions) {
+    const { prefix, timeoutMs } = rules.check(options) ?? {};
+    this.prefix = prefix ?? 'rate-limit/';
+    this.#all = new Folder(kv, this.prefix, timeoutMs);
+  }
+
+  /** Each length of the window has its own counts, so that a shorter one does not inherit the expiry of a longer. */
+  init({ windowMs }: { readonly windowMs: number }): void {
+    this.#window = { folder: this.#all.inner(`${windowMs}ms`), ms: windowMs };
+    this.prefix = this.#window.folder.prefix;
+  }
+
+  async increment(name: string): Promise<Hits> {
+    const { kv, call, key, ms } = this.#placeOf(name);
+    const count = { type: 'increment', key, ...expiryOf(ms) } as const;
+    const { results } = await kv.txn({ then: [count, { type: 'timeToLive', prefix: key }] }, call);
+    return hitsOf(kv, results[0].value, results[1]?.remainingMs ?? ms);
+  }
+
+  async get(name: string): Promise<Hits | undefined> {
+    const { kv, call, key, ms } = this.#placeOf(name);
+    const steps = [
+      { type: 'get', key },
+      { type: 'timeToLive', prefix: key },
+    ] as const;
+    const [entry, lease] = (await kv.txn({ then: steps }, call)).results;
+    return entry === null ? undefined : hitsOf(kv, Number(entry.value), lease?.remainingMs ?? ms);
+  }
+
+  async decrement(name: string): Promise<void> {
+    const { kv, call, key } = this.#placeOf(name);
+    await kv.txn({ if: [{ key, op: '>', value: 0 }], then: [{ type: 'increment', key, by: -1 }] }, call);
+  }
+
+  async resetKey(name: string): Promise<void> {
+    const { kv, call, key } = this.#placeOf(name);
+    await kv.delete(key, call);
+  }
+
+  async resetAll(): Promise<void> {
+    await (this.#window?.folder ?? this.#all).clear();
+  }
+
+  #placeOf(name: string): Pick<Folder, 'kv' | 'call'> & { readonly key: string; readonly ms: number } {
+    if (this.#window === undefined) throw new RaftError('RAFT_NOT_STARTED', 'first give the store to rateLimit()');
+    const { folder, ms } = this.#window;
+    return { kv: folder.kv, call: folder.call, key: folder.keyOf(String(name)), ms };
+  }
+}
+
+function hitsOf({ clock }: Kv, totalHits: number, remainingMs: number): Hits {
+  return { totalHits, resetTime: new Date(clock.wallNow() + remainingMs) };
+}

@@ -1,0 +1,126 @@
+import { createHash } from 'node:crypto';
+import { type CallOptions, OptionRules, RaftError } from '@raft/core';
+import type { JsonValue, KvClient } from '@raft/kv';
+
+/** A `KvClient` with any type of values. */
+export type Kv = KvClient<JsonValue | object>;
+
+export interface StoreOptions {
+  /** What the store's keys in the map begin with. `clear` deletes all that do. */
+  readonly prefix?: string | undefined;
+  /** A call fails after this many milliseconds, as when the cluster has no quorum. Default 5,000, which outlasts an election. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Begins the name of a key that the map cannot hold as it is. */
+const hashMark = '\u0001';
+const maxKeyBytes = 4_096;
+const longestTtlMs = 1e13;
+const keysPerDelete = 1_000;
+
+export const positive = (value: unknown): string | undefined =>
+  Number.isSafeInteger(value) && (value as number) > 0 ? undefined : 'a whole number of milliseconds above 0';
+
+/** The options of a store that is being replaced do not carry over, so no unknown one is harmless. */
+export const storeRules: OptionRules = new OptionRules({
+  call: 'a store',
+  code: 'RAFT_VALIDATION',
+  isStrict: true,
+  types: {
+    prefix: (value) =>
+      typeof value === 'string' && value !== '' && value.length <= 1_000 ? undefined : '1 to 1,000 characters',
+    timeoutMs: positive,
+  },
+});
+
+export function checkKv(kv: Kv): void {
+  if (typeof kv?.txn === 'function') return;
+  throw new RaftError(
+    'RAFT_VALIDATION',
+    'the first argument must be a KvClient, such as the kv of await joinCluster()',
+  );
+}
+
+/** A time to live as the map takes it. Those of libraries may be fractions, or infinite. */
+export function expiryOf(ttlMs: number | undefined): { readonly ttlMs?: number } {
+  return ttlMs === undefined || ttlMs > longestTtlMs ? {} : { ttlMs: Math.max(1, Math.ceil(ttlMs)) };
+}
+
+/** The keys of one store. */
+export class Folder {
+  readonly call: CallOptions;
+
+  constructor(
+    readonly kv: Kv,
+    readonly prefix: string,
+    timeoutMs = 5_000,
+  ) {
+    checkKv(kv);
+    this.call = { timeoutMs };
+  }
+
+  inner(name: string): Folder {
+    return new Folder(this.kv, `${this.prefix}${name.replace(/[%/]/g, encodeURIComponent)}/`, this.call.timeoutMs);
+  }
+
+  /** Names often come from requests, so one that is too long or not Unicode is hashed instead of being refused. */
+  keyOf(name: string): string {
+    const key = this.prefix + name;
+    const fits = Buffer.byteLength(key) <= maxKeyBytes && !/\p{Surrogate}/u.test(name) && !name.startsWith(hashMark);
+    return fits ? key : this.prefix + hashMark + createHash('sha256').update(name, 'utf16le').digest('hex');
+  }
+
+  /** The value in the map. Under a hashed key it includes the name, for `entries`. */
+  wrap(name: string, value: JsonValue | object): JsonValue | object {
+    return this.#isHashed(this.keyOf(name)) ? [JSON.stringify(name), value] : value;
+  }
+
+  async get(name: string): Promise<{ readonly value: unknown; readonly version: number } | null> {
+    const entry = await this.kv.get(this.keyOf(name), this.call);
+    return entry && { value: this.#unwrap(entry)[1], version: entry.version };
+  }
+
+  /** A `ttlMs` that has run out deletes the key. */
+  async set(name: string, value: JsonValue | object, ttlMs: number | undefined): Promise<void> {
+    if (ttlMs !== undefined && ttlMs <= 0) await this.delete(name);
+    else await this.kv.set(this.keyOf(name), this.wrap(name, value), { ...this.call, ...expiryOf(ttlMs) });
+  }
+
+  /** Returns whether it existed. */
+  async delete(name: string): Promise<boolean> {
+    const written = await this.kv.delete(this.keyOf(name), this.call);
+    return written.ok && written.existed;
+  }
+
+  async *entries(): AsyncGenerator<[name: string, value: unknown], void> {
+    for await (const entry of this.kv.scan({ prefix: this.prefix }, this.call)) yield this.#unwrap(entry);
+  }
+
+  /** In parts if there are more keys than one command may delete. */
+  async clear(): Promise<void> {
+    const { kv, prefix, call } = this;
+    try {
+      await kv.deleteRange({ prefix }, call);
+    } catch (error) {
+      const { code, details } = RaftError.from(error);
+      if (code !== 'RAFT_LIMIT_EXCEEDED') throw error;
+      const limit = Math.min(keysPerDelete, Math.ceil(Number(details.max) / 10));
+      for (let start: string | null = prefix; start !== null; ) {
+        const { next }: { readonly next: string | null } = await kv.range({ prefix, start, limit }, call);
+        const end: string | null = next === null ? null : `${next}\0`;
+        await kv.deleteRange({ prefix, start, ...(end !== null && { end }) }, call);
+        start = end;
+      }
+    }
+  }
+
+  #isHashed(key: string): boolean {
+    return key.startsWith(hashMark, this.prefix.length);
+  }
+
+  #unwrap({ key, value }: { readonly key: string; readonly value: unknown }): [string, unknown] {
+    if (!this.#isHashed(key)) return [key.slice(this.prefix.length), value];
+    const [name, inner] = value as [string, unknown];
+    return [JSON.parse(name), inner];
+  }
+}

@@ -1,0 +1,144 @@
+import { once } from 'node:events';
+import { promisify } from 'node:util';
+import { createTestCluster } from '@raft/node/testing';
+import express from 'express';
+import { rateLimit } from 'express-rate-limit';
+import session from 'express-session';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { RaftRateLimitStore } from '../src/express-rate-limit.ts';
+import { RaftSessionStore } from '../src/express-session.ts';
+
+/** Two instances of an application, each a process of the cluster. */
+async function twoInstances(setUp) {
+  const cluster = await createTestCluster();
+  onTestFinished(() => cluster.stop());
+  const urls = [cluster.kv, cluster.addProcess().kv].map(async (kv) => {
+    const app = express();
+    setUp(app, kv);
+    const server = app.listen(0, '127.0.0.1');
+    onTestFinished(() => server.close().closeAllConnections());
+    await once(server, 'listening');
+    return `http://127.0.0.1:${server.address().port}`;
+  });
+  return { cluster, urls: await Promise.all(urls) };
+}
+
+describe('express-session', () => {
+  const call = (store, method, ...args) => promisify(store[method]).call(store, ...args);
+
+  it('keeps a session across instances while it is used, and ends it at logout and when it is idle', async () => {
+    const { cluster, urls } = await twoInstances((app, kv) => {
+      const options = { secret: 's', resave: false, saveUninitialized: false, cookie: { maxAge: 3_600_000 } };
+      app.use(session({ ...options, store: new RaftSessionStore(kv) }));
+      app.get('/login', (request, response) => {
+        request.session.regenerate(() => response.send(Object.assign(request.session, { user: 'ann' }).user));
+      });
+      app.get('/logout', (request, response) => request.session.destroy(() => response.end()));
+      app.get('/', (request, response) => response.send(request.session.user ?? 'nobody'));
+    });
+    const login = async () => {
+      const response = await fetch(`${urls[0]}/login`);
+      await response.text();
+      const headers = { cookie: response.headers.get('set-cookie').split(';')[0] };
+      return async (instance, path = '/') => (await fetch(urls[instance] + path, { headers })).text();
+    };
+    const [active, idle] = [await login(), await login()];
+    for (const instance of [1, 0, 1]) {
+      await cluster.advance(3_000_000);
+      expect(await active(instance)).toBe('ann');
+    }
+    expect(await idle(0)).toBe('nobody');
+    await active(0, '/logout');
+    expect([await active(1), await cluster.kv.count()]).toEqual(['nobody', 0]);
+  });
+
+  it('does not let a touch bring back or overwrite a session', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    const old = { cookie: {}, cart: 1 };
+    await Promise.all(['ended', 'changed'].map((id) => call(store, 'set', id, old)));
+    const touches = ['ended', 'changed'].map((id) => call(store, 'touch', id, old));
+    await Promise.all([
+      ...touches,
+      call(store, 'destroy', 'ended'),
+      call(store, 'set', 'changed', { ...old, cart: 2 }),
+    ]);
+    await call(store, 'touch', 'changed', old);
+    expect({ ...(await call(store, 'all')) }).toEqual({ changed: { cookie: {}, cart: 2 } });
+    expect(await call(store, 'length')).toBe(1);
+    await call(store, 'clear');
+    expect(await cluster.kv.count()).toBe(0);
+  });
+
+  it('writes once per touchAfterMs, and keeps a session without an expiry for ttlMs', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv, { prefix: 's/', touchAfterMs: 1_000, ttlMs: 10_000 });
+    const versionAfter = async (ms) => {
+      await cluster.advance(ms);
+      await call(store, 'touch', 'a', { cookie: {} });
+      return (await cluster.kv.get('s/a'))?.version;
+    };
+    await call(store, 'set', 'a', { cookie: {} });
+    const first = await versionAfter(0);
+    expect(await versionAfter(999)).toBe(first);
+    expect(await versionAfter(1)).toBeGreaterThan(first);
+    expect(await versionAfter(9_999)).toBeDefined();
+    expect(await versionAfter(10_000)).toBeUndefined();
+  });
+
+  it('refuses a session whose cookie has expired while its key has not, as after a restore', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    const expires = new Date(Date.now() + 60_000);
+    await call(store, 'set', 'a', { cookie: { expires } });
+    using _ = vi.spyOn(Date, 'now').mockReturnValue(expires.getTime());
+    expect([await call(store, 'get', 'a'), await cluster.kv.count()]).toEqual([null, 1]);
+  });
+
+  it('gives an error to the callback', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    await expect(call(store, 'set', 'a', { cookie: {}, big: 1n })).rejects.toThrow('BigInt');
+    expect(() => new RaftSessionStore(cluster.kv, { ttl: 60 })).toThrow('ttlMs');
+  });
+});
+
+describe('express-rate-limit', () => {
+  it('counts over all instances, for each window, until the window ends', async () => {
+    using complaints = vi.spyOn(console, 'error');
+    const { cluster, urls } = await twoInstances((app, kv) => {
+      const limiter = (windowMs, limit) => rateLimit({ windowMs, limit, store: new RaftRateLimitStore(kv) });
+      app.use(limiter(60_000, 5), limiter(3_600_000, 7), (_, response) => response.end());
+    });
+    const allowedOf = async (count) => {
+      const responses = await Promise.all(Array.from({ length: count }, (_, i) => fetch(urls[i % 2])));
+      return responses.filter(({ ok }) => ok).length;
+    };
+    expect(await allowedOf(12)).toBe(5);
+    await cluster.advance(59_999);
+    expect(await allowedOf(1)).toBe(0);
+    await cluster.advance(1);
+    expect(await allowedOf(5)).toBe(2);
+    await cluster.advance(3_600_000);
+    expect([await cluster.kv.count(), complaints.mock.calls]).toEqual([0, []]);
+  });
+
+  it('gives the end of the window, takes hits back, and resets', async () => {
+    await using cluster = await createTestCluster({ now: 0 });
+    const store = new RaftRateLimitStore(cluster.kv);
+    store.init({ windowMs: 10_000 });
+    await store.increment('ann2');
+    await store.decrement('ann');
+    expect(await store.get('ann')).toBeUndefined();
+    await cluster.advance(1_000);
+    await store.increment('ann');
+    await cluster.advance(4_000);
+    expect(await store.increment('ann')).toEqual({ totalHits: 2, resetTime: new Date(11_000) });
+    for (const _ of [1, 2, 3]) await store.decrement('ann');
+    expect(await store.get('ann')).toEqual({ totalHits: 0, resetTime: new Date(11_000) });
+    await store.resetKey('ann');
+    expect(await cluster.kv.count()).toBe(1);
+    await store.resetAll();
+    expect(await cluster.kv.count()).toBe(0);
+  });
+});

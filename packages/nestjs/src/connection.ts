@@ -1,0 +1,40 @@
+import { RaftError } from '@raft/core';
+import type { JsonValue, KvClient } from '@raft/kv';
+import { type JoinOptions, joinCluster } from '@raft/node';
+
+/** A `KvClient` with any type of values. */
+export type Kv = KvClient<JsonValue | object>;
+
+/** The options of `joinCluster`; or a `kv` that you stop yourself, such as that of `createTestCluster`. */
+export type RaftModuleOptions = (JoinOptions | { readonly kv: Kv }) & {
+  /** At shutdown, running jobs get this many milliseconds to finish before their signals abort. Default 10,000. */
+  readonly drainMs?: number | undefined;
+};
+
+/** One application's place in the cluster. */
+export class Connection {
+  isShuttingDown = false;
+
+  constructor(
+    readonly kv: Kv,
+    readonly drainMs: number,
+    readonly stop: () => Promise<void>,
+  ) {}
+
+  static async open(options: RaftModuleOptions): Promise<Connection> {
+    const invalid = (message: string): RaftError => new RaftError('RAFT_INVALID_CONFIG', `RaftModule ${message}`);
+    const { drainMs = 10_000, ...rest } = options ?? {};
+    if (!(Number.isInteger(drainMs) && drainMs >= 0 && drainMs < 2 ** 31)) {
+      throw invalid('needs a whole number of milliseconds as drainMs');
+    }
+    if ('stateMachine' in rest) throw invalid('runs the map. For a state machine of your own, call joinCluster');
+    if (!('kv' in rest)) {
+      const { kv, stop } = await joinCluster<JsonValue | object>(rest);
+      return new Connection(kv, drainMs, stop);
+    }
+    if (typeof rest.kv?.txn !== 'function' || Object.keys(rest).length > 1) {
+      throw invalid('takes either a KvClient as kv, or the options of joinCluster');
+    }
+    return new Connection(rest.kv, drainMs, async () => {});
+  }
+}

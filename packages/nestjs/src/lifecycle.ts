@@ -1,0 +1,68 @@
+import { Logger } from '@nestjs/common';
+import type { DiscoveryService } from '@nestjs/core';
+import type { QueueWorker } from '@raft/coordination';
+import { RaftError } from '@raft/core';
+import type { Connection } from './connection.js';
+import { handlersOf } from './handlers.js';
+import { connections, owners } from './lock.js';
+
+/** Starts the decorated methods with the application, and stops them and the member with it. Nest calls the hooks. */
+export class Lifecycle {
+  readonly #logger = new Logger('Raft');
+  readonly #running: Pick<QueueWorker, 'stop'>[] = [];
+
+  constructor(
+    private readonly connection: Connection,
+    private readonly discovery: DiscoveryService,
+  ) {
+    connections.add(connection);
+  }
+
+  onModuleInit(): void {
+    for (const instance of this.#singletons()) owners.set(instance, this.connection);
+  }
+
+  /** Only now have all providers finished their own initialization. */
+  onApplicationBootstrap(): void {
+    for (const instance of this.#singletons()) {
+      for (const { method, description, start } of handlersOf(Object.getPrototypeOf(instance))) {
+        const call = (argument: unknown): unknown => Reflect.get(instance, method).call(instance, argument);
+        const log = (error: unknown): void => this.#logger.error(`${description}: ${error}`, Object(error).stack);
+        this.#running.push(start(this.connection.kv, call, log));
+      }
+    }
+  }
+
+  /** Nest calls this before it closes the HTTP server, whose requests can still use the map. */
+  async onModuleDestroy(): Promise<void> {
+    this.connection.isShuttingDown = true;
+    // The worker's own timeout would leave its jobs to expire. The stop of the cluster aborts them too, and gives them back.
+    const stopped = Promise.allSettled(this.#running.splice(0).map((one) => one.stop({ timeoutMs: 2 ** 31 - 1 })));
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, this.connection.drainMs);
+      void stopped.then(() => resolve(clearTimeout(timer)));
+    });
+  }
+
+  async onApplicationShutdown(): Promise<void> {
+    await this.connection.stop();
+    connections.delete(this.connection);
+  }
+
+  /** Throws for a handler on a class that has an instance per request, because nothing would ever call it. */
+  #singletons(): Set<object> {
+    const instances = new Set<object>();
+    for (const wrapper of [...this.discovery.getProviders(), ...this.discovery.getControllers()]) {
+      const { instance, metatype, isTransient } = wrapper;
+      if (wrapper.isDependencyTreeStatic() && !isTransient) {
+        if (typeof instance === 'object' && instance !== null) instances.add(instance);
+        continue;
+      }
+      const [handler] = handlersOf(metatype?.prototype);
+      if (handler === undefined) continue;
+      const message = `${metatype?.name} handles the ${handler.description}, but is no singleton`;
+      throw new RaftError('RAFT_INVALID_CONFIG', `${message}. Give it and its dependencies the default scope`);
+    }
+    return instances;
+  }
+}
