@@ -39,11 +39,17 @@ import { redis } from './servers/redis.mjs';
  *   `conda-forge`, for packages of that channel.
  * @property {string} executable  Its path in the packages, which is also where a machine that has them installed has it.
  * @property {boolean} [anyVersion]  Whichever the machine has already will do.
+ * @property {boolean} [isScript]  It is no binary, and runs on `python`.
+ * @property {boolean} [onDemand]  Only a long check needs it, so it is installed only by name.
  * @property {Server} [server]  Absent for a mere command.
  */
 
 const etcd35 = { packages: ['etcd-server', 'etcd-client'], suite: 'trixie' };
 const kubernetes = { packages: ['kubernetes-server=1.34', 'kubernetes-client=1.34'], suite: 'conda-forge' };
+const script = { suite: 'trixie', isScript: true, onDemand: true };
+/** What Patroni and etcd3gw import. Debian's builds of some would need Debian's own Python. */
+const pythonLibraries =
+  'psycopg2 psutil pyyaml click python-dateutil prettytable dnspython requests pbr setuptools wrapt'.split(' ');
 
 /** Everything that can be installed. */
 export const catalog = Object.freeze({
@@ -74,6 +80,21 @@ export const catalog = Object.freeze({
   'kube-apiserver': { ...kubernetes, executable: 'bin/kube-apiserver', server: kubeApiserver },
   'kube-controller-manager': { ...kubernetes, executable: 'bin/kube-controller-manager' },
   kubectl: { ...kubernetes, executable: 'bin/kubectl' },
+  // The programs of `npm run verify -- etcd`.
+  kubeadm: { ...kubernetes, executable: 'bin/kubeadm' },
+  coredns: { packages: ['coredns=1.8'], suite: 'conda-forge', executable: 'bin/coredns', onDemand: true },
+  patroni: { ...script, packages: ['patroni', 'python3-etcd'], executable: 'usr/bin/patroni' },
+  etcd3gw: {
+    ...script,
+    packages: ['python3-etcd3gw', 'python3-futurist', 'python3-debtcollector'],
+    executable: 'usr/lib/python3/dist-packages/etcd3gw',
+  },
+  python: {
+    packages: ['python=3.12', ...pythonLibraries],
+    suite: 'conda-forge',
+    executable: 'bin/python3',
+    onDemand: true,
+  },
   helm: { packages: ['kubernetes-helm=4'], suite: 'conda-forge', executable: 'bin/helm' },
   chromium: {
     packages: ['chromium', 'chromium-common'],
@@ -84,6 +105,6 @@ export const catalog = Object.freeze({
 });
 
 /** @typedef {keyof typeof catalog} ProgramName */
-/** @typedef {Exclude<ProgramName, 'chromium' | 'etcdctl' | 'helm' | 'kube-controller-manager' | 'kubectl' | 'promtool'>} ServiceName */
+/** @typedef {Exclude<ProgramName, 'chromium' | 'coredns' | 'etcd3gw' | 'etcdctl' | 'helm' | 'kubeadm' | 'kube-controller-manager' | 'kubectl' | 'patroni' | 'promtool' | 'python'>} ServiceName */
 
 export const programNames = /** @type {ProgramName[]} */ (Object.keys(catalog));

@@ -79,7 +79,7 @@ async function installAlone(name) {
     // Retry once, in case of a transient network error.
     await attempt().catch(attempt);
     renameSync(draft, folder);
-    if (catalog[name].suite !== 'conda-forge') assertComplete(name);
+    if (catalog[name].suite !== 'conda-forge' && !('isScript' in catalog[name])) assertComplete(name);
     rmSync(failure, { force: true });
   } catch (error) {
     rmSync(draft, { recursive: true, force: true });

@@ -1,10 +1,12 @@
-/** `npm run services -- install [NAME…]`: unpacks servers for tests into .cache/services, by default all of them. */
+/** `npm run services -- install [NAME…]`: unpacks servers for tests into .cache/services, by default all that tests need. */
 import { rejectArguments } from '../scripts/lib/arguments.mjs';
-import { programNames } from './catalog.mjs';
+import { catalog, programNames } from './catalog.mjs';
 import { install } from './install.mjs';
 
 const [command, ...names] = process.argv.slice(2);
-const chosen = programNames.filter((name) => names.length === 0 || names.includes(name));
+const chosen = programNames.filter((name) =>
+  names.length === 0 ? !('onDemand' in catalog[name]) : names.includes(name),
+);
 if (command !== 'install' || chosen.length < new Set(names).size) {
   rejectArguments(
     `unknown: ${process.argv.slice(2).join(' ')}`,

@@ -20,10 +20,13 @@ export type MapNode = RaftNode<never, unknown, never, unknown>;
 const patienceMs = 5_000;
 const retryMs = 50;
 
-/** etcd's ids are 64-bit numbers. Their halves are encoded faster than their digits. */
+/** etcd's ids are 64-bit numbers. */
+export const numberOfId = (name: string): bigint => createHash('sha256').update(name).digest().readBigUInt64BE();
+
+/** An id for a message. Its halves are encoded faster than its digits. */
 export function idOf(name: string): object {
-  const hash = createHash('sha256').update(name).digest();
-  return { high: hash.readInt32BE(0), low: hash.readInt32BE(4) };
+  const id = numberOfId(name);
+  return { high: Number(BigInt.asIntN(32, id >> 32n)), low: Number(BigInt.asIntN(32, id)) };
 }
 
 /** The map, as the services use it. Failures are thrown as etcd's errors. */
@@ -37,6 +40,11 @@ export class Backend {
     this.#map = node as KvNode;
     this.#clusterId = idOf(node.clusterId);
     this.#memberId = idOf(node.nodeId);
+  }
+
+  get isLearner(): boolean {
+    const { node } = this;
+    return node.clusterInfo().nodes.some(({ id, suffrage }) => id === node.nodeId && suffrage === 'learner');
   }
 
   header(revision: number): object {
@@ -65,10 +73,10 @@ export class Backend {
     );
   }
 
-  /** This node's revision, and the log index at which it has it. */
-  async position(): Promise<{ readonly revision: number; readonly index: number }> {
-    const { value, index } = await this.#query({ op: 'status' }, 'local');
-    return { revision: succeeded(value).revision, index };
+  /** With the log index at which this node has that state. */
+  async status(consistency: 'linearizable' | 'local'): Promise<EtcdResult<'status'> & { readonly index: number }> {
+    const { value, index } = await this.#query({ op: 'status' }, consistency);
+    return { ...succeeded(value), index };
   }
 
   #query<R extends EtcdRead>(

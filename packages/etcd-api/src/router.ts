@@ -1,16 +1,27 @@
-import type { Http2Session, IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
+import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
-import { type Logger, Pacer, RaftError } from '@raft/core';
-import { accessControl, type Role } from '@raft/security';
+import { type ByteAccount, type Logger, Pacer, RaftError } from '@raft/core';
+import { type AccessControl, accessControl, type Role } from '@raft/security';
 import { grpcContentType } from '@raft/wire/grpc';
 import { Call } from './grpc/call.js';
+import { GrpcChannel } from './grpc/channel.js';
 import { GrpcError, Status } from './grpc/status.js';
+import { type Exchange, http2Exchange, type Page, sendPage } from './http/exchange.js';
+import { errorPage, GatewayChannel } from './http/gateway.js';
+import { type CallCounts, Metrics } from './http/metrics.js';
+import { type Pages, probePages } from './http/probes.js';
+import { routes } from './http/routes.js';
 import { currentOf } from './options.js';
 import { etcdError, grpcErrorOf, unimplemented } from './protocol/errors.js';
 import { clusterMethods } from './services/cluster.js';
+import { electionMethods } from './services/election.js';
+import { healthMethods } from './services/health.js';
 import { kvMethods } from './services/kv.js';
 import { leaseMethods } from './services/lease.js';
-import type { Context, Method, UnaryMethod } from './services/method.js';
+import { lockMethods } from './services/lock.js';
+import { maintenanceMethods } from './services/maintenance.js';
+import { type Context, callCost, type Method, pathOf, type UnaryMethod } from './services/method.js';
 import { watchMethods } from './watch/stream.js';
 
 /** etcd reads this much beyond its request limit, to be able to answer `request is too large`. */
@@ -20,81 +31,166 @@ const leaderlessSeconds = 3;
 
 /** A unary call ends when its client has not gone on with it for this many seconds. */
 const stalledSeconds = 30;
-/** What a pending call needs, and how many times its keys and values are in memory: as bytes, as text and in its command. */
-const callCost = { bytes: 3_072, copies: 2.5 };
 /** As how many watchers a streaming call counts. */
 const streamWeight = 4;
+/** What the largest page takes, with its request. */
+const pageBytes = 8 * 1024;
 
-type Guard = (action: string, role: Role) => void;
+const services = [
+  kvMethods,
+  watchMethods,
+  leaseMethods,
+  clusterMethods,
+  maintenanceMethods,
+  lockMethods,
+  electionMethods,
+  healthMethods,
+];
+
+/** What the calls of one client's connection share. */
+export interface Connection {
+  readonly account: ByteAccount;
+  /** Throws unless the client has the role. */
+  guard(action: string, role: Role): void;
+}
 
 /** Authorizes calls and hands them to their methods. */
 export class Router {
-  readonly #methods: ReadonlyMap<unknown, Method>;
+  readonly #methods = new Map<string, { readonly method: Method; readonly counts: CallCounts }>();
+  readonly #pages: ReadonlyMap<string, Pages[string]>;
+  readonly #metrics: Metrics;
   readonly #streams = new Set<Call>();
-  readonly #unaryCalls = new Set<Call>();
+  /** The calls that end if their client stalls. */
+  readonly #finiteCalls = new Set<Call>();
   readonly #pacer = new Pacer();
-  readonly #guardOf: (session: Http2Session) => Guard;
+  readonly #access: AccessControl;
+  readonly #maxMessageBytes: number;
   #leaderless = 0;
+  #isStopped = false;
 
   constructor(
     private readonly context: Context,
     private readonly logger: Logger,
   ) {
-    const services = [kvMethods, watchMethods, leaseMethods, clusterMethods];
-    const methods = services.flatMap((service) => Object.entries(service(context)));
-    this.#methods = new Map(methods.map(([name, method]) => [`/etcdserverpb.${name}`, method]));
-    const { tls, defaultRole } = context.settings;
-    const authenticates = tls !== undefined && currentOf(tls).ca !== undefined;
-    const access = accessControl({ logger, ...(defaultRole && { anonymousRole: defaultRole }) });
-    this.#guardOf = ({ socket }) => {
-      if (!authenticates) return () => {};
-      const [certificate, address = ''] = [(socket as TLSSocket).getPeerCertificate(), socket.remoteAddress];
-      return (action, role) => access.authorize({ action, role, address, certificate });
-    };
+    const { backend, settings } = context;
+    this.#metrics = new Metrics(backend);
+    for (const [name, method] of services.flatMap((service) => Object.entries(service(context)))) {
+      const counts = this.#metrics.countsOf(pathOf(name), 'unary' in method ? 'unary' : (method.type ?? 'bidi_stream'));
+      this.#methods.set(pathOf(name), { method, counts });
+    }
+    this.#pages = new Map(Object.entries({ ...probePages(backend), '/metrics': async () => this.#metrics.page() }));
+    this.#access = accessControl({ logger, ...(settings.defaultRole && { anonymousRole: settings.defaultRole }) });
+    this.#maxMessageBytes = settings.maxRequestBytes + grpcOverheadBytes;
   }
 
-  serve(session: Http2Session): void {
-    const guard = this.#guardOf(session);
-    const account = this.context.budget.open(() => session.destroy());
-    session.once('close', () => account.close());
-    session.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
-      const call = new Call(stream, headers, account, this.context.settings.maxRequestBytes + grpcOverheadBytes);
-      try {
-        if (headers['content-type']?.startsWith(grpcContentType)) this.#route(call, guard);
-        else stream.respond({ ':status': 415 }, { endStream: true });
-      } catch (error) {
-        this.#fail(call, error);
-      }
-    });
+  connect(socket: Socket): Connection {
+    const account = this.context.budget.open(() => socket.destroy());
+    socket.once('close', () => account.close());
+    const { tls } = this.context.settings;
+    if (tls === undefined || currentOf(tls).ca === undefined) return { account, guard() {} };
+    const [certificate, address = ''] = [(socket as TLSSocket).getPeerCertificate(), socket.remoteAddress];
+    return { account, guard: (action, role) => this.#access.authorize({ action, role, address, certificate }) };
+  }
+
+  /** A stream of HTTP/2, which may be gRPC. */
+  serveStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: Connection): void {
+    if (!headers['content-type']?.startsWith(grpcContentType))
+      return this.serveHttp(http2Exchange(stream, headers), connection);
+    const metadata = {
+      path: headers[':path'] ?? '',
+      requiresLeader: headers.hasleader === 'true',
+      token: (headers.token ?? headers.authorization)?.toString(),
+    };
+    const channel = new GrpcChannel(stream, headers, this.#maxMessageBytes);
+    this.#serve(new Call(channel, metadata, connection.account), connection);
+  }
+
+  serveHttp(exchange: Exchange, connection: Connection): void {
+    const { method, target, headers } = exchange;
+    const [, path = '', query] = /^([^?]*)\??(.*)/.exec(target)!;
+    const name = /^\/v3(?:beta)?\/(.*)/.exec(path)?.[1];
+    if (name === undefined) return void this.#servePage(exchange, connection, path, new URLSearchParams(query));
+    const route = routes.get(name);
+    const reject = (status: number, text: string): void => sendPage(exchange, errorPage(new GrpcError(status, text)));
+    if (route === undefined) return reject(Status.notFound, 'Not Found');
+    if (method !== 'POST') return reject(Status.unimplemented, 'Method Not Allowed');
+    // Any web page can make its visitor's browser post to a loopback port, or use the browser's client certificate.
+    if (headers.origin !== undefined) return reject(Status.permissionDenied, 'requests from web pages are not allowed');
+    const metadata = {
+      path: pathOf(route.method),
+      requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
+      token: (headers['grpc-metadata-token'] ?? headers.authorization)?.toString(),
+    };
+    const channel = new GatewayChannel(exchange, route, this.context.messages, this.#maxMessageBytes);
+    this.#serve(new Call(channel, metadata, connection.account), connection);
   }
 
   /** Call it every second. A client that asks for a leader moves its streams away from a member that is cut off. */
   check(): void {
     const { state } = this.context.backend.node;
-    if (state !== 'running' && state !== 'created' && state !== 'starting') this.endStreams();
-    for (const call of this.#unaryCalls) call.checkProgress(stalledSeconds);
+    if (state !== 'running' && state !== 'created' && state !== 'starting') this.#endStreams();
+    for (const call of this.#finiteCalls) call.checkProgress(stalledSeconds);
     this.#leaderless = this.context.backend.node.leader === null ? this.#leaderless + 1 : 0;
     for (const call of this.#streams) if (this.#lacksLeader(call)) call.finish(etcdError('noLeader'));
+    this.#metrics.poll();
   }
 
-  endStreams(): void {
+  /** Ends the streams, and takes no more calls. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#endStreams();
+  }
+
+  #endStreams(): void {
     for (const call of this.#streams) call.finish(etcdError('stopped'));
   }
 
-  #lacksLeader({ headers }: Call): boolean {
+  #lacksLeader({ metadata }: Call): boolean {
     const isLeaderless = this.#leaderless >= leaderlessSeconds && this.context.backend.node.leader === null;
-    return isLeaderless && headers.hasleader === 'true';
+    return isLeaderless && metadata.requiresLeader;
   }
 
-  #route(call: Call, guard: Guard): void {
-    const path = call.headers[':path'] ?? '';
-    const method = this.#methods.get(path);
-    if (method === undefined) throw unimplemented(path);
+  async #servePage(exchange: Exchange, connection: Connection, path: string, query: URLSearchParams): Promise<void> {
+    const { account } = connection;
+    const pageOf = async (): Promise<Page> => {
+      const page = this.#pages.get(path);
+      if (page === undefined) return { status: 404, text: '404 page not found\n' };
+      if (exchange.method !== 'GET') return { status: 405, text: 'Method Not Allowed\n', headers: { allow: 'GET' } };
+      connection.guard(`GET ${path}`, 'read');
+      if (!account.receive(pageBytes)) throw etcdError('tooManyRequests');
+      // It counts until its work has ended and its client has read it, or has gone.
+      const closed = new Promise<void>((resolve) => exchange.onClose(resolve));
+      const made = page(query);
+      void Promise.allSettled([made, closed]).then(() => account.answered(pageBytes));
+      return made;
+    };
+    sendPage(exchange, await pageOf().catch((error: unknown) => errorPage(grpcErrorOf(error))));
+  }
+
+  #serve(call: Call, connection: Connection): void {
+    try {
+      this.#route(call, connection);
+    } catch (error) {
+      this.#fail(call, error);
+    }
+  }
+
+  #route(call: Call, { guard }: Connection): void {
+    const { path } = call.metadata;
+    const known = this.#methods.get(path);
+    if (known === undefined) throw unimplemented(path);
+    const { method, counts } = known;
+    counts.started++;
+    call.onClose(() => {
+      counts.ended(call.status);
+      this.#finiteCalls.delete(call);
+      if (this.#streams.delete(call)) this.context.watchers.open -= streamWeight;
+    });
     guard(path, method.role);
+    if (this.#isStopped) throw etcdError('stopped');
     if (this.#lacksLeader(call)) throw etcdError('noLeader');
     if ('unary' in method) {
-      this.#unaryCalls.add(call);
-      call.onClose(() => this.#unaryCalls.delete(call));
+      this.#finiteCalls.add(call);
       call.onRequest((request) => void this.#answer(call, method, request, (role) => guard(path, role)));
       return;
     }
@@ -102,10 +198,7 @@ export class Router {
     if (watchers.open + streamWeight > settings.maxWatchers) throw etcdError('tooManyRequests');
     watchers.open += streamWeight;
     this.#streams.add(call);
-    call.onClose(() => {
-      watchers.open -= streamWeight;
-      this.#streams.delete(call);
-    });
+    if (method.mustProgress === true) this.#finiteCalls.add(call);
     method.stream(call).then(
       () => call.finish(),
       (error: unknown) => this.#fail(call, error),
@@ -115,10 +208,10 @@ export class Router {
   /** The request counts until its method has ended, even if the client has cancelled the call before. */
   async #answer(call: Call, method: UnaryMethod, request: Buffer, authorize: (role: Role) => void): Promise<void> {
     const { account } = call;
-    const info = { bytes: request.length, gate: account, authorize, isOverdrawn: () => account.isOverdrawn };
+    const info = { bytes: request.length, account, authorize };
     let counted = 0;
     try {
-      const bytes = callCost.bytes + Math.ceil(callCost.copies * request.length) + (method.overheadOf?.(request) ?? 0);
+      const bytes = callCost(request) + (method.overheadOf?.(request) ?? 0);
       if (!account.receive(bytes)) throw etcdError('tooManyRequests');
       counted = bytes;
       call.finish(
@@ -137,7 +230,7 @@ export class Router {
     const isUnexpected = answer.status === Status.unknown && !(error instanceof GrpcError);
     // etcd's text for a large command does not name the node's limit.
     if (isUnexpected || (error instanceof RaftError && error.code === 'RAFT_COMMAND_TOO_LARGE')) {
-      this.logger.warn({ err: error, method: call.headers[':path'] }, "a request of etcd's protocol failed");
+      this.logger.warn({ err: error, method: call.metadata.path }, "a request of etcd's protocol failed");
     }
     call.finish(answer);
   }

@@ -130,6 +130,8 @@ const version3Types: ReadonlySet<unknown> = new Set<Version3Command['type'] | Re
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
   if (version3Types.has(type)) return 3;
+  if (type === 'etcd' && (command as { readonly request?: { readonly op?: unknown } }).request?.op === 'disarm')
+    return 3;
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise } = command as TxnCommand;
     if (needsVersion3(conditions) || needsVersion3(then) || needsVersion3(otherwise)) return 3;

@@ -187,6 +187,7 @@ const tables = {
         ]),
       ),
       advertise: never(...etcd({ op: 'advertise', member: 'n', url: 'http://x', members: ['n'] })),
+      disarm: never(...etcd({ op: 'disarm' })),
     },
   },
   "etcd's reads": {

@@ -10,12 +10,14 @@ import { newerFormat } from '../contracts/newer-format.js';
  *    frames    u32 length, u32 CRC-32 of the data, the data; little-endian
  *              the first holds the header as JSON, the others the snapshot's stream
  *    the last  length 0, and the CRC-32 of the whole snapshot: without it the backup is not complete
+ * A backup from etcd's protocol goes on as etcd's clients require: zeros up to a multiple of 512 bytes, and a SHA-256.
  */
 const magic = Buffer.from('RAFTBAK1');
 /** Follows 'RAFTBAK2' in a backup that `@raft/security` has encrypted. */
 const encrypted = 'ENCRYPT1';
 const frameHeaderBytes = 8;
 const largestFrame = 64 * 1024 * 1024;
+const etcdTrailer = { sectorBytes: 512, hashBytes: 32 };
 
 /** The metadata of a backup. */
 export interface BackupHeader {
@@ -87,7 +89,16 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
     } else if (size === snapshot.size && total === snapshot.checksum && total === checksum) break;
     else throw corrupt('its snapshot does not match its header');
   }
-  if (!(await reader.isAtEnd())) throw corrupt('more bytes follow its end, as when two are appended to one file');
+  if (!(await isProperEnd(reader))) throw corrupt('more bytes follow its end, as when two are appended to one file');
+}
+
+/** The frames have checksums of their own, so the hash of etcd's trailer is not compared. */
+async function isProperEnd(reader: Reader): Promise<boolean> {
+  if (await reader.isAtEnd()) return true;
+  const { sectorBytes, hashBytes } = etcdTrailer;
+  const padding = (sectorBytes - (reader.position % sectorBytes)) % sectorBytes;
+  const trailer = await reader.take(padding + hashBytes).catch(() => undefined);
+  return trailer?.subarray(0, padding).every((byte) => byte === 0) === true && (await reader.isAtEnd());
 }
 
 /** An empty frame is the last one, and carries the checksum of all data. */
@@ -122,6 +133,8 @@ function corrupt(what: string): RaftError {
 
 /** Reads exact numbers of bytes from a stream. */
 class Reader {
+  /** The number of bytes taken. */
+  position = 0;
   private readonly chunks: AsyncIterator<Uint8Array>;
   private buffered: Buffer = Buffer.alloc(0);
 
@@ -141,6 +154,7 @@ class Reader {
       length += value.length;
     }
     const joined = parts.length === 1 ? parts[0]! : Buffer.concat(parts);
+    this.position += bytes;
     this.buffered = joined.subarray(bytes);
     return joined.subarray(0, bytes);
   }
@@ -149,7 +163,9 @@ class Reader {
     if (this.buffered.length > 0) return false;
     for (;;) {
       const { done, value } = await this.chunks.next();
-      if (done === true || value.length > 0) return done === true;
+      if (done === true) return true;
+      this.buffered = Buffer.from(value);
+      if (value.length > 0) return false;
     }
   }
 

@@ -18,6 +18,7 @@ export type Part =
 
 /** The fields of a list, by position. */
 export interface Repeated {
+  readonly field: number;
   readonly length: number;
   sizeAt(i: number): number;
   writeAt(i: number, out: ChunkWriter): void;

@@ -1,12 +1,9 @@
-import { constants, type IncomingHttpHeaders, type OutgoingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
-import { gunzipSync } from 'node:zlib';
 import type { ByteAccount } from '@raft/core';
-import { GrpcReader, grpcContentType } from '@raft/wire/grpc';
 import { etcdError } from '../protocol/errors.js';
-import { type Body, chunksOf } from './body.js';
+import type { Body } from './body.js';
+import type { Channel, Received } from './channel.js';
 import { GrpcError, Status } from './status.js';
 
-const responseHeaders = { ':status': 200, 'content-type': grpcContentType };
 /** Nothing more of a call's responses is encoded while this much waits to be sent. */
 const maxUnsentBytes = 512 * 1024;
 /** No more requests of a streaming call are read while this many responses wait. */
@@ -17,36 +14,34 @@ interface Response {
   readonly heldBytes: number;
 }
 
-/** One gRPC call on an HTTP/2 stream. Its responses are encoded piece by piece, as the client reads them and the budget allows. */
+/** What the client says besides its requests. */
+export interface Metadata {
+  /** The method, such as `/etcdserverpb.KV/Range`. */
+  readonly path: string;
+  readonly requiresLeader: boolean;
+  readonly token: string | undefined;
+}
+
+/** One call of a method. Its responses are encoded piece by piece, as the client reads them and the budget allows. */
 export class Call {
   /** Is called when every response so far has been given to the socket, and there is room for more. */
   onIdle = (): void => {};
-  readonly #reader: GrpcReader;
   readonly #responses: Response[] = [];
   /** What the budget counts of a request that is not complete. */
   #partialBytes = 0;
   #unsentBytes = 0;
   /** Set by `finish`. */
-  #trailers: OutgoingHttpHeaders | undefined;
+  #outcome: { readonly error: GrpcError | undefined } | undefined;
+  #hasEnded = false;
   #onRoom: (() => void) | undefined;
   #stalledChecks = 0;
 
   constructor(
-    private readonly stream: ServerHttp2Stream,
-    readonly headers: IncomingHttpHeaders,
+    private readonly channel: Channel,
+    readonly metadata: Metadata,
     readonly account: ByteAccount,
-    private readonly maxMessageBytes: number,
   ) {
-    this.#reader = new GrpcReader((bytes) => {
-      if (bytes <= maxMessageBytes) return true;
-      throw new GrpcError(
-        Status.resourceExhausted,
-        `grpc: received message larger than max (${bytes} vs. ${maxMessageBytes})`,
-      );
-    });
-    // A reset by the client; `close` follows.
-    stream.on('error', () => {});
-    stream.once('close', () => {
+    this.onClose(() => {
       this.#dropResponses(0);
       this.#countPartial(0);
       this.#sent(this.#unsentBytes);
@@ -55,7 +50,7 @@ export class Call {
   }
 
   get isOpen(): boolean {
-    return this.#trailers === undefined && !this.#isClosed;
+    return this.#outcome === undefined && !this.channel.exchange.isClosed;
   }
 
   /** Whether another response would be encoded at once. */
@@ -63,49 +58,44 @@ export class Call {
     return this.#responses.length === 0 && this.#unsentBytes < maxUnsentBytes;
   }
 
-  get #isClosed(): boolean {
-    return this.stream.destroyed || this.stream.closed;
+  /** How it has ended. */
+  get status(): number {
+    return this.#outcome === undefined ? Status.canceled : (this.#outcome.error?.status ?? Status.ok);
   }
 
   onClose(listener: () => void): void {
-    this.stream.once('close', listener);
+    this.channel.exchange.onClose(listener);
   }
 
-  /** Call every second. Ends a unary call whose client neither completes its request nor reads its response, since it holds memory. */
+  /** Call every second. Ends a call whose client neither completes its request nor reads its response, since it holds memory. */
   checkProgress(maxSeconds: number): void {
     const waitsForClient = this.#partialBytes > 0 || this.#unsentBytes > 0;
-    if (waitsForClient && ++this.#stalledChecks > maxSeconds) this.stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    if (waitsForClient && ++this.#stalledChecks > maxSeconds) this.channel.exchange.abort();
   }
 
-  /** Calls `listener` with the request of a unary call. */
+  /** Calls `listener` with the request of a call that has only one. */
   onRequest(listener: (message: Buffer) => void): void {
     let isReceived = false;
-    this.stream.on('data', (chunk: Buffer) => {
+    const receive = (chunk?: Buffer): void => {
       if (isReceived || !this.isOpen) return;
       try {
-        const [message] = this.#messagesAfter(chunk);
+        const message = chunk === undefined ? this.channel.missingRequest() : this.#messagesAfter(chunk)[0]?.();
         isReceived = message !== undefined;
-        if (message !== undefined) listener(this.#plain(...message));
+        if (message !== undefined) listener(message);
       } catch (error) {
         this.finish(error instanceof GrpcError ? error : new GrpcError(Status.internal, String(error)));
       }
-    });
-    this.stream.on('end', () => {
-      if (!isReceived) this.finish(new GrpcError(Status.internal, 'grpc: the request has no complete message'));
-    });
+    };
+    this.channel.exchange.input.on('data', receive).on('end', receive);
   }
 
   /** The requests of a streaming call. None is read while the client does not read its responses. */
   async *requests(): AsyncGenerator<Buffer, void> {
-    for await (const chunk of this.stream.iterator({ destroyOnReturn: false })) {
-      for (const message of this.#messagesAfter(chunk as Buffer)) {
-        while (this.isOpen && this.#responses.length >= maxQueuedResponses) {
-          await new Promise<void>((resolve) => {
-            this.#onRoom = resolve;
-          });
-        }
+    for await (const chunk of this.channel.exchange.input.iterator({ destroyOnReturn: false })) {
+      for (const received of this.#messagesAfter(chunk as Buffer)) {
+        while (this.isOpen && this.#responses.length >= maxQueuedResponses) await this.#room();
         if (!this.isOpen) return;
-        yield this.#plain(...message);
+        yield received();
       }
     }
   }
@@ -116,27 +106,43 @@ export class Call {
     if (this.#responses.length === 1) this.#pump();
   }
 
+  /** For a call with one request: resolves when it is idle or has closed. */
+  async drained(): Promise<void> {
+    while (this.isOpen && !this.isIdle) await this.#room();
+  }
+
+  /** For a call with one request: resolves when `start` says so or the call closes, and sometimes earlier. */
+  until(start: (resolve: () => void) => void): Promise<void> {
+    const woken = this.#room();
+    start(this.#onRoom!);
+    return woken;
+  }
+
   /** Ends the call, with a last message or an error. An error drops the responses that have not begun. Idempotent. */
   finish(last?: Body | GrpcError): void {
     if (!this.isOpen) return;
-    const { stream } = this;
+    const { exchange } = this.channel;
     const isError = last instanceof GrpcError;
-    this.#trailers = isError
-      ? { 'grpc-status': last.status, 'grpc-message': percentEncoded(last.message.slice(0, 1_000)) }
-      : { 'grpc-status': Status.ok };
-    if (isError) this.#dropResponses(stream.headersSent ? 1 : 0);
+    this.#outcome = { error: isError ? last : undefined };
+    if (isError) this.#dropResponses(exchange.hasResponded ? 1 : 0);
     else if (last !== undefined) this.#enqueue(last);
     this.#countPartial(0);
-    if (isError && !stream.headersSent) stream.respond({ ...responseHeaders, ...this.#trailers }, { endStream: true });
-    else this.#pump();
+    this.#pump();
+    this.#onRoom?.();
     // Discards the rest of the request.
-    stream.resume();
+    exchange.input.resume();
+  }
+
+  #room(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onRoom = resolve;
+    });
   }
 
   #enqueue(body: Body): void {
     const { heldBytes = 0 } = body;
     this.account.hold(heldBytes);
-    this.#responses.push({ chunks: chunksOf(body), heldBytes });
+    this.#responses.push({ chunks: this.channel.chunksOf(body), heldBytes });
   }
 
   #dropResponses(kept: number): void {
@@ -144,8 +150,8 @@ export class Call {
   }
 
   readonly #pump = (): void => {
-    const { stream, account } = this;
-    if (this.#isClosed || stream.writableEnded) return;
+    const { channel, account } = this;
+    if (channel.exchange.isClosed || this.#hasEnded) return;
     for (let [response] = this.#responses; response !== undefined; [response] = this.#responses) {
       if (this.#unsentBytes >= maxUnsentBytes) return;
       if (!account.sending.admits()) return account.sending.wait(this.#pump);
@@ -157,17 +163,19 @@ export class Call {
       }
       this.#onRoom?.();
     }
-    const trailers = this.#trailers;
-    if (trailers === undefined) return this.isIdle ? this.onIdle() : undefined;
-    this.#responding().once('wantTrailers', () => stream.sendTrailers(trailers));
-    stream.end();
+    this.#onRoom?.();
+    if (this.#outcome === undefined) return this.isIdle ? this.onIdle() : undefined;
+    this.#hasEnded = true;
+    channel.end(this.#outcome.error);
   };
 
   #write(chunk: Buffer): void {
     const { length } = chunk;
+    const { exchange } = this.channel;
     this.#unsentBytes += length;
     this.account.queue(length);
-    this.#responding().write(chunk, () => {
+    if (!exchange.hasResponded) this.channel.begin();
+    exchange.write(chunk, () => {
       const wasCongested = this.#unsentBytes >= maxUnsentBytes;
       this.#stalledChecks = 0;
       this.#sent(Math.min(length, this.#unsentBytes));
@@ -180,15 +188,9 @@ export class Call {
     this.account.sent(bytes);
   }
 
-  #responding(): ServerHttp2Stream {
-    if (!this.stream.headersSent) this.stream.respond(responseHeaders, { waitForTrailers: true });
-    return this.stream;
-  }
-
-  #messagesAfter(chunk: Buffer): (readonly [message: Buffer, isCompressed: boolean])[] {
-    const messages: [Buffer, boolean][] = [];
-    this.#reader.push(chunk, (message, isCompressed) => messages.push([message, isCompressed]));
-    if (!this.#countPartial(this.#reader.bufferedBytes)) throw etcdError('tooManyRequests');
+  #messagesAfter(chunk: Buffer): Received[] {
+    const messages = this.channel.read(chunk);
+    if (!this.#countPartial(this.channel.bufferedBytes)) throw etcdError('tooManyRequests');
     return messages;
   }
 
@@ -199,20 +201,4 @@ export class Call {
     this.#partialBytes = hasRoom ? bytes : 0;
     return hasRoom;
   }
-
-  #plain(message: Buffer, isCompressed: boolean): Buffer {
-    if (!isCompressed) return message;
-    const encoding = this.headers['grpc-encoding'];
-    if (encoding !== 'gzip')
-      throw new GrpcError(Status.unimplemented, `grpc: the encoding ${encoding} is not supported`);
-    try {
-      return gunzipSync(message, { maxOutputLength: this.maxMessageBytes });
-    } catch (error) {
-      throw new GrpcError(Status.internal, `grpc: failed to decompress the received message: ${String(error)}`);
-    }
-  }
-}
-
-function percentEncoded(text: string): string {
-  return text.replace(/[^ -$&-~]+/g, (run) => Buffer.from(run).toString('hex').toUpperCase().replace(/../g, '%$&'));
 }

@@ -1,6 +1,7 @@
 /** gRPC's status codes. */
 export const Status = {
   ok: 0,
+  canceled: 1,
   unknown: 2,
   invalidArgument: 3,
   notFound: 5,
@@ -21,4 +22,8 @@ export class GrpcError extends Error {
   ) {
     super(message);
   }
+}
+
+export function messageTooLarge(bytes: number, maxBytes: number): GrpcError {
+  return new GrpcError(Status.resourceExhausted, `grpc: received message larger than max (${bytes} vs. ${maxBytes})`);
 }

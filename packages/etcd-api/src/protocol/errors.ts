@@ -16,6 +16,8 @@ const errors = {
   leaseNotFound: [Status.notFound, 'requested lease not found'],
   leaseExists: [Status.failedPrecondition, 'lease already exists'],
   leaseTooLong: [Status.outOfRange, 'too large lease TTL'],
+  badTransferee: [Status.failedPrecondition, 'bad leader transferee'],
+  authNotEnabled: [Status.failedPrecondition, 'authentication is not enabled'],
   tooManyRequests: [Status.resourceExhausted, 'too many requests'],
   quotaExceeded: [Status.resourceExhausted, 'mvcc: database space exceeded'],
   permissionDenied: [Status.permissionDenied, 'permission denied'],

@@ -56,14 +56,27 @@ export interface Requests {
   readonly LeaseGrantRequest: Fields<'ID' | 'TTL', Int64>;
   readonly LeaseRequest: { readonly ID: Int64; readonly keys: boolean };
   readonly MemberListRequest: { readonly linearizable: boolean };
-  readonly AlarmRequest: { readonly action: number };
+  readonly AlarmRequest: Fields<'action' | 'alarm', number>;
+  readonly HashKVRequest: Fields<'revision', Int64>;
+  readonly MoveLeaderRequest: Fields<'targetID', Int64>;
+  readonly LockRequest: Fields<'name', Bytes> & Fields<'lease', Int64>;
+  readonly UnlockRequest: Fields<'key', Bytes>;
+  readonly CampaignRequest: Fields<'name' | 'value', Bytes> & Fields<'lease', Int64>;
+  readonly ProclaimRequest: Fields<'leader', (Fields<'key', Bytes> & Fields<'rev' | 'lease', Int64>) | null> &
+    Fields<'value', Bytes>;
+  readonly LeaderRequest: Fields<'name', Bytes>;
+  readonly HealthRequest: Fields<'service', string>;
 }
 
 export class Messages {
   readonly #root = protobuf.parse(proto, { keepCase: true }).root.resolveAll();
 
+  type(name: string): protobuf.Type {
+    return this.#root.lookupType(name);
+  }
+
   decoder<Name extends keyof Requests>(name: Name): (bytes: Buffer) => Requests[Name] {
-    const type = this.#root.lookupType(name);
+    const type = this.type(name);
     return (bytes) => {
       try {
         const message: object = type.decode(bytes);
@@ -77,7 +90,7 @@ export class Messages {
 
   /** An `int64` may be given as a number or as its digits. */
   encoder(name: string): (message: object) => Uint8Array {
-    const type = this.#root.lookupType(name);
+    const type = this.type(name);
     return (message) => type.encode(message).finish();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The messages of etcd's v3 API that are served, by their documented names and numbers. Enumerations are `int32`, which is the
- * same on the wire. The methods are in `services/`.
+ * The messages of etcd's v3 API that are served, by their documented names and numbers. Messages with the same fields share
+ * one definition. The methods are in `services/`.
  */
 export const proto = `
 syntax = "proto3";
@@ -13,7 +13,9 @@ message KeyValue {
 }
 
 message RangeRequest {
-  bytes key = 1; bytes range_end = 2; int64 limit = 3; int64 revision = 4; int32 sort_order = 5; int32 sort_target = 6;
+  bytes key = 1; bytes range_end = 2; int64 limit = 3; int64 revision = 4; SortOrder sort_order = 5; SortTarget sort_target = 6;
+  enum SortOrder { NONE = 0; ASCEND = 1; DESCEND = 2; }
+  enum SortTarget { KEY = 0; VERSION = 1; CREATE = 2; MOD = 3; VALUE = 4; }
   bool serializable = 7; bool keys_only = 8; bool count_only = 9;
   int64 min_mod_revision = 10; int64 max_mod_revision = 11; int64 min_create_revision = 12; int64 max_create_revision = 13;
 }
@@ -25,7 +27,9 @@ message PutResponse { ResponseHeader header = 1; KeyValue prev_kv = 2; }
 message DeleteRangeRequest { bytes key = 1; bytes range_end = 2; bool prev_kv = 3; }
 message DeleteRangeResponse { ResponseHeader header = 1; int64 deleted = 2; repeated KeyValue prev_kvs = 3; }
 message Compare {
-  int32 result = 1; int32 target = 2; bytes key = 3; bytes range_end = 64;
+  enum Result { EQUAL = 0; GREATER = 1; LESS = 2; NOT_EQUAL = 3; }
+  enum Target { VERSION = 0; CREATE = 1; MOD = 2; VALUE = 3; LEASE = 4; }
+  Result result = 1; Target target = 2; bytes key = 3; bytes range_end = 64;
   oneof target_union {
     int64 version = 4; int64 create_revision = 5; int64 mod_revision = 6; bytes value = 7; int64 lease = 8;
   }
@@ -52,11 +56,13 @@ message WatchRequest {
   }
 }
 message WatchCreateRequest {
-  bytes key = 1; bytes range_end = 2; int64 start_revision = 3; bool progress_notify = 4; repeated int32 filters = 5;
+  bytes key = 1; bytes range_end = 2; int64 start_revision = 3; bool progress_notify = 4; repeated Filter filters = 5;
+  enum Filter { NOPUT = 0; NODELETE = 1; }
   bool prev_kv = 6; int64 watch_id = 7; bool fragment = 8;
 }
 message WatchCancelRequest { int64 watch_id = 1; }
-message Event { int32 type = 1; KeyValue kv = 2; KeyValue prev_kv = 3; }
+enum EventType { PUT = 0; DELETE = 1; }
+message Event { EventType type = 1; KeyValue kv = 2; KeyValue prev_kv = 3; }
 message WatchResponse {
   ResponseHeader header = 1; int64 watch_id = 2; bool created = 3; bool canceled = 4; int64 compact_revision = 5;
   string cancel_reason = 6; bool fragment = 7; repeated Event events = 11;
@@ -74,9 +80,33 @@ message LeaseLeasesResponse { ResponseHeader header = 1; repeated LeaseStatus le
 message MemberListRequest { bool linearizable = 1; }
 message Member { uint64 ID = 1; string name = 2; repeated string peerURLs = 3; repeated string clientURLs = 4; bool isLearner = 5; }
 message MemberListResponse { ResponseHeader header = 1; repeated Member members = 2; }
-message AlarmRequest { int32 action = 1; }
+
+enum AlarmType { NONE = 0; NOSPACE = 1; CORRUPT = 2; }
+message AlarmRequest {
+  enum Action { GET = 0; ACTIVATE = 1; DEACTIVATE = 2; }
+  Action action = 1; uint64 memberID = 2; AlarmType alarm = 3;
+}
+message AlarmMember { uint64 memberID = 1; AlarmType alarm = 2; }
+message AlarmResponse { ResponseHeader header = 1; repeated AlarmMember alarms = 2; }
 message StatusResponse {
   ResponseHeader header = 1; string version = 2; int64 dbSize = 3; uint64 leader = 4; uint64 raftIndex = 5; uint64 raftTerm = 6;
-  uint64 raftAppliedIndex = 7; int64 dbSizeInUse = 9; bool isLearner = 10;
+  uint64 raftAppliedIndex = 7; repeated string errors = 8; int64 dbSizeInUse = 9; bool isLearner = 10;
 }
+message HashKVRequest { int64 revision = 1; }
+message HashResponse { ResponseHeader header = 1; uint32 hash = 2; int64 compact_revision = 3; }
+message MoveLeaderRequest { uint64 targetID = 1; }
+message SnapshotResponse { bytes blob = 3; }
+
+message LockRequest { bytes name = 1; int64 lease = 2; }
+message LockResponse { ResponseHeader header = 1; bytes key = 2; }
+message UnlockRequest { bytes key = 1; }
+message LeaderKey { bytes name = 1; bytes key = 2; int64 rev = 3; int64 lease = 4; }
+message CampaignRequest { bytes name = 1; int64 lease = 2; bytes value = 3; }
+message CampaignResponse { ResponseHeader header = 1; LeaderKey leader = 2; }
+message ProclaimRequest { LeaderKey leader = 1; bytes value = 2; }
+message LeaderRequest { bytes name = 1; }
+message LeaderResponse { ResponseHeader header = 1; KeyValue kv = 2; }
+
+message HealthRequest { string service = 1; }
+message HealthResponse { int32 status = 1; }
 `;

@@ -37,7 +37,7 @@ const compareTargets = [
   ['lease', 'lease'],
 ] as const;
 
-function keyOf({ key }: Pick<Keys, 'key'>): string {
+export function keyOf({ key }: Pick<Keys, 'key'>): string {
   if (key.length === 0) throw etcdError('emptyKey');
   return byteStringOf(key);
 }
@@ -61,6 +61,12 @@ export function rangeOf(request: RangeRequest): EtcdRange {
     minCreated: numberOf(request.min_create_revision),
     maxCreated: numberOf(request.max_create_revision),
   };
+}
+
+/** A range with no options. */
+export function plainRange(keys: EtcdKeys): EtcdRange {
+  const bounds = { limit: 0, revision: 0, minModified: 0, maxModified: 0, minCreated: 0, maxCreated: 0 };
+  return { op: 'range', ...keys, ...bounds, order: 'none', sortBy: 'key', keysOnly: false, countOnly: false };
 }
 
 export function putOf(request: PutRequest): EtcdPut {

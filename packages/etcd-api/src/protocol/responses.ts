@@ -4,7 +4,7 @@ import { type Body, type ChunkWriter, delimitedSize, type Part, type Repeated, v
 import type { Messages } from './messages.js';
 
 /** What a pair takes on the heap while it waits. Its value is shared with the map, unless that has been overwritten since. */
-const pairBytes = 100;
+export const pairBytes = 100;
 
 /** The watchers of one event come one after another, so they share the bytes of its value and of the previous one. */
 const lastValues: { readonly text: string; readonly bytes: Buffer }[] = [];
@@ -54,24 +54,27 @@ function writePair(out: ChunkWriter, field: number, pair: EtcdPair): void {
 }
 
 function repeated<T>(
+  field: number,
   items: readonly T[],
   sizeOf: (item: T) => number,
   write: (out: ChunkWriter, item: T) => void,
 ): Repeated {
   return {
+    field,
     length: items.length,
     sizeAt: (i) => delimitedSize(sizeOf(items[i]!)),
     writeAt: (i, out) => write(out, items[i]!),
   };
 }
 
-function pairList(field: number, pairs: readonly EtcdPair[]): Repeated {
-  return repeated(pairs, pairSize, (out, pair) => writePair(out, field, pair));
+export function pairList(field: number, pairs: readonly EtcdPair[]): Repeated {
+  return repeated(field, pairs, pairSize, (out, pair) => writePair(out, field, pair));
 }
 
 /** The keys of `LeaseTimeToLiveResponse`. */
 export function keyList(keys: readonly string[]): Repeated {
   return repeated(
+    5,
     keys,
     ({ length }) => length,
     (out, key) => {
@@ -84,6 +87,7 @@ export function keyList(keys: readonly string[]): Repeated {
 /** The leases of `LeaseLeasesResponse`. */
 export function leaseList(ids: readonly string[]): Repeated {
   return repeated(
+    2,
     ids,
     (id) => idField(1, id).length,
     (out, id) => {
@@ -102,7 +106,7 @@ export function eventList(events: readonly EtcdEvent[], withPrevious: boolean): 
     const previous = withPrevious && event.previous !== null ? delimitedSize(pairSize(event.previous)) : 0;
     return numberSize(Number(event.pair === null)) + delimitedSize(pairSize(pairOf(event))) + previous;
   };
-  return repeated(events, sizeOf, (out, event) => {
+  return repeated(11, events, sizeOf, (out, event) => {
     out.delimited(11, sizeOf(event));
     writeNumber(out, 1, Number(event.pair === null));
     writePair(out, 2, pairOf(event));

@@ -1,11 +1,8 @@
 import { isIPv6 } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Backend, idOf } from '../backend.js';
-import { unimplemented } from '../protocol/errors.js';
+import { etcdError } from '../protocol/errors.js';
 import { type Context, type Methods, unary } from './method.js';
-
-/** The release whose behaviour is followed. kube-apiserver sends progress requests from 3.5.13 on. */
-const version = '3.5.16';
 
 export const hostAndPort = (host: string, port: number): string => `${isIPv6(host) ? `[${host}]` : host}:${port}`;
 
@@ -24,27 +21,7 @@ export function clusterMethods(context: Context): Methods {
       }));
       return { header: backend.header(0), members };
     }),
-    'Maintenance/Status': unary(context, ['read', 'Empty', 'StatusResponse'], async () => {
-      const { revision, index } = await backend.position();
-      const { leader, term, commitIndex, nodes } = node.clusterInfo();
-      const dbSize = node.latestSnapshot?.size ?? 0;
-      return {
-        header: backend.header(revision),
-        version,
-        dbSize,
-        dbSizeInUse: dbSize,
-        leader: leader === null ? 0 : idOf(leader),
-        raftIndex: commitIndex,
-        raftTerm: term,
-        raftAppliedIndex: index,
-        isLearner: nodes.some(({ id, suffrage }) => id === node.nodeId && suffrage === 'learner'),
-      };
-    }),
-    // `etcdctl endpoint health` lists the alarms. The quota raises none, since writes resume by themselves, and a corrupt member stops.
-    'Maintenance/Alarm': unary(context, ['read', 'AlarmRequest', 'HeaderResponse'], async ({ action }) => {
-      if (action !== 0) throw unimplemented('Raising or clearing an alarm');
-      return { header: backend.header((await backend.position()).revision) };
-    }),
+    'Auth/Authenticate': unary(context, ['read', 'Empty', 'Empty'], () => Promise.reject(etcdError('authNotEnabled'))),
   };
 }
 

@@ -18,8 +18,8 @@ export function kvMethods(context: Context): Methods {
   const { backend, settings, messages, budget } = context;
   // The values of a long list are in the map anyway, and must leave room for the answers of others.
   const respond = kvResponder(messages, 0.4 * budget.maxBytes);
-  const read = async (request: EtcdRange | EtcdTxn, isLocal: boolean, { gate }: CallInfo): Promise<Body> => {
-    const outcome = await backend.read(request, isLocal ? 'local' : 'linearizable', gate);
+  const read = async (request: EtcdRange | EtcdTxn, isLocal: boolean, { account }: CallInfo): Promise<Body> => {
+    const outcome = await backend.read(request, isLocal ? 'local' : 'linearizable', account);
     return respond(outcome, backend.header(outcome.revision));
   };
   const write = async (operation: EtcdOperation, call: CallInfo): Promise<Body> => {
@@ -27,7 +27,7 @@ export function kvMethods(context: Context): Methods {
     const outcome = await backend.write(operation);
     const body = respond(outcome, backend.header(outcome.revision));
     // It was applied, so the error must be the one after which clients do not assume otherwise.
-    if (body.heldBytes! > smallBytes && call.isOverdrawn()) throw etcdError('timeout');
+    if (body.heldBytes! > smallBytes && call.account.isOverdrawn) throw etcdError('timeout');
     return body;
   };
   const txn = unaryBody(context, ['read', 'TxnRequest'], (request, call) => {

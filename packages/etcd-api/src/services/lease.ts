@@ -38,19 +38,19 @@ export function leaseMethods(context: Context): Methods {
     'Lease/LeaseRevoke': unary(context, ['write', 'LeaseRequest', 'HeaderResponse'], async ({ ID }) => ({
       header: backend.header((await backend.write({ op: 'revoke', lease: leaseOf(ID) })).revision),
     })),
-    'Lease/LeaseTimeToLive': unaryBody(context, ['read', 'LeaseRequest'], async (request, { gate }) => {
+    'Lease/LeaseTimeToLive': unaryBody(context, ['read', 'LeaseRequest'], async (request, { account }) => {
       const { ID } = request;
       const lease = leaseOf(ID);
       // It changes nothing, but it is a command, because the cluster's time is only known at an entry of the log.
       const { status, revision } = await backend.write({ op: 'timeToLive', lease });
       const header = backend.header(revision);
       if (status === null) return { parts: [encodeStatus({ header, ID, TTL: -1 })] };
-      const { keys } = request.keys ? await backend.read({ op: 'leaseKeys', lease }, 'local', gate) : { keys: [] };
+      const { keys } = request.keys ? await backend.read({ op: 'leaseKeys', lease }, 'local', account) : { keys: [] };
       const head = encodeStatus({ header, ID, TTL: seconds(status.remainingMs), grantedTTL: seconds(status.ttlMs) });
       return { parts: [head, keyList(keys)], heldBytes: keys.length * itemBytes };
     }),
-    'Lease/LeaseLeases': unaryBody(context, ['read', 'Empty'], async (_, { gate }) => {
-      const { leases, revision } = await backend.read({ op: 'leases' }, 'linearizable', gate);
+    'Lease/LeaseLeases': unaryBody(context, ['read', 'Empty'], async (_, { account }) => {
+      const { leases, revision } = await backend.read({ op: 'leases' }, 'linearizable', account);
       return {
         parts: [encodeLeases({ header: backend.header(revision) }), leaseList(leases)],
         heldBytes: leases.length * itemBytes,

@@ -1,21 +1,20 @@
-import type { ByteBudget, Gate } from '@raft/core';
+import type { ByteAccount, ByteBudget } from '@raft/core';
 import type { Role } from '@raft/security';
 import type { Backend } from '../backend.js';
 import type { Body } from '../grpc/body.js';
 import type { Call } from '../grpc/call.js';
 import type { Settings } from '../options.js';
+import { etcdError } from '../protocol/errors.js';
 import type { Messages, Requests } from '../protocol/messages.js';
 
 /** What a unary method knows of its call. */
 export interface CallInfo {
   /** The size of the request. */
   readonly bytes: number;
-  /** Lets a query run when there is room for its answer. */
-  readonly gate: Gate;
+  /** As a gate, it lets a query run when there is room for its answer. */
+  readonly account: ByteAccount;
   /** Throws unless the caller has the role. */
   authorize(role: Role): void;
-  /** The connection has no room for a large answer that could not wait at the gate. */
-  isOverdrawn(): boolean;
 }
 
 export interface UnaryMethod {
@@ -27,11 +26,26 @@ export interface UnaryMethod {
   unary(request: Buffer, call: CallInfo): Promise<Body>;
 }
 
-/** A streaming call ends when its promise settles. */
-export type Method = UnaryMethod | { readonly role: Role; stream(call: Call): Promise<void> };
+/** A method whose calls can last. They count as watchers, and end when the server stops. */
+export interface StreamMethod {
+  readonly role: Role;
+  /** As gRPC's metrics name it. Default `bidi_stream`. */
+  readonly type?: 'unary' | 'server_stream';
+  /** A call ends if its client stops reading. */
+  readonly mustProgress?: boolean;
+  /** The call ends when this settles. */
+  stream(call: Call): Promise<void>;
+}
 
-/** By service and method, such as `KV/Range`. */
+export type Method = UnaryMethod | StreamMethod;
+
+/** By service and method, such as `KV/Range`. A service outside the package `etcdserverpb` has its full name. */
 export type Methods = Readonly<Record<string, Method>>;
+
+export const pathOf = (name: string): string => (name.includes('.') ? `/${name}` : `/etcdserverpb.${name}`);
+
+/** What a pending call needs. Its keys and values are in memory as bytes, as text and in its command. */
+export const callCost = (request: Buffer): number => 3_072 + Math.ceil(2.5 * request.length);
 
 export interface Context {
   readonly backend: Backend;
@@ -55,8 +69,34 @@ export function unaryBody<Name extends keyof Requests>(
 export function unary<Name extends keyof Requests>(
   context: Context,
   [role, requestType, responseType]: readonly [Role, Name, string],
-  handle: (request: Requests[Name]) => Promise<object>,
+  handle: (request: Requests[Name], call: CallInfo) => Promise<object>,
 ): UnaryMethod {
   const encode = context.messages.encoder(responseType);
-  return unaryBody(context, [role, requestType], async (request) => ({ parts: [encode(await handle(request))] }));
+  return unaryBody(context, [role, requestType], async (request, call) => ({
+    parts: [encode(await handle(request, call))],
+  }));
+}
+
+/** For a method with one request that sends its responses itself. The request counts against the budget until `handle` settles. */
+export function streamed<Name extends keyof Requests>(
+  { messages }: Context,
+  [role, requestType]: readonly [Role, Name],
+  handle: (request: Requests[Name], call: Call) => Promise<void>,
+): StreamMethod {
+  const decode = messages.decoder(requestType);
+  const serve = async (request: Buffer, call: Call): Promise<void> => {
+    const bytes = callCost(request);
+    if (!call.account.receive(bytes)) throw etcdError('tooManyRequests');
+    try {
+      await handle(decode(request), call);
+    } finally {
+      call.account.answered(bytes);
+    }
+  };
+  const stream = (call: Call): Promise<void> =>
+    new Promise((resolve, reject) => {
+      call.onClose(resolve);
+      call.onRequest((request) => serve(request, call).then(resolve, reject));
+    });
+  return { role, type: 'server_stream', stream };
 }

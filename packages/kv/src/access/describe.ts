@@ -120,6 +120,8 @@ function etcdChanges(request: EtcdWrite, result: object | undefined): Change[] {
       return [`revoke lease ${request.lease}`];
     case 'compact':
       return [`compact the history before ${request.revision}`];
+    case 'disarm':
+      return ['clear the alarm'];
     case 'advertise':
       return [`set the client URL of ${quoted(request.member)}`];
     case 'range':

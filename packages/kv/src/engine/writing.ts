@@ -52,6 +52,8 @@ export function runCommand(store: Store, program: Program, moment: Moment, meter
   } catch (error) {
     store.rollBack();
     store.sequence = sequence;
+    if (error instanceof Refusal && error.reason.kind === 'quotaExceeded')
+      store.lastRefusal = { dataBytes: data, quotaBytes: store.quotaBytes };
     throw error;
   } finally {
     store.queues.flush();

@@ -94,6 +94,7 @@ export const writes: Shapes<EtcdWrite> = {
   revoke: { lease },
   keepAlive: { lease },
   timeToLive: { lease },
+  disarm: {},
   advertise: { member: name, url: name, members: listOf(name, 1_000) },
 };
 

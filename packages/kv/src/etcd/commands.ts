@@ -33,6 +33,10 @@ function resultOf(store: Store, request: EtcdWrite, moment: Moment): object {
       return { ttlMs: run({ op: 'renew', lease: request.lease }).value };
     case 'timeToLive':
       return { status: run({ op: 'timeLeft', of: request.lease }).lease };
+    case 'disarm':
+      checkUnconfined(store, moment.principal, 'clear the alarm');
+      store.lastRefusal = undefined;
+      return {};
     case 'advertise':
       checkUnconfined(store, moment.principal, 'change the URLs of members');
       for (const id of store.clientUrls.keys()) if (!request.members.includes(id)) store.clientUrls.delete(id);

@@ -46,7 +46,7 @@ function* resultOf(
   const meter = new Meter(store.queryLimits(streams));
   switch (request.op) {
     case 'status':
-      return {};
+      return { bytes: store.bytes, compacted: store.compactedNumber, isFull: store.isFull };
     case 'watches':
       return streams ? { watches: new EtcdWatches(watches, principal) } : {};
     case 'leases': {

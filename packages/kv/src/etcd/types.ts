@@ -82,6 +82,8 @@ export type EtcdWrite =
   | { readonly op: 'compact'; readonly revision: number }
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'revoke' | 'keepAlive' | 'timeToLive'; readonly lease: string }
+  /** Forgets that the quota has refused a write. */
+  | { readonly op: 'disarm' }
   /** Records a member's client URL, and forgets those of all but `members`. */
   | { readonly op: 'advertise'; readonly member: string; readonly url: string; readonly members: readonly string[] };
 
@@ -130,7 +132,9 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly keepAlive: { readonly ttlMs: number };
   readonly timeToLive: { readonly status: { readonly ttlMs: number; readonly remainingMs: number } | null };
   readonly advertise: object;
-  readonly status: object;
+  readonly disarm: object;
+  /** `compacted` is the revision of the last compaction by a client, or 0. For `isFull`, see `Store.isFull`. */
+  readonly status: { readonly bytes: number; readonly compacted: number; readonly isFull: boolean };
   /** Only for a caller in the member's own process. */
   readonly watches: { readonly watches?: EtcdWatchSource };
   readonly leases: { readonly leases: readonly string[] };

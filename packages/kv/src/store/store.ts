@@ -28,6 +28,8 @@ export interface ReadableStore
       | 'access'
     >
   > {
+  readonly compactedNumber: number;
+  readonly isFull: boolean;
   readonly queues: Pick<Queues, 'byPrefix' | 'dates'>;
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
   readonly leases: Pick<Leases, 'size' | 'get' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
@@ -54,6 +56,8 @@ export class Store {
   /** The quota that commands are held to. It follows from the two above. */
   quotaBytes = Number.POSITIVE_INFINITY;
   workLimits: WorkLimits = defaultWork;
+  /** The size of the data and the quota when that last refused a write. It decides no command, and is in no snapshot. */
+  lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
   /** This member's own settings. */
   #options: KvStateMachineOptions = {};
   /**
@@ -88,6 +92,14 @@ export class Store {
   /** The size that the quota limits. */
   get bytes(): number {
     return this.sizes.data + this.sizes.recipes + this.leases.granted * leaseOverheadBytes;
+  }
+
+  /** The map has reached its quota, or that has refused a write and neither has changed since. */
+  get isFull(): boolean {
+    const { lastRefusal, quotaBytes } = this;
+    return (
+      this.bytes >= quotaBytes || (lastRefusal?.dataBytes === this.sizes.data && lastRefusal.quotaBytes === quotaBytes)
+    );
   }
 
   get ownQuotaBytes(): number {

@@ -1,0 +1,72 @@
+import type { Type } from 'protobufjs';
+import protojson from 'protobufjs/ext/protojson.js';
+import { GrpcError, messageTooLarge, Status } from '../grpc/status.js';
+import { etcdError } from '../protocol/errors.js';
+
+const [quote, backslash, comma, openBrace, closeBrace, openBracket, closeBracket, space] = Buffer.from('"\\,{}[] ');
+/** Parsed, each object, array and field takes up to a hundred bytes. The longest transaction has fewer than this. */
+const maxItems = 200_000;
+
+export const malformed = (why: string): GrpcError => new GrpcError(Status.invalidArgument, why);
+
+/** Splits a request's body into the JSON objects that follow each other in it. */
+export class JsonSplitter {
+  /** Of the object that is not complete yet. */
+  bufferedBytes = 0;
+  readonly #chunks: Buffer[] = [];
+  #depth = 0;
+  #items = 0;
+  #isInString = false;
+  #isEscaped = false;
+
+  constructor(private readonly maxBytes: number) {}
+
+  /** Returns the objects that this chunk completes, at most `limit`. */
+  push(chunk: Buffer, limit: number): Buffer[] {
+    const objects: Buffer[] = [];
+    let start = 0;
+    for (let at = 0; at < chunk.length && objects.length < limit; at++) {
+      const byte = chunk[at]!;
+      if (this.#isInString) {
+        this.#isInString = this.#isEscaped || byte !== quote;
+        this.#isEscaped = !this.#isEscaped && byte === backslash;
+      } else if (this.#depth === 0 && byte !== openBrace) {
+        if (byte > space!) throw malformed('the request must be a JSON object');
+        start = at + 1;
+      } else if (byte === quote) this.#isInString = true;
+      else if (byte === comma) this.#items++;
+      else if (byte === openBrace || byte === openBracket) {
+        this.#depth++;
+        this.#items++;
+      } else if ((byte === closeBrace || byte === closeBracket) && --this.#depth === 0) {
+        this.#keep(chunk.subarray(start, at + 1));
+        objects.push(Buffer.concat(this.#chunks.splice(0)));
+        [start, this.bufferedBytes, this.#items] = [at + 1, 0, 0];
+      }
+    }
+    if (this.#depth > 0) this.#keep(chunk.subarray(start));
+    return objects;
+  }
+
+  #keep(bytes: Buffer): void {
+    this.#chunks.push(bytes);
+    this.bufferedBytes += bytes.length;
+    if (this.bufferedBytes > this.maxBytes) throw messageTooLarge(this.bufferedBytes, this.maxBytes);
+    if (this.#items > maxItems) throw etcdError('tooManyOperations');
+  }
+}
+
+/** A string, or a number. */
+const token = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
+/** Translates a request by protobuf's JSON mapping. Like etcd, it ignores unknown fields. */
+export function protobufOf(type: Type, json: Buffer): Buffer {
+  try {
+    // Clients send lease ids as numbers, which would lose digits as doubles.
+    const exact = json.toString().replace(token, (found) => (/^-?\d{16,}$/.test(found) ? `"${found}"` : found));
+    const bytes = type.encode(protojson.fromJson(type, JSON.parse(exact), { ignoreUnknownFields: true })).finish();
+    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  } catch (error) {
+    throw malformed(`the request is not valid: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,117 @@
+import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import { withPlainAuthority } from './authority.js';
+
+// RFC 9113, sections 3.4, 4.1 and 6.
+const prefaceBytes = 24;
+const headBytes = 9;
+const maxPayloadBytes = 16_384;
+const Type = { headers: 1, reset: 3 } as const;
+const Flag = { endHeaders: 4, padded: 8, priority: 32 } as const;
+const setting = { bytes: 6, maxStreams: 3 } as const;
+
+/** The resets that Node is shown: half of what it tolerates, which is 1,000 and then 33 a second. */
+const resets = { burst: 500, perMs: 0.016 };
+
+/**
+ * Stands between a socket and Node's HTTP/2, which has two rules that etcd's clients break, and no option to lift them in Node 20.
+ *
+ * - It resets a request whose `:authority` is no host name. Go's client 3.5.0 sends `#initially=[http://host:port]`.
+ * - It closes a connection whose client resets many streams, as Go's client does for every finished watch and single renewal. That
+ *   rule guards against work that outlives its stream, which here counts against the byte budget until it ends.
+ */
+export class FrameFilter extends Duplex {
+  /** What has arrived and cannot be passed on yet. */
+  #rest: Buffer | undefined;
+  /** The bytes up to the next frame. */
+  #passing = prefaceBytes;
+  #resets = { left: resets.burst, at: performance.now() };
+  #hasSentSettings = false;
+
+  /**
+   * `cancel` takes the place of a reset that Node is not shown. That closes the stream only a little later, while the client may open
+   * another at once. So Node must allow more streams than `maxStreams`, which is what the client is told.
+   */
+  constructor(
+    private readonly socket: Socket,
+    private readonly maxStreams: number,
+    private readonly cancel: (streamId: number) => void,
+  ) {
+    super();
+    socket.on('data', (chunk: Buffer) => this.#scan(this.#rest ? Buffer.concat([this.#rest, chunk]) : chunk));
+    socket.once('close', () => this.destroy());
+  }
+
+  override _read(): void {
+    this.socket.resume();
+  }
+
+  override _writev(chunks: { readonly chunk: Buffer }[], done: (error?: Error | null) => void): void {
+    const { socket } = this;
+    if (!this.#hasSentSettings) setMaxStreams(chunks[0]!.chunk, this.maxStreams);
+    this.#hasSentSettings = true;
+    socket.cork();
+    for (const [i, { chunk }] of chunks.entries()) socket.write(chunk, i === chunks.length - 1 ? done : undefined);
+    socket.uncork();
+  }
+
+  override _final(done: () => void): void {
+    this.socket.end(done);
+  }
+
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    this.socket.destroy();
+    done(error);
+  }
+
+  #scan(bytes: Buffer): void {
+    let [from, at] = [0, this.#passing];
+    while (at + headBytes <= bytes.length) {
+      const [length, type] = [bytes.readUIntBE(at, 3), bytes[at + 3]];
+      const end = at + headBytes + length;
+      const isHeaders = type === Type.headers && length <= maxPayloadBytes;
+      const isReset = type === Type.reset && length === 4;
+      if ((isHeaders || isReset) && end > bytes.length) break;
+      const isHidden = isReset && !this.#mayShowReset();
+      const replacement = isHeaders ? rewritten(bytes.subarray(at, end)) : undefined;
+      if (isHidden || replacement !== undefined) {
+        this.#pass(bytes.subarray(from, at));
+        from = end;
+        if (replacement !== undefined) this.#pass(replacement);
+        else this.cancel(bytes.readUInt32BE(at + 5) & 0x7fff_ffff);
+      }
+      at = end;
+    }
+    this.#passing = Math.max(0, at - bytes.length);
+    this.#rest = at < bytes.length ? bytes.subarray(at) : undefined;
+    this.#pass(bytes.subarray(from, at));
+  }
+
+  #pass(bytes: Buffer): void {
+    if (bytes.length > 0 && !this.destroyed && !this.push(bytes)) this.socket.pause();
+  }
+
+  #mayShowReset(): boolean {
+    const at = performance.now();
+    const left = Math.min(resets.burst, this.#resets.left + (at - this.#resets.at) * resets.perMs);
+    this.#resets = { left: left >= 1 ? left - 1 : left, at };
+    return left >= 1;
+  }
+}
+
+/** Changes the SETTINGS frame with which a server begins. */
+function setMaxStreams(frame: Buffer, maxStreams: number): void {
+  for (let at = headBytes; at < headBytes + frame.readUIntBE(0, 3); at += setting.bytes) {
+    if (frame.readUInt16BE(at) === setting.maxStreams) frame.writeUInt32BE(maxStreams, at + 2);
+  }
+}
+
+/** A HEADERS frame with another `:authority`; undefined if it can stay. */
+function rewritten(frame: Buffer): Buffer | undefined {
+  const flags = frame[4]!;
+  if ((flags & (Flag.endHeaders | Flag.padded)) !== Flag.endHeaders) return undefined;
+  const result = withPlainAuthority(frame, headBytes + (flags & Flag.priority ? 5 : 0));
+  if (result === undefined || result.length > headBytes + maxPayloadBytes) return undefined;
+  result.writeUIntBE(result.length - headBytes, 0, 3);
+  return result;
+}

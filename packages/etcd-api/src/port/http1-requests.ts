@@ -1,0 +1,42 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { type Exchange, http1Exchange } from '../http/exchange.js';
+
+/** A client that sends more requests ahead of their turn loses its connection, since the budget does not count those. */
+const maxPipelined = 16;
+
+/**
+ * Serves the requests of an HTTP/1.1 connection one after another. Responses leave in that order anyway, so a later one could otherwise
+ * fill the budget that an earlier one waits for.
+ */
+export class Http1Requests {
+  /** The first one is being served. */
+  readonly #queue: (() => Exchange)[] = [];
+  #isClosing = false;
+
+  constructor(
+    private readonly socket: Socket,
+    private readonly serve: (exchange: Exchange) => void,
+  ) {}
+
+  add(request: IncomingMessage, response: ServerResponse): void {
+    const length = this.#queue.push(() => http1Exchange(request, response));
+    if (length > maxPipelined) this.socket.destroy();
+    else if (length === 1) this.#next();
+  }
+
+  closeWhenIdle(): void {
+    this.#isClosing = true;
+    if (this.#queue.length === 0) this.socket.destroySoon();
+  }
+
+  #next(): void {
+    const exchange = this.socket.writable ? this.#queue[0]?.() : undefined;
+    if (exchange === undefined) return this.#isClosing ? this.socket.destroySoon() : undefined;
+    exchange.onClose(() => {
+      this.#queue.shift();
+      this.#next();
+    });
+    this.serve(exchange);
+  }
+}
