@@ -99,4 +99,6 @@ it('a node with empty storage is passed over, and a survivor without a quorum ca
   const stale = await raft(['backup', file, '--stale'], env);
   expect(stale).toMatchObject({ code: 0, notes: expect.stringContaining('may lack acknowledged writes') });
   expect([stale.notes, readFileSync(file).includes('hunter2')]).toEqual([using, true]);
+  expect((await raft(['backup', file, '--stale'], env)).notes).toContain('may be newer');
+  expect((await raft(['status', '-e', server.url])).notes).toContain('add it to --endpoint');
 }, 60_000);

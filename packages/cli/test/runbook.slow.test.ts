@@ -69,7 +69,7 @@ function printed(command, id) {
     if (word === 'n1' && words[0] === 'certs') return id;
     if (word === 'SIZE') return '64MiB';
     if (word === '10.0.0.1') return '127.0.0.1';
-    return ['cluster.backup', 'backup-key'].includes(word) || word.startsWith('certs/') ? join(folder, word) : word;
+    return word.includes('.backup') || word === 'backup-key' || word.startsWith('certs/') ? join(folder, word) : word;
   });
 }
 
@@ -203,7 +203,7 @@ it('the procedures of the runbook work as they are printed', async () => {
 
   await stop('n2', 'n3');
   await expect.poll(async () => (await run('raft why')).out, patiently).toContain('raft recover');
-  await run('raft backup cluster.backup --stale');
+  await run('raft backup last.backup --stale');
   await stop('n1');
   await run('raft recover -c n1.yaml --dry-run', 'n1', 2);
   await run('raft recover -c n1.yaml');
