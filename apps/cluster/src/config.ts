@@ -32,6 +32,6 @@ export const sections = {
 
 export const httpConfigOf = ({ http }: Sections): HttpConfig => ({ ...httpDefaults, ...http });
 
-export function urlOf({ host, port }: Pick<HttpConfig, 'host' | 'port'>): string {
-  return `http://${host.includes(':') ? `[${host}]` : host}:${port}`;
+export function urlOf({ host, port }: Pick<HttpConfig, 'host' | 'port'>, scheme = 'http'): string {
+  return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`;
 }

@@ -11,6 +11,7 @@ import { messageOf, reportToLauncher } from '@raft/cli/launcher';
 import { boundedLogger } from '@raft/core';
 import { httpConfigOf, urlOf } from './config.js';
 import { createApp } from './http/app.js';
+import { authentication } from './http/authentication.js';
 import { kvRoutes } from './http/kv-routes.js';
 import { HttpServer } from './http/server.js';
 import { statusRoutes } from './http/status-routes.js';
@@ -41,12 +42,12 @@ async function run(path: string): Promise<void> {
   const sendLastSpans = await exportTraces(process.env);
   const service = await makeService(path, logger);
   const { node, kv } = service;
-  const config = httpConfigOf(service.sections);
+  const config = httpConfigOf(node.sections);
   const log = logger.child({ node: node.nodeId });
   const { host, port } = config;
   const endWatches = new AbortController();
   const routers = [kvRoutes(kv, config), watchRoutes(kv, config, endWatches.signal), statusRoutes(service)];
-  const http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId));
+  let http: HttpServer | undefined;
 
   const stop = async (why: string, graceful: boolean): Promise<void> => {
     if (stopping) return;
@@ -54,14 +55,14 @@ async function run(path: string): Promise<void> {
     log.info({}, `stopping: ${why}`);
     setTimeout(() => process.exit(1), stopDeadlineMs).unref();
     endWatches.abort();
-    await http.close(stopDeadlineMs / 4);
+    await http?.close(stopDeadlineMs / 4);
     await node.stop({ graceful, timeoutMs: stopDeadlineMs / 4 });
     await sendLastSpans().catch((error: unknown) => log.warn({ err: error }, 'the last spans were not sent'));
     log.info({}, 'stopped');
     process.exit(0);
   };
   // The node logs the outcome of a reload.
-  process.on('SIGHUP', () => void service.reload().catch(() => {}));
+  process.on('SIGHUP', () => void node.reload().catch(() => {}));
   process.on('SIGTERM', () => void stop('SIGTERM', true));
   process.on('SIGINT', () => void stop('SIGINT', true));
   // The whole cluster is stopping, so there is no node to transfer leadership to.
@@ -71,13 +72,19 @@ async function run(path: string): Promise<void> {
 
   await node.start();
   node.closed.catch(fail);
+  const { admission } = node;
+  if (admission !== undefined) routers.unshift(authentication(admission));
+  else if (!/^(localhost|::1|127\.[\d.]+)$/.test(host))
+    log.warn({}, `anyone who can reach ${host}:${port} can read and change the data: set admin_api.enable_auth`);
+  const url = urlOf(config, admission?.tls ? 'https' : 'http');
+  http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId), admission?.tls);
   try {
     await http.listen(host, port);
   } catch (error) {
     await node.stop({ graceful: false });
-    throw new Error(`cannot serve ${urlOf(config)}: ${describeListenError(error)}`, { cause: error });
+    throw new Error(`cannot serve ${url}: ${describeListenError(error)}`, { cause: error });
   }
-  log.info({ url: urlOf(config), pid: process.pid }, 'serving');
+  log.info({ url, pid: process.pid }, 'serving');
   await reportToLauncher({ type: 'serving' });
 }
 

@@ -13,7 +13,7 @@ export interface Service {
 export async function makeService(
   configPath: string,
   logger: Logger,
-): Promise<Service & Pick<ConfiguredNode, 'sections' | 'reload'>> {
+): Promise<Service & { readonly node: ConfiguredNode<KvCommand, KvResult, KvQuery, KvAnswer> }> {
   const machine = new KvStateMachine();
   const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(configPath, {
     stateMachine: machine,
@@ -21,6 +21,11 @@ export async function makeService(
     sections,
     checkFiles: 'error',
   });
+  const { enabled, enable_auth } = node.config.admin_api;
+  if (enable_auth && !enabled) {
+    await node.stop();
+    throw new Error('the application takes its authentication from the admin API: set admin_api.enabled to true');
+  }
   node.watchConfig();
-  return { node, machine, kv: new KvClient(node), sections: node.sections, reload: () => node.reload() };
+  return { node, machine, kv: new KvClient(node) };
 }

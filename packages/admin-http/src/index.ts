@@ -1,3 +1,4 @@
+export { admitter } from './access/admit.js';
 export { type AdminApi, adminApi } from './api.js';
 export { type AdminClient, type AdminClientOptions, adminClient, type LeaderInfo, type NodeStatus } from './client.js';
 export type {

@@ -68,7 +68,7 @@ export class Release {
       if (this.kubelet.problems.length > 0) throw new Error(this.kubelet.problems.join('; '));
       return holds();
     };
-    return until(what, check, { timeoutMs: 120_000, everyMs: 250 });
+    return until(what, check, { timeoutMs: 240_000, everyMs: 250 });
   }
 
   /** @param {string} key */

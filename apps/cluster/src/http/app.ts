@@ -14,6 +14,7 @@ export function createApp(routers: readonly Router[], logger: Logger, nodeId = '
       const [url, requestId] = [request.url, request.get('x-request-id')].map((text) => text?.slice(0, 200));
       logger.warn({ method: request.method, url, code: problem.code, requestId }, problem.detail);
     }
+    if (problem.status === 401) response.set('www-authenticate', 'Bearer');
     sendJson(response.status(problem.status), problem, 'application/problem+json');
   };
   return express()

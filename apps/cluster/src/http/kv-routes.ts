@@ -3,6 +3,7 @@ import type { CallOptions, ReadOptions } from '@raft/core';
 import type { JsonValue, KvClient, KvExpectation, KvRange, KvSetOptions, KvWritten } from '@raft/kv';
 import { type Request, type Response, Router } from 'express';
 import type { HttpConfig } from '../config.js';
+import { clientOf } from './authentication.js';
 import { bodyOf, disconnectSignal, integerOf, queryOf } from './requests.js';
 import { HttpProblem, onlyMethods, type ProblemDocument, problemDocument, sendJson } from './responses.js';
 
@@ -11,8 +12,9 @@ const maxBulkRows = 1_000;
 type Query = ReadonlyMap<string, string>;
 
 /** `/kv`, `/kv/KEY` and `/leases/ID`. Any node serves them: the node forwards writes to the leader by itself. */
-export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutMs' | 'maxBodyBytes'>): Router {
+export function kvRoutes(shared: KvClient, limits: Pick<HttpConfig, 'requestTimeoutMs' | 'maxBodyBytes'>): Router {
   const { requestTimeoutMs: timeoutMs, maxBodyBytes } = limits;
+  const kv = (response: Response): KvClient => clientOf(response, shared);
   const call = (response: Response): CallOptions => ({ signal: disconnectSignal(response), timeoutMs });
   const read = (query: Query, response: Response): ReadOptions => ({ ...call(response), ...consistencyOf(query) });
   const write = (request: Request, response: Response): KvSetOptions => {
@@ -27,18 +29,18 @@ export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutM
     .route('/kv')
     .get(async (request, response) => {
       const query = queryOf(request, ['prefix', 'limit', 'after', 'consistency']);
-      sendJson(response, await kv.range(rangeOf(query), read(query, response)));
+      sendJson(response, await kv(response).range(rangeOf(query), read(query, response)));
     })
     .post(async (request, response) => {
       const options = write(request, response);
-      await bulk(kv, rowsOf(await bodyOf(request, response, maxBodyBytes)), options, response);
+      await bulk(kv(response), rowsOf(await bodyOf(request, response, maxBodyBytes)), options, response);
     })
     .all(onlyMethods('GET, HEAD, POST'));
   router
     .route('/kv/*key')
     .get(async (request, response) => {
       const key = request.params.key.join('/');
-      const entry = await kv.get(key, read(queryOf(request, ['consistency']), response));
+      const entry = await kv(response).get(key, read(queryOf(request, ['consistency']), response));
       if (entry === null) throw new HttpProblem('KEY_NOT_FOUND', `there is no key '${key}'`);
       sendJson(response.set(etag(entry.version)), entry);
     })
@@ -47,7 +49,9 @@ export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutM
       const options = write(request, response);
       const value = (await bodyOf(request, response, maxBodyBytes)) as JsonValue;
       const expect = expectationOf(request);
-      const written = await (expect === undefined ? kv.set(key, value, options) : kv.cas(key, expect, value, options));
+      const written = await (expect === undefined
+        ? kv(response).set(key, value, options)
+        : kv(response).cas(key, expect, value, options));
       const { version, existed, index } = succeeded(key, written, response);
       sendJson(response.status(existed ? 200 : 201).set(etag(version)), { key, version, index });
     })
@@ -55,7 +59,7 @@ export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutM
       const key = request.params.key.join('/');
       const expect = expectationOf(request);
       const options = { ...write(request, response), ...(expect !== undefined && { expect }) };
-      const { existed, index } = succeeded(key, await kv.delete(key, options), response);
+      const { existed, index } = succeeded(key, await kv(response).delete(key, options), response);
       sendJson(response, { key, deleted: existed, index });
     })
     .all(onlyMethods('GET, HEAD, PUT, DELETE'));
@@ -64,7 +68,7 @@ export function kvRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutM
     .get(async (request, response) => {
       queryOf(request);
       const { id } = request.params;
-      const lease = await kv.timeToLive(id, call(response));
+      const lease = await kv(response).timeToLive(id, call(response));
       if (lease === null) throw new HttpProblem('LEASE_NOT_FOUND', `there is no lease '${id}'; it may have expired`);
       sendJson(response, lease);
     })

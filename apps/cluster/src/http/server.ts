@@ -1,4 +1,6 @@
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
+import type { TlsSource } from '@raft/core';
 
 /** Serves an application, and finishes its pending requests when it closes. */
 export class HttpServer {
@@ -6,9 +8,9 @@ export class HttpServer {
   readonly #pending = new Set<ServerResponse>();
   #stopping = false;
 
-  constructor(app: RequestListener) {
+  constructor(app: RequestListener, tls: TlsSource | null = null) {
     const limits = { headersTimeout: 10_000, requestTimeout: 30_000, connectionsCheckingInterval: 1_000 };
-    this.#server = createServer(limits, (request, response) => {
+    const onRequest: RequestListener = (request, response) => {
       this.#pending.add(response);
       response.on('close', () => {
         this.#pending.delete(response);
@@ -16,7 +18,19 @@ export class HttpServer {
       });
       if (this.#stopping) response.shouldKeepAlive = false;
       app(request, response);
-    });
+    };
+    if (tls === null) {
+      this.#server = createServer(limits, onRequest);
+      return;
+    }
+    // A client certificate is optional, because a client can also use a token.
+    const asks = { requestCert: tls.current.ca !== undefined, rejectUnauthorized: false };
+    const server = createSecureServer(
+      { ...limits, ...tls.current, ...asks, handshakeTimeout: limits.headersTimeout },
+      onRequest,
+    );
+    tls.onChange(() => server.setSecureContext(tls.current));
+    this.#server = server;
   }
 
   /** Rejects with the system's error, such as EADDRINUSE. */

@@ -3,6 +3,7 @@ import { RaftError, type WatchBatch } from '@raft/core';
 import type { KvClient, KvEvent, KvWatchOptions } from '@raft/kv';
 import { type Request, type Response, Router } from 'express';
 import type { HttpConfig } from '../config.js';
+import { clientOf } from './authentication.js';
 import { integerOf, queryOf } from './requests.js';
 import { HttpProblem, jsonText, onlyMethods, problemDocument } from './responses.js';
 
@@ -13,7 +14,11 @@ const keepAliveMs = 15_000;
 type Batch = WatchBatch<KvEvent>;
 
 /** `/watch`: changes as server-sent events. The streams end when `stopping` aborts, and their clients resume elsewhere. */
-export function watchRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeoutMs'>, stopping: AbortSignal): Router {
+export function watchRoutes(
+  shared: KvClient,
+  limits: Pick<HttpConfig, 'requestTimeoutMs'>,
+  stopping: AbortSignal,
+): Router {
   const streams = new Set<Response>();
   stopping.addEventListener('abort', () => {
     for (const response of streams) response.end();
@@ -22,6 +27,7 @@ export function watchRoutes(kv: KvClient, limits: Pick<HttpConfig, 'requestTimeo
   router
     .route('/watch')
     .get(async (request, response) => {
+      const kv = clientOf(response, shared);
       const gone = new AbortController();
       response.on('close', () => gone.abort());
       const call = { signal: gone.signal, timeoutMs: limits.requestTimeoutMs };

@@ -1,6 +1,5 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { TLSSocket } from 'node:tls';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
 import { type ByteBudget, RaftError } from '@raft/core';
 import { clientProtocol } from '@raft/wire/client';
@@ -8,7 +7,7 @@ import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes, reworded } from '../api.js';
 import { rejectForeignPages } from '../http/browsers.js';
-import { callerOf, credentialsOf } from '../http/caller.js';
+import { callerOf, credentialsOf, validUntilOf } from '../http/caller.js';
 import type { AnyNode } from '../node.js';
 import type { AdminServerOptions } from '../options.js';
 import { Permit } from './permit.js';
@@ -77,8 +76,7 @@ export class ClientGateway {
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', what);
     }
     const credentials = credentialsOf(headers, callerOf(message));
-    const isCertified = credentials.token === undefined && credentials.certificate !== undefined;
-    const validUntil = isCertified ? Date.parse((message.socket as TLSSocket).getPeerCertificate().valid_to) : Infinity;
+    const validUntil = validUntilOf(credentials, message);
     const { identities } = this;
     await identities?.prepare(credentials);
     const permit = identities && new Permit(identities, credentials, validUntil);

@@ -28,3 +28,12 @@ export function credentialsOf(
 ): Pick<AccessRequest, 'token' | 'address' | 'certificate'> {
   return { token: tokenOf(headers), address: caller.address, certificate: caller.certificate };
 }
+
+/** Wall-clock milliseconds at which the client certificate expires; infinite if it is not the credential. */
+export function validUntilOf(
+  { token, certificate }: Pick<AccessRequest, 'token' | 'certificate'>,
+  { socket }: IncomingMessage,
+): number {
+  const isCertified = token === undefined && certificate !== undefined;
+  return isCertified ? Date.parse((socket as TLSSocket).getPeerCertificate().valid_to) : Infinity;
+}

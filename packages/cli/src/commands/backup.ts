@@ -31,7 +31,10 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
         if (existsSync(file) && (await stat(file)).isDirectory())
           throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
         if (stale && existsSync(file))
-          throw new RaftError('RAFT_VALIDATION', `${file} exists, and may be newer than a stale backup: name another file`);
+          throw new RaftError(
+            'RAFT_VALIDATION',
+            `${file} exists, and may be newer than a stale backup: name another file`,
+          );
         if (invocation.options.dryRun) await checkRole(client, 'admin');
         if (invocation.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
         const [key] = keys;

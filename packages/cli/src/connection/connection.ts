@@ -79,7 +79,9 @@ export class Connection {
     if (best === undefined) throw new RaftError('RAFT_VALIDATION', 'no endpoint was given: see --endpoint');
     const { node, stats } = best.status;
     if (stats.lastLogIndex === 0)
-      this.io.noteLine(`${node.nodeId} has no data, and does not know the state of the cluster: if a member runs, add it to --endpoint`);
+      this.io.noteLine(
+        `${node.nodeId} has no data, and does not know the state of the cluster: if a member runs, add it to --endpoint`,
+      );
     return this.#instead(best, withoutQuorum.slice(0, withoutQuorum.indexOf(best)));
   }
 

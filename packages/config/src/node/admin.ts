@@ -22,7 +22,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
     dashboard,
   } = config.admin_api;
   if (!enabled) return [];
-  const { adminServer } = await load('@raft/admin-http');
+  const { adminServer, admitter } = await load('@raft/admin-http');
   const tls = await credentialsOf(config.admin_api.tls, config.security, logger);
   const access = await accessOf(config, logger);
   let stop = async (): Promise<void> => {};
@@ -47,6 +47,8 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         ...(tls !== null && { tls: { credentials: tls.credentials } }),
         ...access?.options,
       });
+      if (access !== null)
+        server.admission = { tls: tls?.credentials ?? null, admit: admitter(node, access.options.access) };
       stop = () => started.stop();
       await started.start();
       logger.info({ url: started.url }, 'serving administrators');

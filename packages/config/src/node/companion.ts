@@ -1,4 +1,5 @@
-import type { RaftNode } from '@raft/core';
+import type { IncomingMessage } from 'node:http';
+import type { RaftNode, TlsSource } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 
 /** The keys that a reload found changed. */
@@ -15,6 +16,17 @@ export interface MetricsPage {
   readonly body: string;
 }
 
+/** @internal The authentication of the admin API, for another port of the process. */
+export interface Admission {
+  /** The certificates of the admin API; null without TLS. */
+  readonly tls: TlsSource | null;
+  /** See `admitter` of the optional `@raft/admin-http`, whose types this package's must not need. */
+  admit(
+    message: IncomingMessage,
+    need: { readonly action: string; readonly role: 'read' | 'write'; readonly allowsUsers: boolean },
+  ): Promise<object>;
+}
+
 /** What companions need of a `ConfiguredNode`, whatever the types of its state machine. */
 export interface AnyConfiguredNode extends RaftNode<never, unknown, never, unknown> {
   readonly config: ResolvedConfig;
@@ -25,6 +37,8 @@ export interface AnyConfiguredNode extends RaftNode<never, unknown, never, unkno
 
 /** A service that shares a node's lifetime without being part of it, such as the admin API or a certificate watcher. */
 export interface Companion {
+  /** @internal Set by `start`. */
+  admission?: Admission;
   /** Before the node starts. */
   start?(node: AnyConfiguredNode): Promise<void>;
   /** After the node has stopped, or has failed to start. Idempotent. */

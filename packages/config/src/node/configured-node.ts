@@ -14,7 +14,7 @@ import { brokenIn, rules } from '../rules/validate.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Sections } from '../sources/sections.js';
 import { changedKeys, withValuesOf } from './changes.js';
-import type { Companion, MetricsPage, ReloadResult } from './companion.js';
+import type { Admission, Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
 import { isLive } from './live-keys.js';
 import type { Observation } from './observation.js';
@@ -72,6 +72,11 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   /** The effective configuration. `describeConfig` formats it for display. */
   get config(): ResolvedConfig {
     return withDerived(this.#config);
+  }
+
+  /** @internal Undefined before the start, and unless the admin API runs with `enable_auth`. */
+  get admission(): Admission | undefined {
+    return this.#companions.find(({ admission }) => admission !== undefined)?.admission;
   }
 
   override start(): Promise<void> {
