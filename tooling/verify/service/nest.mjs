@@ -7,14 +7,13 @@ import { checkImportsAndTypes, needLibraries } from '../install/types.mjs';
 import { visit } from './tools.mjs';
 
 const ids = ['a', 'b', 'c'];
-const libraries = [
+export const nestLibraries = [
   '@nestjs/common@12 @nestjs/core@12 @nestjs/platform-express@12 reflect-metadata rxjs typescript@6',
   'express-session @types/express-session @types/node@20 ./vendor/raft-nestjs-*.tgz ./vendor/raft-adapters-*.tgz',
 ];
 
 /** Each instance in turn is restarted under load. @param {import('../install/project.mjs').Project} project */
 export async function nest(project) {
-  await project.run(`npm install ${libraries.join(' ')}`);
   await checkImportsAndTypes(project, needLibraries);
   project.write('main.ts', printedProgram('main.ts', '../packages/nestjs/README.md', 'ts'));
   const flags = '--strict --experimentalDecorators --emitDecoratorMetadata --module nodenext --target es2023';

@@ -4,14 +4,18 @@
  *   npm run verify -- service           every check
  *   npm run verify -- service NAME…     some of them
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { printedLines } from '../install/manual.mjs';
 import { linkDriver, projectWithTarballs } from '../install/routes.mjs';
 import { openSite, thisNode } from '../install/site.mjs';
-import { nest } from '../service/nest.mjs';
+import { nest, nestLibraries } from '../service/nest.mjs';
 import { oneMachine, replicas, threeMachines } from '../service/shapes.mjs';
 import { next, pm2, watchAndBundle } from '../service/tools.mjs';
 
 const checks = { oneMachine, threeMachines, replicas, pm2, watchAndBundle, next, nest };
+/** @type {Record<string, string>} */
+const installs = { pm2: 'pm2@6', next: 'next@16 react@19 react-dom@19', nest: nestLibraries.join(' ') };
 const handOverLimitMs = 1_000;
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
@@ -20,14 +24,17 @@ export async function run({ args, log }) {
   if (unknown.length > 0) return { passed: false, unknown, checks: Object.keys(checks) };
   const site = await openSite(['esbuild@0.28']);
   const project = projectWithTarballs({ site, manager: 'npm', node: thisNode }, 'service');
-  await project.run(`${printedLines('map npm')}npm install pm2@6 next@16 react@19 react-dom@19`);
-  if (thisNode.major === 20) linkDriver(project);
+  await project.run(printedLines('map npm'));
   /** @type {Record<string, unknown>} */
   const figures = {};
   const failed = [];
   for (const [name, check] of Object.entries(checks)) {
     if (args.length > 0 && !args.includes(name)) continue;
     try {
+      if (name in installs) await project.run(`npm install ${installs[name]}`);
+      // An installation removes the link.
+      if (thisNode.major === 20 && !existsSync(join(project.folder, 'node_modules/better-sqlite3')))
+        linkDriver(project);
       const figure = await check(project);
       figures[name] = figure;
       if (Array.isArray(figure) && Math.max(...figure) >= handOverLimitMs)

@@ -5,7 +5,7 @@ import type { Companion } from './companion.js';
 import { discoveryOf } from './discovery.js';
 import { etcdApiOf } from './etcd-api.js';
 import { mapOf } from './map.js';
-import type { Part } from './packages.js';
+import type { Part } from './part.js';
 import { silentEvents } from './silent-events.js';
 import { compactionOf, encrypted, storageOf } from './storage.js';
 import { tlsOf } from './tls.js';

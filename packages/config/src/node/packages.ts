@@ -1,9 +1,7 @@
 import { RaftError } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
+import type { Part } from './part.js';
 import { storageKind } from './storage-kind.js';
-
-/** The parts that a caller may supply instead of the configured ones. */
-export type Part = 'storage' | 'transport' | 'discovery';
 
 interface Package {
   /** Imports the package. */
