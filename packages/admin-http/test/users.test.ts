@@ -131,6 +131,21 @@ describe('a user', () => {
     expect(await statuses()).toEqual([401, 401, 401]);
   });
 
+  it('is also known by a certificate', async () => {
+    const api = adminApi(node, { access });
+    const caller = { address: '127.0.0.1', certificate: { subject: { CN: 'client:a', OU: 'raft-user' } } };
+    const write = async (key) => {
+      const init = {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ command: set(key) }),
+      };
+      return (await api.fetch(new Request('http://localhost/consensus/apply', init), caller)).status;
+    };
+    expect([await write('a/c'), await write('b/c')]).toEqual([200, 403]);
+    await api.close();
+  });
+
   it('is not judged by a member that has not caught up', async () => {
     const api = adminApi(node, { access });
     const status = async (token) =>

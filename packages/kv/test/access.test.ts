@@ -285,6 +285,12 @@ describe('the changes for the audit log', () => {
     expect(await changesOf(map, { type: 'etcd', request })).toEqual(['set "é"', 'delete the keys from "a"']);
   });
 
+  it('are marked if the command failed with a result', async () => {
+    const map = await sharedMap();
+    const command = map.machine.access.as({ user: 'a' }, { type: 'etcd', request: put('b/k') });
+    expect(await changesOf(map, command)).toEqual(['set "b/k" (permissionDenied)']);
+  });
+
   it('name the keys of a revoked lease, and users without their hashes', async () => {
     const map = await sharedMap();
     const { id } = await map.kv.grant({ ttlMs: 1_000 });

@@ -4,7 +4,7 @@ import type { Keys } from '../engine/operations.js';
 import { treeRangeOf } from '../engine/scan.js';
 import { keysOf } from '../etcd/keys.js';
 import type { EtcdOutcome, EtcdWrite } from '../etcd/types.js';
-import type { CommandResults, MapCommand, WireOperation } from '../protocol.js';
+import type { MapCommand, WireOperation } from '../protocol.js';
 import { queuePrefix } from '../queue/layout.js';
 import { type KeyRange, rangeOf } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
@@ -41,7 +41,10 @@ export function describeChanges(store: ReadableStore, given: unknown): (result?:
   return (result) => {
     const changes = [...changesOf(command, result as object | undefined), ...leased];
     const ofKeys = changes.filter((change) => typeof change !== 'string');
-    return [...changes.filter((change) => typeof change === 'string'), ...summaryOf(ofKeys)];
+    // etcd's requests and changes of users fail with a result.
+    const { failure } = (result ?? {}) as { readonly failure?: string };
+    const texts = [...changes.filter((change) => typeof change === 'string'), ...summaryOf(ofKeys)];
+    return failure === undefined ? texts : texts.map((text) => `${text} (${failure})`);
   };
 }
 
@@ -55,7 +58,7 @@ function changesOf(command: MapCommand, result: object | undefined): Change[] {
     case 'txn':
       return sideOf(ok, command.then, command.else).flatMap(stepChanges);
     case 'etcd':
-      return etcdChanges(command.request, result === undefined || 'failure' in result ? undefined : result);
+      return etcdChanges(command.request, result);
     case 'grant':
       return [`grant ${id === undefined ? 'a lease' : `lease ${id}`}`];
     case 'revoke':
@@ -69,7 +72,7 @@ function changesOf(command: MapCommand, result: object | undefined): Change[] {
     case 'rate':
       return allowed === false || command.cost === 0 ? [] : [ofPrefix('count a call in', command.prefix)];
     case 'access':
-      return command.changes.map((change) => accessText(change) + failureText(result as CommandResults['access']));
+      return command.changes.map(accessText);
     case 'keepAlive':
       return [];
   }
@@ -140,9 +143,6 @@ function accessText(change: AccessChange): string {
   if ('hash' in change || 'id' in change) words.push(`token ${'id' in change ? change.id : tokenIdOf(change.hash)}`);
   return words.join(' ');
 }
-
-const failureText = (result: CommandResults['access'] | undefined): string =>
-  result !== undefined && 'failure' in result ? ` (${result.failure})` : '';
 
 /** A summary has all the keys within its ranges, so that no change can hide among many. */
 function summaryOf(changes: readonly KeyChange[]): string[] {

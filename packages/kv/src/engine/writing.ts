@@ -140,7 +140,9 @@ class Writing extends Reading {
         const id = typeof step.of === 'string' ? step.of : yield* this.#firstLease(step.of);
         const status = statusOf(this.store, id, this.moment);
         // The lease of a key that the user may read can have other keys too.
-        return this.outcome({ lease: status && { ...status, keys: this.guard?.countKeys(id) ?? status.keys } });
+        return this.outcome({
+          lease: status && { ...status, keys: (id === step.of ? undefined : this.guard?.countKeys(id)) ?? status.keys },
+        });
       }
     }
   }
