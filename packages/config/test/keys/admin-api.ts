@@ -80,6 +80,8 @@ export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
     'each allows what its role does',
     async () => {
       const { url } = await serving({ enable_auth: true, tokens: [{ token: 'one', role: 'read' }] });
+      const unnamed = { enable_auth: true, tokens: [{ token: 'one', role: 'user' }] };
+      expect(await problemsOf({ node_id: 'a', admin_api: unnamed })).toHaveLength(1);
       expect(await statusOf(`${url}/status`, 'one')).toBe(200);
       expect(await statusOf(`${url}/config/reload`, 'one', 'POST')).toBe(403);
     },
