@@ -193,7 +193,8 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
   it('a lock is released, and passes to its waiter', async () => {
     const line = async () => (await home.client.read({ type: 'range', prefix: '_coordination/lock/' })).value.entries;
     const [, waiter] = await line();
-    await button('Release').click();
+    await shows(card('Locks'), /read-write-lock(.*?Release){2}.*lease \d+ $/);
+    await page.getByRole('button', { name: /^Release deploy\/eu/ }).click();
     await button('Confirm').click();
     await shows('.notice', 'deploy/eu was released');
     expect(await line()).toEqual([waiter]);

@@ -64,10 +64,20 @@ function release(name: string, entry: Entry): Change {
   };
 }
 
+/** The contenders in the order of arrival, and how many of them hold. */
+function lineOf(kind: string, entries: readonly Entry[]): readonly [line: readonly Entry[], holders: number] {
+  if (kind !== 'read-write-lock') return [entries, Number(fieldsOf(entries[0]).permits) || 1];
+  const sequenceOf = ({ key }: Entry): number => Number(key.slice(key.lastIndexOf('/') + 1));
+  const line = entries.toSorted((a, b) => sequenceOf(a) - sequenceOf(b));
+  const writer = line.findIndex(({ key }) => key.split('/')[3] === 'write');
+  return [line, writer < 0 ? line.length : Math.max(1, writer)];
+}
+
 export function Locks(): VNode {
   const changes = useChanges();
   const kinds = Object.entries({
     lock: useRecipes('lock', changes.revision),
+    'read-write-lock': useRecipes('read-write-lock', changes.revision),
     semaphore: useRecipes('semaphore', changes.revision),
     election: useRecipes('election', changes.revision),
   });
@@ -80,10 +90,10 @@ export function Locks(): VNode {
         empty={ifEmpty('No lock, semaphore or election is held.', ...kinds.map(([, { polled }]) => polled))}
       >
         {kinds.flatMap(([kind, { named, polled }]) =>
-          named.map(([name, line]) => {
-            const permits = Number(fieldsOf(line[0]).permits) || 1;
+          named.map(([name, entries]) => {
+            const [line, permits] = lineOf(kind, entries);
             const waiters = line.slice(permits).map((entry) => contender(entry));
-            const isCutOff = polled.value?.next === line.at(-1)?.key;
+            const isCutOff = polled.value?.next === entries.at(-1)?.key;
             return (
               <tr key={`${kind}/${name}`}>
                 <th scope="row" class="wrap">

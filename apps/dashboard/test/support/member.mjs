@@ -1,6 +1,6 @@
 /** One node with the map and its admin API. */
 import { adminServer } from '@raft/admin-http';
-import { cron, lock, queue } from '@raft/coordination';
+import { cron, lock, queue, readWriteLock } from '@raft/coordination';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { accessControl, tokenAuthenticator } from '@raft/security';
@@ -33,6 +33,9 @@ async function populate(added) {
   const kv = new KvClient(node);
   await lock(kv, 'deploy/eu', { ttlMs: 600_000 });
   lock(kv, 'deploy/eu', { ttlMs: 600_000 }).catch(() => {});
+  const table = readWriteLock(kv, 'table');
+  for (const _ of [1, 2]) await table.read({ ttlMs: 600_000 });
+  table.write({ ttlMs: 600_000 }).catch(() => {});
   cron(kv, 'report', '0 7 * * *', () => Promise.reject(new Error('no paper')), {
     timeZone: 'Asia/Tokyo',
     onError() {},
