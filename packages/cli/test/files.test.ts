@@ -39,6 +39,7 @@ it('a node without a storage.type keeps its LevelDB data, and one with a type re
   configure('');
   expect(await raft(['storage', 'compact', '-c', file])).toMatchObject({ code: 0 });
   expect(await raft(['start', '-c', file, '--dry-run'])).toMatchObject({ code: 0 });
+  expect((await raft(['config', 'show', file])).out).toContain('type: level');
   configure('type: sqlite,');
   expect((await raft(['start', '-c', file])).notes).toContain('holds data of type level');
 });

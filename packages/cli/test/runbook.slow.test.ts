@@ -209,6 +209,6 @@ it('the procedures of the runbook work as they are printed', async () => {
   await run('raft recover -c n1.yaml');
   start('n1');
   await expectCluster('n1');
-  // A bare `raft start` names the process, and is no step.
-  expect([...notRun]).toEqual(['raft start']);
+  // Without their arguments, these name a command, and are no step.
+  expect([...notRun]).toEqual(['raft start', 'raft cron run']);
 }, 180_000);

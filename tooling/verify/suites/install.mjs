@@ -2,7 +2,7 @@
  * Installs as a user would, with the lines that docs/install.md prints, in empty folders outside the checkout.
  *
  *   npm run verify -- install            every check, on Node 20 and the current LTS (from conda-forge, by micromamba)
- *   npm run verify -- install --quick    tarballs and the git URL once each, on this Node
+ *   npm run verify -- install --quick    tarballs, the git URL and the server once each, on this Node
  *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
  */
 import { packages } from '../../scripts/lib/packages.mjs';
@@ -29,7 +29,11 @@ const lts = 24;
 const checkOf = (what, check, manager, major) => ({ name: `${what} ${manager} node-${major}`, check, manager, major });
 
 // From git, npm takes several times as long as pnpm: it resolves the build tools without a lockfile.
-const quick = [checkOf('tarballs', allTarballs, 'npm', thisNode.major), checkOf('git', gitUrl, 'pnpm', thisNode.major)];
+const quick = [
+  checkOf('tarballs', allTarballs, 'npm', thisNode.major),
+  checkOf('git', gitUrl, 'pnpm', thisNode.major),
+  checkOf('server', serverSet, 'pnpm', thisNode.major),
+];
 
 const all = [
   ...[oldest, lts].flatMap((major) => [

@@ -1,10 +1,10 @@
-import { createWriteStream, existsSync } from 'node:fs';
+import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { type BackupInfo, RaftError, RaftNode } from '@raft/core';
-import { encryptBackup, encryptionKeyId } from '@raft/security';
+import { decryptBackup, encryptBackup, encryptionKeyId } from '@raft/security';
 import type { Command } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { checkRole } from '../dry-run.js';
@@ -43,7 +43,7 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
           const plain = withProgress(download(client, status, stale, io.signal), io);
           const stream = key === undefined ? plain : encryptBackup(plain, key);
           await pipeline(stream, createWriteStream(partial, { mode: 0o600, flush: true }));
-          const info = await RaftNode.verifyBackup(readBackup(partial, keys, io));
+          const info = await RaftNode.verifyBackup(decryptBackup(createReadStream(partial), keys));
           await rename(partial, file);
           if (stale) io.noteLine(whatIsMissing(info, status));
           if (key === undefined && (await encryptsStorage(client)))

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { unlessNoRoute } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
+import { sourcesOf } from '../node-config.js';
 import type { Terminal } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 
@@ -38,7 +39,7 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
     .description('show the effective configuration (file, environment and defaults), with secrets masked')
     .action(
       act(async (file: string, _, command: Command) => {
-        const loaded = await loadConfig(file, { env: io.env });
+        const loaded = await loadConfig(await sourcesOf(file, io.env), { env: io.env });
         printWarnings(loaded.warnings, io);
         Invocation.of(command, io).print.bare(describeConfig(loaded.config), 'yaml');
         return ExitCode.healthy;
