@@ -119,8 +119,12 @@ it('every command prints JSON with -o json', async () => {
       `member replace | b b ${b} --dry-run`,
       `member add | b ${b} --dry-run`,
     ],
-    ...['member remove | b', 'dev | --dry-run'],
+    ...['member remove | b', 'dev | --dry-run', 'init | --dir @/init --dry-run'],
+    ...['role add | r', 'role grant | r --read p/', 'role list', 'role revoke | r p/'],
+    ...['user add | u', 'user grant | u r', 'user add-token | u', 'user list', 'user revoke | u r'],
   );
+  const { id } = JSON.parse((await run('user', 'add-token', 'u', '-o', 'json')).out).data;
+  await printsJson(`user remove-token | u ${id}`, 'user remove | u', 'role remove | r');
   await cluster.stop();
   const stopped = ['storage check', 'storage compact', 'storage rekey', 'log inspect', 'log verify', 'recover'];
   await printsJson(
