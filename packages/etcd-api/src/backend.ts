@@ -3,14 +3,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Gate, RaftError, type RaftNode, type ReadResult } from '@raft/core';
 import type { KvNode } from '@raft/kv';
 import {
+  type AccessChange,
+  type AccessView,
+  accessViewOf,
+  changeAccess,
   type EtcdFailed,
   type EtcdRead,
   type EtcdResult,
   type EtcdWatchSource,
   type EtcdWrite,
+  type KvPrincipal,
   readEtcd,
   writeEtcd,
 } from '@raft/kv/etcd';
+import { GrpcError, Status } from './grpc/status.js';
 import { etcdError } from './protocol/errors.js';
 
 /** A node whose state machine is the map of `@raft/kv`, or wraps it. */
@@ -29,8 +35,10 @@ export function idOf(name: string): object {
   return { high: Number(BigInt.asIntN(32, id >> 32n)), low: Number(BigInt.asIntN(32, id)) };
 }
 
-/** The map, as the services use it. Failures are thrown as etcd's errors. */
+/** The map. Failures are thrown as etcd's errors. Without a principal nothing is checked, so services use it through a `Caller`. */
 export class Backend {
+  /** Since it was made, this member has once been as current as the leader. */
+  hasCaughtUp = false;
   readonly #map: KvNode;
   readonly #clusterId: object;
   readonly #memberId: object;
@@ -47,26 +55,48 @@ export class Backend {
     return node.clusterInfo().nodes.some(({ id, suffrage }) => id === node.nodeId && suffrage === 'learner');
   }
 
+  /** The users and roles that this member has applied. Undefined if its state machine hides them. */
+  get users(): AccessView | undefined {
+    return accessViewOf(this.node);
+  }
+
   header(revision: number): object {
     return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
   }
 
-  async write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
+  async write<W extends EtcdWrite>(request: W, principal?: KvPrincipal): Promise<EtcdResult<W['op']>> {
     // Once the node runs, its session repeats the write.
     const options = request.op === 'keepAlive' ? { urgent: true } : undefined;
-    return succeeded(await patiently(() => writeEtcd(this.#map, request, options), isStarting));
+    return succeeded(await patiently(() => writeEtcd(this.#map, request, options, principal), isStarting));
+  }
+
+  async changeUsers(
+    changes: readonly AccessChange[],
+    principal: KvPrincipal | undefined,
+  ): Promise<{ readonly mapRevision: number }> {
+    if (this.node.access?.isAvailable !== true) {
+      const next = 'upgrade all members; a state machine that wraps the map must pass on its `access`';
+      throw new GrpcError(Status.failedPrecondition, `users need application version 3 of the map: ${next}`);
+    }
+    const result = await changeAccess(this.#map, changes, undefined, principal).catch((error: unknown) => {
+      const isInvalid = error instanceof RaftError && error.code === 'RAFT_INVALID_COMMAND';
+      throw isInvalid ? new GrpcError(Status.invalidArgument, error.message) : error;
+    });
+    if ('failure' in result) throw etcdError(result.failure);
+    return result;
   }
 
   async read<R extends EtcdRead>(
     request: R,
     consistency: 'linearizable' | 'local',
     gate?: Gate,
+    principal?: KvPrincipal,
   ): Promise<EtcdResult<R['op']>> {
-    return succeeded((await this.#query(request, consistency, gate)).value);
+    return succeeded((await this.#query(request, consistency, gate, principal)).value);
   }
 
-  async watchSource(): Promise<EtcdWatchSource> {
-    const { watches } = await this.read({ op: 'watches' }, 'local');
+  async watchSource(principal: KvPrincipal | undefined): Promise<EtcdWatchSource> {
+    const { watches } = await this.read({ op: 'watches' }, 'local', undefined, principal);
     if (watches !== undefined) return watches;
     throw new Error(
       'a state machine that wraps KvStateMachine must pass queries and answers on as they are, without copying them',
@@ -76,6 +106,7 @@ export class Backend {
   /** With the log index at which this node has that state. */
   async status(consistency: 'linearizable' | 'local'): Promise<EtcdResult<'status'> & { readonly index: number }> {
     const { value, index } = await this.#query({ op: 'status' }, consistency);
+    this.hasCaughtUp ||= consistency === 'linearizable';
     return { ...succeeded(value), index };
   }
 
@@ -83,9 +114,12 @@ export class Backend {
     request: R,
     consistency: 'linearizable' | 'local',
     gate?: Gate,
+    principal?: KvPrincipal,
   ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
     const options = gate === undefined ? { consistency } : { consistency, gate };
-    return patiently(() => readEtcd(this.#map, request, options), mayPass);
+    // A wrapper that hides the users may not know how a request names one either.
+    const named = principal?.user === null && this.node.access === undefined ? undefined : principal;
+    return patiently(() => readEtcd(this.#map, request, options, named), mayPass);
   }
 }
 

@@ -34,7 +34,7 @@ export interface EtcdServerOptions {
   readonly maxStreams?: number;
   /** The most watchers of all connections. A streaming call counts as four. Default: one per 16 KiB of heap. */
   readonly maxWatchers?: number;
-  /** Receives denied requests and unexpected errors. Default: silent. */
+  /** Receives the audit log and unexpected errors. Default: silent. */
   readonly logger?: LoggerLike;
 }
 

@@ -1,9 +1,10 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
-import type { TLSSocket } from 'node:tls';
 import { type ByteAccount, type Logger, Pacer, RaftError } from '@raft/core';
-import { type AccessControl, accessControl, type Role } from '@raft/security';
 import { grpcContentType } from '@raft/wire/grpc';
+import { Authenticator, type Peer } from './auth/authenticator.js';
+import type { Caller } from './auth/caller.js';
+import type { Body } from './grpc/body.js';
 import { Call } from './grpc/call.js';
 import { GrpcChannel } from './grpc/channel.js';
 import { GrpcError, Status } from './grpc/status.js';
@@ -12,8 +13,8 @@ import { errorPage, GatewayChannel } from './http/gateway.js';
 import { type CallCounts, Metrics } from './http/metrics.js';
 import { type Pages, probePages } from './http/probes.js';
 import { routes } from './http/routes.js';
-import { currentOf } from './options.js';
-import { etcdError, grpcErrorOf, unimplemented } from './protocol/errors.js';
+import { etcdError, grpcErrorOf, isDenial, unimplemented } from './protocol/errors.js';
+import { authMethods } from './services/auth.js';
 import { clusterMethods } from './services/cluster.js';
 import { electionMethods } from './services/election.js';
 import { healthMethods } from './services/health.js';
@@ -44,14 +45,13 @@ const services = [
   maintenanceMethods,
   lockMethods,
   electionMethods,
+  authMethods,
   healthMethods,
 ];
 
 /** What the calls of one client's connection share. */
-export interface Connection {
+export interface Connection extends Peer {
   readonly account: ByteAccount;
-  /** Throws unless the client has the role. */
-  guard(action: string, role: Role): void;
 }
 
 /** Authorizes calls and hands them to their methods. */
@@ -63,7 +63,7 @@ export class Router {
   /** The calls that end if their client stalls. */
   readonly #finiteCalls = new Set<Call>();
   readonly #pacer = new Pacer();
-  readonly #access: AccessControl;
+  readonly #authenticator: Authenticator;
   readonly #maxMessageBytes: number;
   #leaderless = 0;
   #isStopped = false;
@@ -78,18 +78,19 @@ export class Router {
       const counts = this.#metrics.countsOf(pathOf(name), 'unary' in method ? 'unary' : (method.type ?? 'bidi_stream'));
       this.#methods.set(pathOf(name), { method, counts });
     }
-    this.#pages = new Map(Object.entries({ ...probePages(backend), '/metrics': async () => this.#metrics.page() }));
-    this.#access = accessControl({ logger, ...(settings.defaultRole && { anonymousRole: settings.defaultRole }) });
+    const pages: Pages = {
+      ...probePages(backend),
+      '/metrics': async (_, callerOf) => this.#metrics.page((await callerOf()).isUnconfined),
+    };
+    this.#pages = new Map(Object.entries(pages));
+    this.#authenticator = new Authenticator(backend, settings, logger);
     this.#maxMessageBytes = settings.maxRequestBytes + grpcOverheadBytes;
   }
 
   connect(socket: Socket): Connection {
     const account = this.context.budget.open(() => socket.destroy());
     socket.once('close', () => account.close());
-    const { tls } = this.context.settings;
-    if (tls === undefined || currentOf(tls).ca === undefined) return { account, guard() {} };
-    const [certificate, address = ''] = [(socket as TLSSocket).getPeerCertificate(), socket.remoteAddress];
-    return { account, guard: (action, role) => this.#access.authorize({ action, role, address, certificate }) };
+    return { account, ...this.#authenticator.peerOf(socket) };
   }
 
   /** A stream of HTTP/2, which may be gRPC. */
@@ -156,11 +157,12 @@ export class Router {
       const page = this.#pages.get(path);
       if (page === undefined) return { status: 404, text: '404 page not found\n' };
       if (exchange.method !== 'GET') return { status: 405, text: 'Method Not Allowed\n', headers: { allow: 'GET' } };
-      connection.guard(`GET ${path}`, 'read');
+      const action = `GET ${path}`;
+      this.#authenticator.authorize(connection, action, 'read');
       if (!account.receive(pageBytes)) throw etcdError('tooManyRequests');
       // It counts until its work has ended and its client has read it, or has gone.
       const closed = new Promise<void>((resolve) => exchange.onClose(resolve));
-      const made = page(query);
+      const made = page(query, () => this.#authenticator.callerOf(connection, action, exchange.headers.authorization));
       void Promise.allSettled([made, closed]).then(() => account.answered(pageBytes));
       return made;
     };
@@ -175,7 +177,7 @@ export class Router {
     }
   }
 
-  #route(call: Call, { guard }: Connection): void {
+  #route(call: Call, connection: Connection): void {
     const { path } = call.metadata;
     const known = this.#methods.get(path);
     if (known === undefined) throw unimplemented(path);
@@ -186,12 +188,12 @@ export class Router {
       this.#finiteCalls.delete(call);
       if (this.#streams.delete(call)) this.context.watchers.open -= streamWeight;
     });
-    guard(path, method.role);
+    this.#authenticator.authorize(connection, path, method.role);
     if (this.#isStopped) throw etcdError('stopped');
     if (this.#lacksLeader(call)) throw etcdError('noLeader');
     if ('unary' in method) {
       this.#finiteCalls.add(call);
-      call.onRequest((request) => void this.#answer(call, method, request, (role) => guard(path, role)));
+      call.onRequest((request) => void this.#answer(call, method, request, connection));
       return;
     }
     const { watchers, settings } = this.context;
@@ -199,28 +201,44 @@ export class Router {
     watchers.open += streamWeight;
     this.#streams.add(call);
     if (method.mustProgress === true) this.#finiteCalls.add(call);
-    method.stream(call).then(
+    this.#run(call, method, connection, (caller) => method.stream(call, caller)).then(
       () => call.finish(),
       (error: unknown) => this.#fail(call, error),
     );
   }
 
   /** The request counts until its method has ended, even if the client has cancelled the call before. */
-  async #answer(call: Call, method: UnaryMethod, request: Buffer, authorize: (role: Role) => void): Promise<void> {
+  async #answer(call: Call, method: UnaryMethod, request: Buffer, connection: Connection): Promise<void> {
     const { account } = call;
-    const info = { bytes: request.length, account, authorize };
+    const client = { address: connection.address, isWaiting: () => call.isOpen };
+    const answer = (caller: Caller): Promise<Body> => {
+      const info = { bytes: request.length, account, caller, client };
+      return method.isPaced ? this.#pacer.start(() => method.unary(request, info)) : method.unary(request, info);
+    };
     let counted = 0;
     try {
       const bytes = callCost(request) + (method.overheadOf?.(request) ?? 0);
       if (!account.receive(bytes)) throw etcdError('tooManyRequests');
       counted = bytes;
-      call.finish(
-        await (method.isPaced ? this.#pacer.start(() => method.unary(request, info)) : method.unary(request, info)),
-      );
+      call.finish(await this.#run(call, method, connection, answer));
     } catch (error) {
       this.#fail(call, error);
     } finally {
       account.answered(counted);
+    }
+  }
+
+  /** Runs a method for its caller, and audits a denial. */
+  async #run<T>(call: Call, { role }: Method, peer: Peer, run: (caller: Caller) => Promise<T>): Promise<T> {
+    const found = this.#authenticator.callerOf(peer, call.metadata.path, call.metadata.token);
+    const caller = found instanceof Promise ? await found : found;
+    try {
+      if (role === 'admin') await caller.checkAdmin();
+      if (!call.isOpen) throw etcdError('stopped');
+      return await run(caller);
+    } catch (error) {
+      if (isDenial(error)) caller.audit(error);
+      throw error;
     }
   }
 

@@ -32,3 +32,14 @@ export const sessionOf = (to: string) => {
   onTestFinished(() => session.destroy());
   return session;
 };
+
+export const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
+
+/** A frame of HTTP/2 with a payload of fewer than 256 bytes. */
+export const frame = (type: number, flags: number, id: number, payload: Iterable<number> = []) => {
+  const bytes = [...payload];
+  return Buffer.of(0, 0, bytes.length, type, flags, 0, 0, id >> 8, id & 255, ...bytes);
+};
+
+/** A string of HPACK. */
+export const literal = (text: string) => [text.length, ...Buffer.from(text)];

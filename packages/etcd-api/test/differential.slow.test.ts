@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { authConversation } from './auth-conversation.ts';
 import { startCluster } from './cluster.ts';
 import { conversation, hashOf, recordedSeeds } from './conversation.ts';
 import { gatewayConversation } from './gateway-conversation.ts';
@@ -29,21 +30,20 @@ describe.skipIf(noEtcd)('beside a real etcd', () => {
     await expect(asLines(hashes)).toMatchFileSnapshot('./etcd-answers.txt');
   });
 
-  it.each([['gateway', (url) => gatewayConversation(url, 300)]])(
-    'the %s gives the same answers',
-    { timeout: 120_000 },
-    async (name, converse) => {
-      await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync', '--bcrypt-cost=4'] });
-      await using cluster = await startCluster(3);
-      await cluster.members[0].client.get('started');
-      const ours = converse(cluster.members.find(({ node }) => !node.isLeader).url);
-      const hashes = [];
-      for await (const step of converse(etcd.url)) {
-        expect.soft((await ours.next()).value, JSON.stringify([step.path, step.request])).toEqual(step);
-        hashes.push(hashOf(step));
-      }
-      await ours.return();
-      await expect(asLines(hashes)).toMatchFileSnapshot(`./etcd-${name}-answers.txt`);
-    },
-  );
+  it.each([
+    ['gateway', (url) => gatewayConversation(url, 300)],
+    ['auth', authConversation],
+  ])('the %s conversation gives the same answers', { timeout: 120_000 }, async (name, converse) => {
+    await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync', '--bcrypt-cost=4'] });
+    await using cluster = await startCluster(3);
+    await cluster.members[0].client.get('started');
+    const ours = converse(cluster.members.find(({ node }) => !node.isLeader).url);
+    const hashes = [];
+    for await (const step of converse(etcd.url)) {
+      expect.soft((await ours.next()).value, JSON.stringify([step.path, step.request])).toEqual(step);
+      hashes.push(hashOf(step));
+    }
+    await ours.return();
+    await expect(asLines(hashes)).toMatchFileSnapshot(`./etcd-${name}-answers.txt`);
+  });
 });

@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { RaftNode } from '@raft/core';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { bytes, startCluster } from './cluster.ts';
-import { another, grpc, rawConnection, rawPost, sessionOf } from './connections.ts';
+import { another, frame, grpc, literal, preface, rawConnection, rawPost, sessionOf } from './connections.ts';
 import { decoded, get, open, post } from './gateway.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -132,15 +132,13 @@ describe('HTTP/2', () => {
   });
 
   it("serves the authority of Go's client 3.5.0, and keeps the header table in step", async () => {
-    const frame = (type, flags, id, payload) => Buffer.of(0, 0, payload.length, type, flags, 0, 0, 0, id, ...payload);
-    const text = (plain: string) => [plain.length, ...Buffer.from(plain)];
-    const start = [0x83, 0x86, 0x04, ...text(range[0])];
-    const contentType = text('application/grpc');
-    const odd = text('#initially=[http://127.0.0.1:2379]');
+    const start = [0x83, 0x86, 0x04, ...literal(range[0])];
+    const contentType = literal('application/grpc');
+    const odd = literal('#initially=[http://127.0.0.1:2379]');
     // 'https://www.example.com' from RFC 7541, C.4: 23 characters.
     const huffman = [0x91, ...Buffer.from('9d29ad171863c78f0b97c8e9ae82ae43d3', 'hex')];
     const blocks = [
-      [...start, 0x00, ...text(':authority'), ...odd, 0x0f, 0x10, ...contentType],
+      [...start, 0x00, ...literal(':authority'), ...odd, 0x0f, 0x10, ...contentType],
       [...start, 0x01, ...odd, 0x5f, ...contentType],
       // The table shrinks to the sizes of these two entries, so with a longer authority the content type would be evicted.
       [0x3f, 60 + 65 - 31, ...start, 0x41, ...huffman, 0xbf],
@@ -151,7 +149,7 @@ describe('HTTP/2', () => {
     const socket = rawConnection(url);
     let received = Buffer.alloc(0);
     socket.on('data', (chunk) => (received = Buffer.concat([received, chunk])));
-    socket.write(Buffer.concat([Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'), frame(4, 0, 0, [])]));
+    socket.write(Buffer.concat([preface, frame(4, 0, 0, [])]));
     for (const [i, block] of blocks.entries()) {
       const id = 2 * i + 1;
       const sent = Buffer.concat([frame(1, 4, id, block), frame(0, 1, id, [0, 0, 0, 0, 3, ...range[1]])]);

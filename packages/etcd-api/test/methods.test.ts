@@ -419,7 +419,7 @@ describe('on one member', async () => {
       ]),
       ['KV/Txn', inSuccess(asTxn([...inSuccess(putStep), ...inFailure(putStep)])), 'ok'],
       ['Maintenance/Alarm', [8, 1], '12 Raising an alarm is not offered'],
-      ['Auth/AuthEnable', [], '12 /etcdserverpb.Auth/AuthEnable is not offered'],
+      ['Cluster/MemberAdd', [], '12 /etcdserverpb.Cluster/MemberAdd is not offered'],
     ]) {
       expect(await call(method, message), `${method} ${message}`).toContain(expected);
     }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { authConversation } from './auth-conversation.ts';
 import { startCluster } from './cluster.ts';
 import { conversation, hashOf, recordedSeeds } from './conversation.ts';
 import { gatewayConversation } from './gateway-conversation.ts';
@@ -26,8 +27,11 @@ it('random requests get the answers and events that were recorded from etcd, als
   expect(count).toBe(recorded.length);
 });
 
-it.each([['gateway', (url) => gatewayConversation(url, 300)]])(
-  'the %s gives the answers that were recorded from etcd',
+it.each([
+  ['gateway', (url) => gatewayConversation(url, 300)],
+  ['auth', authConversation],
+])(
+  'the %s conversation gives the answers that were recorded from etcd',
   { timeout: 180_000 },
   async (name, converse) => {
     await using cluster = await startCluster(1);

@@ -9,9 +9,9 @@ let member;
 
 const methods = {
   ...instruments,
-  /** @param {import('../../processes/cluster.mjs').MemberPlan & { servesEtcd?: boolean }} plan */
-  async start({ id, peers, folder, adminPort, etcdPort, servesEtcd }) {
-    const etcd_api = servesEtcd ? { enabled: true, bind_port: etcdPort } : {};
+  /** @param {import('../../processes/cluster.mjs').MemberPlan & { servesEtcd?: boolean, etcdApi?: object }} plan */
+  async start({ id, peers, folder, adminPort, etcdPort, servesEtcd, etcdApi }) {
+    const etcd_api = servesEtcd ? { enabled: true, bind_port: etcdPort, ...etcdApi } : {};
     member = await startNode({
       id,
       peers: peers.map((peer) => `${peer.id}=${peer.address}:${peer.port}`),

@@ -15,6 +15,12 @@ export const Status = {
   unauthenticated: 16,
 } as const;
 
+/** As Go writes it, in metrics and in the reason of a cancelled watch. */
+export function statusName(status: number): string {
+  const [name = 'unknown'] = Object.entries(Status).find(([, code]) => code === status) ?? [];
+  return name === 'ok' ? 'OK' : name[0]!.toUpperCase() + name.slice(1);
+}
+
 export class GrpcError extends Error {
   constructor(
     readonly status: number,

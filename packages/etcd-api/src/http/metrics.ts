@@ -1,16 +1,9 @@
 import { type Backend, numberOfId } from '../backend.js';
-import { Status } from '../grpc/status.js';
+import { statusName } from '../grpc/status.js';
 import { clusterVersion, version } from '../protocol/version.js';
 import type { Page } from './exchange.js';
 
 type Sample = readonly [labels: string, value: number];
-
-const codeNames = new Map(
-  Object.entries(Status).map(([name, code]): [number, string] => [
-    code,
-    name === 'ok' ? 'OK' : name[0]!.toUpperCase() + name.slice(1),
-  ]),
-);
 
 /** Counts the calls of one method. */
 export class CallCounts {
@@ -46,13 +39,15 @@ export class Metrics {
     this.#leaderChanges++;
   }
 
-  page(): Page {
+  /** The size of the map is only for callers that may read all of it. */
+  page(showsSize: boolean): Page {
     this.poll();
     const { node } = this.backend;
     const stats = node.stats();
+    const { stateBytes, quotaBytes } = showsSize ? stats : {};
     const calls = [...this.#calls];
     const handled = calls.flatMap(([labels, counts]) =>
-      Array.from(counts.handled, ([code, count]): Sample => [`grpc_code="${codeNames.get(code)}",${labels}`, count]),
+      Array.from(counts.handled, ([code, count]): Sample => [`grpc_code="${statusName(code)}",${labels}`, count]),
     );
     const families: Readonly<Record<string, number | readonly Sample[]>> = {
       etcd_cluster_version: [[`cluster_version="${clusterVersion.slice(0, -2)}"`, 1]],
@@ -66,9 +61,9 @@ export class Metrics {
       etcd_server_proposals_applied_total: stats.lastApplied,
       etcd_server_proposals_pending: stats.inflightProposals,
       etcd_server_proposals_failed_total: stats.failedOps,
-      etcd_server_quota_backend_bytes: stats.quotaBytes ?? [],
-      etcd_mvcc_db_total_size_in_bytes: stats.stateBytes ?? [],
-      etcd_mvcc_db_total_size_in_use_in_bytes: stats.stateBytes ?? [],
+      etcd_server_quota_backend_bytes: quotaBytes ?? [],
+      etcd_mvcc_db_total_size_in_bytes: stateBytes ?? [],
+      etcd_mvcc_db_total_size_in_use_in_bytes: stateBytes ?? [],
       grpc_server_started_total: calls.map(([labels, { started }]) => [labels, started]),
       grpc_server_handled_total: handled,
       process_resident_memory_bytes: process.memoryUsage.rss(),

@@ -1,10 +1,13 @@
+import type { Caller } from '../auth/caller.js';
 import type { Backend } from '../backend.js';
 import { grpcErrorOf } from '../protocol/errors.js';
 import { clusterVersion, version } from '../protocol/version.js';
 import type { Page } from './exchange.js';
 
 /** What answers GET, by path. */
-export type Pages = Readonly<Record<string, (query: URLSearchParams) => Promise<Page>>>;
+export type Pages = Readonly<
+  Record<string, (query: URLSearchParams, caller: () => Caller | Promise<Caller>) => Promise<Page>>
+>;
 
 /** Resolves with what is wrong, if anything. */
 type Check = () => Promise<string | undefined>;

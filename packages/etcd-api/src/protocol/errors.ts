@@ -23,6 +23,18 @@ const errors = {
   permissionDenied: [Status.permissionDenied, 'permission denied'],
   invalidAuthToken: [Status.unauthenticated, 'invalid auth token'],
   userEmpty: [Status.invalidArgument, 'user name is empty'],
+  authFailed: [Status.invalidArgument, 'authentication failed, invalid user ID or password'],
+  userExists: [Status.failedPrecondition, 'user name already exists'],
+  userNotFound: [Status.failedPrecondition, 'user name not found'],
+  roleEmpty: [Status.invalidArgument, 'role name is empty'],
+  roleExists: [Status.failedPrecondition, 'role name already exists'],
+  roleNotFound: [Status.failedPrecondition, 'role name not found'],
+  roleNotGranted: [Status.failedPrecondition, 'role is not granted to the user'],
+  permissionNotGiven: [Status.invalidArgument, 'permission not given'],
+  permissionNotGranted: [Status.failedPrecondition, 'permission is not granted to the role'],
+  rootUserMissing: [Status.failedPrecondition, 'root user does not exist'],
+  rootRoleMissing: [Status.failedPrecondition, 'root user does not have root role'],
+  rootRequired: [Status.invalidArgument, 'invalid auth management'],
   noLeader: [Status.unavailable, 'no leader'],
   stopped: [Status.unavailable, 'server stopped'],
   timeout: [Status.unavailable, 'request timed out'],
@@ -36,6 +48,8 @@ const errors = {
     Status.resourceExhausted,
     'the request would visit too many keys or bytes; nothing was changed. Split it up, or see docs/limits.md',
   ],
+  tooLarge: [Status.resourceExhausted, 'users and roles may take at most 2 MiB: remove some'],
+  tokenNotFound: [Status.notFound, 'token not found'],
   notUpgraded: [Status.unavailable, "some members do not support etcd's protocol: upgrade all members"],
 } as const;
 
@@ -43,6 +57,13 @@ export function etcdError(name: keyof typeof errors): GrpcError {
   const [status, text] = errors[name];
   return new GrpcError(status, `etcdserver: ${text}`);
 }
+
+const denials: ReadonlySet<string> = new Set(
+  (['permissionDenied', 'invalidAuthToken', 'userEmpty', 'authFailed'] as const).map((name) => etcdError(name).message),
+);
+
+/** Whether it says that the caller is unknown or lacks a permission. */
+export const isDenial = (error: unknown): boolean => error instanceof GrpcError && denials.has(error.message);
 
 export function unimplemented(what: string): GrpcError {
   return new GrpcError(Status.unimplemented, `${what} is not offered by this server: see docs/etcd.md`);

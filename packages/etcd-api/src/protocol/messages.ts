@@ -65,6 +65,13 @@ export interface Requests {
   readonly ProclaimRequest: Fields<'leader', (Fields<'key', Bytes> & Fields<'rev' | 'lease', Int64>) | null> &
     Fields<'value', Bytes>;
   readonly LeaderRequest: Fields<'name', Bytes>;
+  readonly AuthUserAddRequest: Requests['AuthPasswordRequest'] &
+    Fields<'options', Fields<'no_password', boolean> | null>;
+  readonly AuthPasswordRequest: Fields<'name' | 'password' | 'hashedPassword', string>;
+  readonly AuthUserRequest: Fields<'name' | 'role', string>;
+  readonly AuthUserGrantRequest: Fields<'user' | 'role', string>;
+  readonly AuthRoleRequest: Keys & Fields<'role', string>;
+  readonly AuthGrantRequest: Fields<'name', string> & Fields<'perm', (Keys & Fields<'permType', number>) | null>;
   readonly HealthRequest: Fields<'service', string>;
 }
 

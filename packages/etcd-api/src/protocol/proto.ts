@@ -107,6 +107,25 @@ message ProclaimRequest { LeaderKey leader = 1; bytes value = 2; }
 message LeaderRequest { bytes name = 1; }
 message LeaderResponse { ResponseHeader header = 1; KeyValue kv = 2; }
 
+message AuthUserAddRequest {
+  message Options { bool no_password = 1; }
+  string name = 1; string password = 2; Options options = 3; string hashedPassword = 4;
+}
+message AuthPasswordRequest { string name = 1; string password = 2; string hashedPassword = 3; }
+message AuthUserRequest { string name = 1; string role = 2; }
+message AuthUserGrantRequest { string user = 1; string role = 2; }
+message AuthRoleRequest { string role = 1; bytes key = 2; bytes range_end = 3; }
+message Permission {
+  enum Type { READ = 0; WRITE = 1; READWRITE = 2; }
+  Type permType = 1; bytes key = 2; bytes range_end = 3;
+}
+message AuthGrantRequest { string name = 1; Permission perm = 2; }
+message AuthenticateResponse { ResponseHeader header = 1; string token = 2; }
+message AuthStatusResponse { ResponseHeader header = 1; bool enabled = 2; uint64 authRevision = 3; }
+message AuthUsersResponse { ResponseHeader header = 1; repeated string users = 2; }
+message AuthRolesResponse { ResponseHeader header = 1; repeated string roles = 2; }
+message AuthRoleResponse { ResponseHeader header = 1; repeated Permission perm = 2; }
+
 message HealthRequest { string service = 1; }
 message HealthResponse { int32 status = 1; }
 `;

@@ -1,7 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Backend, idOf } from '../backend.js';
-import { etcdError } from '../protocol/errors.js';
 import { type Context, type Methods, unary } from './method.js';
 
 export const hostAndPort = (host: string, port: number): string => `${isIPv6(host) ? `[${host}]` : host}:${port}`;
@@ -10,6 +9,7 @@ export function clusterMethods(context: Context): Methods {
   const { backend } = context;
   const { node } = backend;
   return {
+    // As in etcd 3.5, it needs no user: Patroni lists the members before it logs in.
     'Cluster/MemberList': unary(context, ['read', 'MemberListRequest', 'MemberListResponse'], async (request) => {
       const { urls } = await backend.read({ op: 'clientUrls' }, request.linearizable ? 'linearizable' : 'local');
       const members = node.clusterInfo().nodes.map(({ id, address, port, suffrage }) => ({
@@ -21,7 +21,6 @@ export function clusterMethods(context: Context): Methods {
       }));
       return { header: backend.header(0), members };
     }),
-    'Auth/Authenticate': unary(context, ['read', 'Empty', 'Empty'], () => Promise.reject(etcdError('authNotEnabled'))),
   };
 }
 

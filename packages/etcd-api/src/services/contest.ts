@@ -2,11 +2,11 @@
  * The recipe that etcd's locks and elections share with those of its clients: each contender puts a key with its lease under the name,
  * and the oldest key wins.
  */
-import type { EtcdCompare, EtcdEvent, EtcdKeys, EtcdOutcome, EtcdPair, EtcdRange } from '@raft/kv/etcd';
-import type { Backend } from '../backend.js';
+import type { EtcdCompare, EtcdCursor, EtcdEvent, EtcdKeys, EtcdOutcome, EtcdPair, EtcdRange } from '@raft/kv/etcd';
+import type { Caller } from '../auth/caller.js';
 import type { Call } from '../grpc/call.js';
 import { GrpcError, Status } from '../grpc/status.js';
-import { etcdError } from '../protocol/errors.js';
+import { etcdError, isDenial } from '../protocol/errors.js';
 import { plainRange } from '../protocol/requests.js';
 
 /** The lease of a contender that brings none, as in etcd. Nobody renews it. */
@@ -37,18 +37,17 @@ export function pairOf(outcome: EtcdOutcome, position = 0): EtcdPair | undefined
   return outcome.op === 'txn' ? pairOf(outcome.outcomes[position]!) : outcome.pairs[0];
 }
 
-/** etcd runs these services on a client of its own, whose errors keep their text and lose their code. */
+/** etcd runs these services on a client of its own, whose errors keep their text and lose their code. A denial keeps it here. */
 export function asRecipeError(error: unknown): never {
   const codes: readonly number[] = [Status.invalidArgument, Status.notFound];
-  throw error instanceof GrpcError && codes.includes(error.status)
-    ? new GrpcError(Status.unknown, error.message)
-    : error;
+  const losesCode = error instanceof GrpcError && codes.includes(error.status) && !isDenial(error);
+  throw losesCode ? new GrpcError(Status.unknown, error.message) : error;
 }
 
 /** Deletes a contender's key, unless it is a later one. Returns the current revision. */
-export async function withdraw(backend: Backend, { key, created }: Omit<Contender, 'lease'>): Promise<number> {
+export async function withdraw(caller: Caller, { key, created }: Omit<Contender, 'lease'>): Promise<number> {
   const success = [{ op: 'delete', key, end: '', previous: false }] as const;
-  return (await backend.write({ op: 'txn', compare: [createdAt(key, created)], success, failure: [] })).revision;
+  return (await caller.write({ op: 'txn', compare: [createdAt(key, created)], success, failure: [] })).revision;
 }
 
 /**
@@ -56,17 +55,17 @@ export async function withdraw(backend: Backend, { key, created }: Omit<Contende
  * contender whose call ends or fails meanwhile leaves the line.
  */
 export async function contend(
-  backend: Backend,
+  caller: Caller,
   call: Call,
   wanted: { readonly name: string; readonly lease: string; readonly text: string },
 ): Promise<(Contender & { readonly revision: number }) | undefined> {
   const { name, text } = wanted;
-  const lease = wanted.lease || (await backend.write({ op: 'grant', lease: '', ttlMs: defaultTtlMs })).lease;
+  const lease = wanted.lease || (await caller.write({ op: 'grant', lease: '', ttlMs: defaultTtlMs })).lease;
   const key = `${name}/${BigInt(lease).toString(16)}`;
   const own = { ...plainRange({ key, end: '' }), keysOnly: true };
   const put = { op: 'put', key, text, lease, previous: false } as const;
   const hasText = { key, end: '', field: 'text', is: '=', operand: text } as const;
-  const joined = await backend.write({ op: 'txn', compare: [hasText], success: [own], failure: [put, own] });
+  const joined = await caller.write({ op: 'txn', compare: [hasText], success: [own], failure: [put, own] });
   const isNew = joined.op === 'txn' && !joined.succeeded;
   const { created } = pairOf(joined, Number(isNew))!;
   const ahead = { ...oldestOf(name), order: 'descending', maxCreated: created - 1, keysOnly: true } as const;
@@ -75,18 +74,18 @@ export async function contend(
   let mustWithdraw = created === joined.revision && isNew;
   try {
     for (;;) {
-      const outcome = await backend.read(line, 'linearizable');
+      const outcome = await caller.read(line, 'linearizable');
       if (pairOf(outcome, 0)?.created !== created) return undefined;
       const previous = pairOf(outcome, 1);
       mustWithdraw ||= previous !== undefined;
       if (!call.isOpen) throw etcdError('stopped');
       if (previous === undefined) return { key, lease, created, revision: outcome.revision };
       const watched = [previous.key, key].map((one) => ({ key: one, end: '' }));
-      await follow(backend, call, watched, outcome.revision + 1, ({ pair }) => pair !== null);
+      await follow(caller, call, watched, outcome.revision + 1, ({ pair }) => pair !== null);
     }
   } catch (error) {
     // If this fails too, the key goes with its lease.
-    if (mustWithdraw) await withdraw(backend, { key, created }).catch(() => {});
+    if (mustWithdraw) await withdraw(caller, { key, created }).catch(() => {});
     throw error;
   }
 }
@@ -96,18 +95,27 @@ export async function contend(
  * false, the call closes, or the events are compacted.
  */
 export async function follow(
-  backend: Backend,
+  caller: Caller,
   call: Call,
   watched: readonly EtcdKeys[],
   from: number,
   goesOn: (event: EtcdEvent) => boolean,
 ): Promise<void> {
-  const source = await backend.watchSource();
+  const source = await caller.watchSource();
   let wake = (): void => {};
-  const cursors = watched.map((keys) => source.open(keys, from, false, () => wake()));
+  /** Those that have events, or have lost their permission. */
+  const ready = new Set<EtcdCursor>();
+  const cursors = watched.map((keys) => {
+    const cursor = source.open(keys, from, false, () => {
+      ready.add(cursor);
+      wake();
+    });
+    ready.add(cursor);
+    return cursor;
+  });
   try {
     while (call.isOpen) {
-      const behind = cursors.find(({ isCurrent }) => !isCurrent);
+      const [behind] = ready;
       if (behind === undefined) {
         await call.until((resolve) => {
           wake = resolve;
@@ -115,6 +123,7 @@ export async function follow(
       } else if (!call.account.admits()) await call.until((resolve) => call.account.wait(resolve));
       else {
         const taken = behind.take();
+        if (behind.isCurrent) ready.delete(behind);
         if ('failure' in taken) throw etcdError(taken.failure);
         if ('oldest' in taken || !taken.events.every(goesOn)) return;
         await call.drained();

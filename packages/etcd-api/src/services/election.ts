@@ -1,4 +1,5 @@
 import { type EtcdPair, textOfBytes } from '@raft/kv/etcd';
+import type { Caller } from '../auth/caller.js';
 import type { Body } from '../grpc/body.js';
 import { GrpcError, Status } from '../grpc/status.js';
 import { bufferOf, byteStringOf, leaseOf, numberOf, type Requests } from '../protocol/messages.js';
@@ -27,42 +28,50 @@ export function electionMethods(context: Context): Methods {
     heldBytes: pair.key.length + pair.text.length,
   });
   /** `act` returns the revision. */
-  const asLeader = (act: (leader: Contender, request: Requests['ProclaimRequest']) => Promise<number>): UnaryMethod => {
-    const run = async (request: Requests['ProclaimRequest']): Promise<object> => {
+  const asLeader = (
+    act: (caller: Caller, leader: Contender, request: Requests['ProclaimRequest']) => Promise<number>,
+  ): UnaryMethod => {
+    const run = async (request: Requests['ProclaimRequest'], caller: Caller): Promise<object> => {
       const { leader } = request;
       if (!leader) throw failure('"leader" field must be provided');
       const contender = { key: keyOf(leader), lease: leaseOf(leader.lease), created: numberOf(leader.rev) };
-      return { header: backend.header(await act(contender, request)) };
+      return { header: backend.header(await act(caller, contender, request)) };
     };
-    return unary(context, ['write', 'ProclaimRequest', 'HeaderResponse'], (one) => run(one).catch(asRecipeError));
+    return unary(context, ['write', 'ProclaimRequest', 'HeaderResponse'], (one, { caller }) =>
+      run(one, caller).catch(asRecipeError),
+    );
   };
   return {
     'v3electionpb.Election/Campaign': {
-      ...streamed(context, ['write', 'CampaignRequest'], async ({ name, lease, value }, call) => {
+      ...streamed(context, ['write', 'CampaignRequest'], async ({ name, lease, value }, call, caller) => {
         const wanted = { name: byteStringOf(name), lease: leaseOf(lease), text: textOfBytes(bufferOf(value)) };
-        const won = await contend(backend, call, wanted).catch(asRecipeError);
+        const won = await contend(caller, call, wanted).catch(asRecipeError);
         if (won === undefined) throw failure('election: not leader');
         const leader = { name, key: Buffer.from(won.key, 'latin1'), rev: won.created, lease: won.lease };
         call.finish({ parts: [encodeWon({ header: backend.header(won.revision), leader })] });
       }),
       type: 'unary',
     },
-    'v3electionpb.Election/Proclaim': asLeader(async ({ key, lease, created }, { value }) => {
+    'v3electionpb.Election/Proclaim': asLeader(async (caller, { key, lease, created }, { value }) => {
       const success = [{ op: 'put', key, text: textOfBytes(bufferOf(value)), lease, previous: false }] as const;
       // No key was created at revision 0, which stands for an absent one.
       const compare = [createdAt(key, created || -1)];
-      const outcome = await backend.write({ op: 'txn', compare, success, failure: [] });
+      const outcome = await caller.write({ op: 'txn', compare, success, failure: [] });
       if (outcome.op === 'txn' && !outcome.succeeded) throw failure('election: not leader');
       return outcome.revision;
     }),
-    'v3electionpb.Election/Resign': asLeader((leader) => withdraw(backend, leader)),
-    'v3electionpb.Election/Leader': unaryBody(context, ['read', 'LeaderRequest'], async ({ name }, { account }) => {
-      const outcome = await backend.read(oldestOf(byteStringOf(name)), 'linearizable', account);
-      const leader = pairOf(outcome);
-      if (leader === undefined) throw failure('election: no leader');
-      return leaderResponse(leader, outcome.revision);
-    }),
-    'v3electionpb.Election/Observe': streamed(context, ['read', 'LeaderRequest'], async (request, call) => {
+    'v3electionpb.Election/Resign': asLeader(withdraw),
+    'v3electionpb.Election/Leader': unaryBody(
+      context,
+      ['read', 'LeaderRequest'],
+      async ({ name }, { account, caller }) => {
+        const outcome = await caller.read(oldestOf(byteStringOf(name)), 'linearizable', account);
+        const leader = pairOf(outcome);
+        if (leader === undefined) throw failure('election: no leader');
+        return leaderResponse(leader, outcome.revision);
+      },
+    ),
+    'v3electionpb.Election/Observe': streamed(context, ['read', 'LeaderRequest'], async (request, call, caller) => {
       const name = byteStringOf(request.name);
       let announced: EtcdPair | undefined;
       const announce = (pair: EtcdPair, revision: number): void => {
@@ -71,13 +80,13 @@ export function electionMethods(context: Context): Methods {
         announced = pair;
       };
       while (call.isOpen) {
-        const outcome = await backend.read(oldestOf(name), 'linearizable', call.account);
+        const outcome = await caller.read(oldestOf(name), 'linearizable', call.account);
         const leader = pairOf(outcome);
         let key = leader?.key;
         if (leader !== undefined) announce(leader, outcome.revision);
         // Without a leader, the first key that is put is the next one.
         const watched = key === undefined ? keysOf(name) : { key, end: '' };
-        await follow(backend, call, [watched], outcome.revision + 1, (event) => {
+        await follow(caller, call, [watched], outcome.revision + 1, (event) => {
           key ??= event.key;
           if (event.key === key && event.pair !== null) announce(event.pair, event.revision);
           return event.key !== key || event.pair !== null;

@@ -18,13 +18,13 @@ export function kvMethods(context: Context): Methods {
   const { backend, settings, messages, budget } = context;
   // The values of a long list are in the map anyway, and must leave room for the answers of others.
   const respond = kvResponder(messages, 0.4 * budget.maxBytes);
-  const read = async (request: EtcdRange | EtcdTxn, isLocal: boolean, { account }: CallInfo): Promise<Body> => {
-    const outcome = await backend.read(request, isLocal ? 'local' : 'linearizable', account);
+  const read = async (request: EtcdRange | EtcdTxn, isLocal: boolean, { account, caller }: CallInfo): Promise<Body> => {
+    const outcome = await caller.read(request, isLocal ? 'local' : 'linearizable', account);
     return respond(outcome, backend.header(outcome.revision));
   };
   const write = async (operation: EtcdOperation, call: CallInfo): Promise<Body> => {
     if (call.bytes > settings.maxRequestBytes) throw etcdError('requestTooLarge');
-    const outcome = await backend.write(operation);
+    const outcome = await call.caller.write(operation);
     const body = respond(outcome, backend.header(outcome.revision));
     // It was applied, so the error must be the one after which clients do not assume otherwise.
     if (body.heldBytes! > smallBytes && call.account.isOverdrawn) throw etcdError('timeout');
@@ -33,7 +33,7 @@ export function kvMethods(context: Context): Methods {
   const txn = unaryBody(context, ['read', 'TxnRequest'], (request, call) => {
     const operation = txnOf(request, settings.maxTxnOperations);
     if (isReadOnly(operation)) return read(operation, isSerializable(request), call);
-    call.authorize('write');
+    call.caller.origin.authorize('write');
     return write(operation, call);
   });
   return {
@@ -45,8 +45,8 @@ export function kvMethods(context: Context): Methods {
       unaryBody(context, ['write', 'DeleteRangeRequest'], (request, call) => write(deleteOf(request), call)),
     ),
     'KV/Txn': paced({ ...txn, overheadOf: (request) => countTxnItems(request) * txnItemBytes }),
-    'KV/Compact': unary(context, ['write', 'CompactionRequest', 'HeaderResponse'], async (request) => {
-      const { revision } = await backend.write({ op: 'compact', revision: numberOf(request.revision) });
+    'KV/Compact': unary(context, ['write', 'CompactionRequest', 'HeaderResponse'], async (request, { caller }) => {
+      const { revision } = await caller.write({ op: 'compact', revision: numberOf(request.revision) });
       return { header: backend.header(revision) };
     }),
   };

@@ -1,3 +1,4 @@
+import type { Caller } from '../auth/caller.js';
 import { etcdError } from '../protocol/errors.js';
 import { leaseOf, numberOf } from '../protocol/messages.js';
 import { keyList, leaseList } from '../protocol/responses.js';
@@ -22,35 +23,35 @@ export function leaseMethods(context: Context): Methods {
     messages.encoder('LeaseTimeToLiveResponse'),
     messages.encoder('LeaseLeasesResponse'),
   ];
-  const keepAlive = async (message: Buffer): Promise<Uint8Array> => {
+  const keepAlive = async (message: Buffer, caller: Caller): Promise<Uint8Array> => {
     const { ID } = decode(message);
-    const { ttlMs, revision } = await backend.write({ op: 'keepAlive', lease: leaseOf(ID) });
+    const { ttlMs, revision } = await caller.write({ op: 'keepAlive', lease: leaseOf(ID) });
     // A native lease may be shorter than a second, and 0 would say that it has ended.
     return encode({ header: backend.header(revision), ID, TTL: ttlMs === 0 ? 0 : Math.max(1, seconds(ttlMs)) });
   };
   return {
-    'Lease/LeaseGrant': unary(context, ['write', 'LeaseGrantRequest', 'LeaseResponse'], async (request) => {
+    'Lease/LeaseGrant': unary(context, ['write', 'LeaseGrantRequest', 'LeaseResponse'], async (request, { caller }) => {
       const TTL = Math.max(minTtl, numberOf(request.TTL));
       if (TTL > maxTtl) throw etcdError('leaseTooLong');
-      const { lease, revision } = await backend.write({ op: 'grant', lease: leaseOf(request.ID), ttlMs: TTL * 1_000 });
+      const { lease, revision } = await caller.write({ op: 'grant', lease: leaseOf(request.ID), ttlMs: TTL * 1_000 });
       return { header: backend.header(revision), ID: lease, TTL };
     }),
-    'Lease/LeaseRevoke': unary(context, ['write', 'LeaseRequest', 'HeaderResponse'], async ({ ID }) => ({
-      header: backend.header((await backend.write({ op: 'revoke', lease: leaseOf(ID) })).revision),
+    'Lease/LeaseRevoke': unary(context, ['write', 'LeaseRequest', 'HeaderResponse'], async ({ ID }, { caller }) => ({
+      header: backend.header((await caller.write({ op: 'revoke', lease: leaseOf(ID) })).revision),
     })),
-    'Lease/LeaseTimeToLive': unaryBody(context, ['read', 'LeaseRequest'], async (request, { account }) => {
+    'Lease/LeaseTimeToLive': unaryBody(context, ['read', 'LeaseRequest'], async (request, { account, caller }) => {
       const { ID } = request;
       const lease = leaseOf(ID);
       // It changes nothing, but it is a command, because the cluster's time is only known at an entry of the log.
-      const { status, revision } = await backend.write({ op: 'timeToLive', lease });
+      const { status, revision } = await caller.write({ op: 'timeToLive', lease });
       const header = backend.header(revision);
       if (status === null) return { parts: [encodeStatus({ header, ID, TTL: -1 })] };
-      const { keys } = request.keys ? await backend.read({ op: 'leaseKeys', lease }, 'local', account) : { keys: [] };
+      const { keys } = request.keys ? await caller.read({ op: 'leaseKeys', lease }, 'local', account) : { keys: [] };
       const head = encodeStatus({ header, ID, TTL: seconds(status.remainingMs), grantedTTL: seconds(status.ttlMs) });
       return { parts: [head, keyList(keys)], heldBytes: keys.length * itemBytes };
     }),
-    'Lease/LeaseLeases': unaryBody(context, ['read', 'Empty'], async (_, { account }) => {
-      const { leases, revision } = await backend.read({ op: 'leases' }, 'linearizable', account);
+    'Lease/LeaseLeases': unaryBody(context, ['read', 'Empty'], async (_, { account, caller }) => {
+      const { leases, revision } = await caller.read({ op: 'leases' }, 'linearizable', account);
       return {
         parts: [encodeLeases({ header: backend.header(revision) }), leaseList(leases)],
         heldBytes: leases.length * itemBytes,
@@ -58,7 +59,7 @@ export function leaseMethods(context: Context): Methods {
     }),
     'Lease/LeaseKeepAlive': {
       role: 'write',
-      stream: (call) =>
+      stream: (call, caller) =>
         new Promise((resolve, reject) => {
           const renewAll = async (): Promise<void> => {
             let sent: Promise<unknown> = Promise.resolve();
@@ -67,7 +68,7 @@ export function leaseMethods(context: Context): Methods {
               // Without room in the budget, the stream goes on with one renewal at a time.
               const counted = call.account.receive(renewalBytes) ? renewalBytes : 0;
               if (counted === 0) await sent;
-              const renewed = keepAlive(message).finally(() => call.account.answered(counted));
+              const renewed = keepAlive(message, caller).finally(() => call.account.answered(counted));
               // Responses keep the order of the requests.
               sent = Promise.all([renewed, sent]).then(([response]) => call.send({ parts: [response] }));
               sent.catch(reject);

@@ -25,8 +25,8 @@ export function maintenanceMethods(context: Context): Methods {
   const encodeBlob = messages.encoder('SnapshotResponse');
 
   /** Of the keys as they were at a revision. Unlike etcd's it covers no history, of which members keep different amounts. */
-  const hash = async (revision: number, { account }: CallInfo): Promise<object> => {
-    const outcome = await backend.read({ ...plainRange({ key: '\0', end: '\0' }), revision }, 'local', account);
+  const hash = async (revision: number, { account, caller }: CallInfo): Promise<object> => {
+    const outcome = await caller.read({ ...plainRange({ key: '\0', end: '\0' }), revision }, 'local', account);
     const pairs = outcome.op === 'txn' ? [] : outcome.pairs;
     let [sum, bytes] = [0, 0];
     account.hold(pairs.length * pairBytes);
@@ -42,11 +42,11 @@ export function maintenanceMethods(context: Context): Methods {
   };
 
   return {
-    'Maintenance/Status': unary(context, ['read', 'Empty', 'StatusResponse'], async () => {
+    'Maintenance/Status': unary(context, ['read', 'Empty', 'StatusResponse'], async (_, { caller }) => {
       const { revision, index, bytes, isFull } = await backend.status('local');
       const { leader, term, commitIndex } = node.clusterInfo();
-      // Tools divide by it.
-      const dbSize = Math.max(1, bytes);
+      // Tools divide by it. A caller that may read only some keys does not learn the size of the others.
+      const dbSize = caller.isUnconfined ? Math.max(1, bytes) : 1;
       return {
         header: backend.header(revision),
         version,
@@ -67,10 +67,10 @@ export function maintenanceMethods(context: Context): Methods {
     'Maintenance/Alarm': unary(context, ['read', 'AlarmRequest', 'AlarmResponse'], async ({ action, alarm }, call) => {
       const clears = action === AlarmAction.deactivate;
       if (action !== AlarmAction.get && !clears) throw unimplemented('Raising an alarm');
-      if (clears) call.authorize('admin');
+      if (clears) await call.caller.checkAdmin();
       const { revision, isFull } = await backend.status(clears ? 'linearizable' : 'local');
       const isMeant = isFull && (alarm === AlarmType.noSpace || (alarm === AlarmType.none && !clears));
-      if (isMeant && clears) await backend.write({ op: 'disarm' });
+      if (isMeant && clears) await call.caller.write({ op: 'disarm' });
       const alarms = isMeant ? [{ memberID: idOf(node.nodeId), alarm: AlarmType.noSpace }] : [];
       return { header: backend.header(revision), alarms };
     }),
@@ -81,14 +81,20 @@ export function maintenanceMethods(context: Context): Methods {
       ...(await hash(numberOf(revision), call)),
       compact_revision: (await backend.status('local')).compacted || -1,
     })),
-    'Maintenance/MoveLeader': unary(context, ['admin', 'MoveLeaderRequest', 'Empty'], async ({ targetID }) => {
-      const target = node.clusterInfo().nodes.find(({ id }) => String(numberOfId(id)) === String(targetID));
-      if (target?.suffrage !== 'voter') throw etcdError('badTransferee');
-      if (target.id !== node.leader) await node.transferLeadership(target.id);
-      return {};
-    }),
+    'Maintenance/MoveLeader': unary(
+      context,
+      ['admin', 'MoveLeaderRequest', 'Empty'],
+      async ({ targetID }, { caller }) => {
+        const target = node.clusterInfo().nodes.find(({ id }) => String(numberOfId(id)) === String(targetID));
+        if (target?.suffrage !== 'voter') throw etcdError('badTransferee');
+        if (target.id !== node.leader) await node.transferLeadership(target.id);
+        caller.audit();
+        return {};
+      },
+    ),
     'Maintenance/Snapshot': {
-      ...streamed(context, ['admin', 'Empty'], async (_, call) => {
+      ...streamed(context, ['admin', 'Empty'], async (_, call, caller) => {
+        caller.audit();
         const sha256 = createHash('sha256');
         let size = 0;
         const send = (blob: Uint8Array): void => {

@@ -1,5 +1,7 @@
 import type { ByteAccount, ByteBudget } from '@raft/core';
 import type { Role } from '@raft/security';
+import type { Caller } from '../auth/caller.js';
+import type { Asker } from '../auth/passwords.js';
 import type { Backend } from '../backend.js';
 import type { Body } from '../grpc/body.js';
 import type { Call } from '../grpc/call.js';
@@ -13,11 +15,12 @@ export interface CallInfo {
   readonly bytes: number;
   /** As a gate, it lets a query run when there is room for its answer. */
   readonly account: ByteAccount;
-  /** Throws unless the caller has the role. */
-  authorize(role: Role): void;
+  readonly caller: Caller;
+  readonly client: Asker;
 }
 
 export interface UnaryMethod {
+  /** What a certificate needs. `admin` also needs the role `root` of a user. Keys are checked through the `Caller`. */
   readonly role: Role;
   /** What the decoded request takes on the heap, besides its keys and values. */
   overheadOf?(request: Buffer): number;
@@ -34,7 +37,7 @@ export interface StreamMethod {
   /** A call ends if its client stops reading. */
   readonly mustProgress?: boolean;
   /** The call ends when this settles. */
-  stream(call: Call): Promise<void>;
+  stream(call: Call, caller: Caller): Promise<void>;
 }
 
 export type Method = UnaryMethod | StreamMethod;
@@ -81,22 +84,22 @@ export function unary<Name extends keyof Requests>(
 export function streamed<Name extends keyof Requests>(
   { messages }: Context,
   [role, requestType]: readonly [Role, Name],
-  handle: (request: Requests[Name], call: Call) => Promise<void>,
+  handle: (request: Requests[Name], call: Call, caller: Caller) => Promise<void>,
 ): StreamMethod {
   const decode = messages.decoder(requestType);
-  const serve = async (request: Buffer, call: Call): Promise<void> => {
+  const serve = async (request: Buffer, call: Call, caller: Caller): Promise<void> => {
     const bytes = callCost(request);
     if (!call.account.receive(bytes)) throw etcdError('tooManyRequests');
     try {
-      await handle(decode(request), call);
+      await handle(decode(request), call, caller);
     } finally {
       call.account.answered(bytes);
     }
   };
-  const stream = (call: Call): Promise<void> =>
+  const stream = (call: Call, caller: Caller): Promise<void> =>
     new Promise((resolve, reject) => {
       call.onClose(resolve);
-      call.onRequest((request) => serve(request, call).then(resolve, reject));
+      call.onRequest((request) => serve(request, call, caller).then(resolve, reject));
     });
   return { role, type: 'server_stream', stream };
 }

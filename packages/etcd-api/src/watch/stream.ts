@@ -1,5 +1,8 @@
-import type { EtcdWatchSource } from '@raft/kv/etcd';
+import type { EtcdFailed, EtcdWatchSource } from '@raft/kv/etcd';
+import type { Caller } from '../auth/caller.js';
 import type { Call } from '../grpc/call.js';
+import { statusName } from '../grpc/status.js';
+import { etcdError } from '../protocol/errors.js';
 import { byteStringOf, numberOf, type Requests, type WatchCreateRequest } from '../protocol/messages.js';
 import { eventList } from '../protocol/responses.js';
 import type { Context, Methods } from '../services/method.js';
@@ -11,12 +14,12 @@ const noWatchId = -1;
 const keyBytesPerWatcher = 1_024;
 
 export function watchMethods(context: Context): Methods {
-  const { backend, messages, settings } = context;
+  const { messages, settings } = context;
   const [decode, encode] = [messages.decoder('WatchRequest'), messages.encoder('WatchResponse')];
-  const stream = async (call: Call): Promise<void> => {
-    const source = await backend.watchSource();
+  const stream = async (call: Call, caller: Caller): Promise<void> => {
+    const source = await caller.watchSource();
     if (!call.isOpen) return;
-    const watches = new WatchStream(context, source, call, encode);
+    const watches = new WatchStream(context, source, call, caller, encode);
     const timer = setInterval(() => watches.notifyIdle(), settings.progressIntervalMs);
     const serve = async (): Promise<void> => {
       for await (const message of call.requests()) watches.handle(decode(message));
@@ -48,6 +51,7 @@ class WatchStream {
     private readonly context: Context,
     private readonly source: EtcdWatchSource,
     private readonly call: Call,
+    private readonly caller: Caller,
     private readonly encode: (response: object) => Uint8Array,
   ) {
     call.onIdle = this.#schedule;
@@ -109,6 +113,11 @@ class WatchStream {
   /** A response's revision is that of its last event, because some clients resume after it. */
   #take(watcher: Watcher): void {
     const taken = watcher.take();
+    if ('failure' in taken) {
+      this.#remove(watcher);
+      this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: this.#denied(taken) });
+      return;
+    }
     if ('oldest' in taken) {
       watcher.end();
       this.#send({ watch_id: watcher.id, canceled: true, compact_revision: taken.oldest }, 0);
@@ -136,6 +145,8 @@ class WatchStream {
     const weight = 1 + Math.floor((keys.key.length + keys.end.length) / keyBytesPerWatcher);
     let id = String(request.watch_id);
     if (keys.end !== '' && keys.end !== '\0' && keys.key >= keys.end) return reject('mvcc: watcher range is empty');
+    const denial = this.source.denial(keys);
+    if (denial !== undefined) return reject(this.#denied(denial));
     if (count.open + weight > settings.maxWatchers) {
       return reject(`etcdserver: the limit of ${settings.maxWatchers} watchers is reached: see docs/limits.md`);
     }
@@ -150,6 +161,13 @@ class WatchStream {
     this.#watchers.set(id, watcher);
     this.#send({ watch_id: id, created: true });
     this.#ready.add(watcher);
+  }
+
+  /** Audits a denial, and returns it in the words that clients recognize. */
+  #denied({ failure }: EtcdFailed): string {
+    const error = etcdError(failure);
+    this.caller.audit(error);
+    return `rpc error: code = ${statusName(error.status)} desc = ${error.message}`;
   }
 
   #cancel(id: string): void {

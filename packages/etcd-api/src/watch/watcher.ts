@@ -1,4 +1,4 @@
-import type { EtcdCursor, EtcdEvent, EtcdKeys, EtcdWatchSource } from '@raft/kv/etcd';
+import type { EtcdCursor, EtcdEvent, EtcdFailed, EtcdKeys, EtcdWatchSource } from '@raft/kv/etcd';
 import type { WatchCreateRequest } from '../protocol/messages.js';
 
 /** A response ends with the revision that brings it to about this size: well below the 4 MiB that clients accept by default. */
@@ -56,11 +56,10 @@ export class Watcher {
     this.#cursor.close();
   }
 
-  /** The next events, or the oldest revision if they were compacted. */
-  take(): readonly Portion[] | { readonly oldest: number } {
+  /** The next events, or the oldest revision if they were compacted, or why its user may no longer have them. */
+  take(): readonly Portion[] | { readonly oldest: number } | EtcdFailed {
     const taken = this.#cursor.take();
-    if ('failure' in taken) return [];
-    if ('oldest' in taken) return taken;
+    if ('failure' in taken || 'oldest' in taken) return taken;
     const wanted = taken.events.filter(({ pair }) => !(pair === null ? this.#omits.deletes : this.#omits.puts));
     const portions: Portion[] = [];
     let [first, bytes] = [0, 0];

@@ -40,15 +40,15 @@ function* resultOf(
   principal: KvPrincipal | undefined,
 ): Sliced<object> {
   const { request } = query;
-  const guard = guardOf(store, principal);
   // The server in this process streams its answers. For any other caller they become one JSON text, and must be smaller.
   const streams = query[inProcess] === true;
+  // A source of watches checks its principal for each watch.
+  if (request.op === 'watches') return streams ? { watches: new EtcdWatches(watches, principal) } : {};
+  const guard = guardOf(store, principal);
   const meter = new Meter(store.queryLimits(streams));
   switch (request.op) {
     case 'status':
-      return { bytes: store.bytes, compacted: store.compactedNumber, isFull: store.isFull };
-    case 'watches':
-      return streams ? { watches: new EtcdWatches(watches, principal) } : {};
+      return { bytes: guard === undefined ? store.bytes : 0, compacted: store.compactedNumber, isFull: store.isFull };
     case 'leases': {
       const leases: string[] = [];
       for (const [id] of store.leases.view().entries()) {

@@ -133,7 +133,7 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly timeToLive: { readonly status: { readonly ttlMs: number; readonly remainingMs: number } | null };
   readonly advertise: object;
   readonly disarm: object;
-  /** `compacted` is the revision of the last compaction by a client, or 0. For `isFull`, see `Store.isFull`. */
+  /** `bytes` is 0 for a confined user. `compacted` is the revision of the last compaction by a client, or 0. For `isFull`, see `Store.isFull`. */
   readonly status: { readonly bytes: number; readonly compacted: number; readonly isFull: boolean };
   /** Only for a caller in the member's own process. */
   readonly watches: { readonly watches?: EtcdWatchSource };
