@@ -49,7 +49,9 @@ export async function startNode(options: StartOptions): Promise<StartedNode> {
     await node.stop({ graceful: false });
     throw error;
   }
-  node.on('node.failed', () => {
+  node.on('node.failed', ({ data }) => {
+    // A leader also reports the members that it has lost contact with.
+    if (data.nodeId !== node.nodeId) return;
     process.exitCode ||= 1;
     // The admin API and the other ports would keep a process without a member alive.
     node.stop().catch(() => {});

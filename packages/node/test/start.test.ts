@@ -2,7 +2,8 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
+import { RaftNode } from '@raft/core';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { startNode } from '../src/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-node-'));
@@ -34,6 +35,28 @@ it('forms a cluster on loopback, and has its data after a restart', async () => 
   expect((await again.kv.get('greeting', { consistency: 'local' })).value).toBe('hello');
   expect(readdirSync(join(folder, 'b'))).toContain('raft.db');
   await a.stop();
+});
+
+it('stops and sets the exit code when it fails itself, and not when another member does', async () => {
+  const [port] = await freePorts(1);
+  const on = vi.spyOn(RaftNode.prototype, 'on');
+  await using started = await startNode({
+    id: 'l',
+    peers: `l=127.0.0.1:${port}`,
+    dir: join(folder, 'l'),
+    config: quiet,
+  });
+  onTestFinished(() => {
+    process.exitCode = undefined;
+  });
+  const stop = vi.spyOn(started.node, 'stop');
+  const [, listener] = on.mock.calls.findLast(([type]) => type === 'node.failed');
+  const reportFailure = (nodeId) => {
+    listener({ data: { nodeId, error: 'no contact' } });
+    return [stop.mock.calls.length, process.exitCode];
+  };
+  expect(reportFailure('other')).toEqual([0, undefined]);
+  expect(reportFailure('l')).toEqual([1, 1]);
 });
 
 it('says whom it waits for, and stops when the wait is aborted', async () => {
