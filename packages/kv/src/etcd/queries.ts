@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { guardOf } from '../access/guard.js';
+import { type Guard, guardOf } from '../access/guard.js';
 import type { KvPrincipal } from '../access/types.js';
 import { byteKey } from '../engine/byte-keys.js';
 import { Meter } from '../engine/meter.js';
@@ -43,21 +43,15 @@ function* resultOf(
   // The server in this process streams its answers. For any other caller they become one JSON text, and must be smaller.
   const streams = query[inProcess] === true;
   // A source of watches checks its principal for each watch.
-  if (request.op === 'watches') return streams ? { watches: new EtcdWatches(watches, principal) } : {};
-  const guard = guardOf(store, principal);
+  const guard = request.op === 'watches' ? undefined : guardOf(store, principal);
   const meter = new Meter(store.queryLimits(streams));
   switch (request.op) {
     case 'status':
       return { bytes: guard === undefined ? store.bytes : 0, compacted: store.compactedNumber, isFull: store.isFull };
-    case 'leases': {
-      const leases: string[] = [];
-      for (const [id] of store.leases.view().entries()) {
-        meter.produce(id.length);
-        if (guard?.listsLease(id) !== false) leases.push(id);
-        if (meter.pauses(guard === undefined ? 0.25 : 1 + store.leases.countKeys(id))) yield;
-      }
-      return { leases };
-    }
+    case 'watches':
+      return streams ? { watches: new EtcdWatches(watches, principal) } : {};
+    case 'leases':
+      return { leases: yield* leasesOf(store, guard, meter) };
     case 'clientUrls':
       return { urls: [...store.clientUrls] };
     case 'leaseKeys': {
@@ -84,4 +78,14 @@ function* resultOf(
       );
     }
   }
+}
+
+function* leasesOf(store: ReadableStore, guard: Guard | undefined, meter: Meter): Sliced<string[]> {
+  const leases: string[] = [];
+  for (const [id] of store.leases.view().entries()) {
+    meter.produce(id.length);
+    if (guard?.listsLease(id) !== false) leases.push(id);
+    if (meter.pauses(guard === undefined ? 0.25 : 1 + store.leases.countKeys(id))) yield;
+  }
+  return leases;
 }
