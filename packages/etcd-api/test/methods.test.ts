@@ -319,7 +319,7 @@ describe('on one member', async () => {
     const call = await serve(node, { advertiseUrl: cluster.members[0].url });
     const apply = vi.spyOn(Object.getPrototypeOf(node.session()), 'apply');
     for (const method of ['Lease/LeaseKeepAlive', 'Lease/LeaseRevoke']) await call(method, [8, 7]);
-    const urgent = apply.mock.calls.flatMap(([{ request }, options]) => (options?.urgent ? request.op : []));
+    const urgent = apply.mock.calls.flatMap(([{ request }, options]) => (options?.urgent ? request.request.op : []));
     expect(urgent).toEqual(['keepAlive']);
   });
 

@@ -42,9 +42,9 @@ it('a write waits for a node that is starting', async () => {
   await server.start();
   const early = new Etcd3({ hosts: server.url });
   onTestFinished(() => early.close());
-  const session = vi.spyOn(late, 'session');
+  const read = vi.spyOn(late, 'read');
   const written = early.put('early').value('1').exec();
-  await eventually(() => expect(session).toHaveBeenCalled());
+  await eventually(() => expect(read).toHaveBeenCalled());
   await late.start();
   expect((await written).header.revision).toBe('2');
 });
