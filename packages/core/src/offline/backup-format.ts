@@ -69,7 +69,7 @@ async function checkMagic(reader: Reader): Promise<void> {
   if (found.equals(magic)) return;
   const version = /^RAFTBAK([2-9])$/.exec(found.toString('latin1'))?.[1];
   if (version === '2' && String(await reader.take(encrypted.length).catch(() => '')) === encrypted) {
-    const message = 'the backup is encrypted: read it through decryptBackup() of @raft/security, with its key';
+    const message = 'the backup is encrypted: decrypt it first, with its key and @raft/security';
     throw new RaftError('RAFT_INVALID_CONFIG', message);
   }
   throw version === undefined

@@ -42,7 +42,7 @@ it('the missing key is named', async () => {
   const sealed = await encrypt(Buffer.from('a'));
   await expect(decrypt(sealed, [])).rejects.toThrow(`with key ${encryptionKeyId(key)}, but no key was given`);
   await expect(decrypt(sealed, [otherKey])).rejects.toThrow(`the given keys are ${encryptionKeyId(otherKey)}`);
-  await expect(RaftNode.verifyBackup(streamOf(sealed))).rejects.toThrow('is encrypted: read it through decryptBackup');
+  await expect(RaftNode.verifyBackup(streamOf(sealed))).rejects.toThrow('is encrypted: decrypt it first');
 });
 
 describe('a changed backup is rejected', async () => {
