@@ -32,7 +32,7 @@ type Mode = ReadWriteContender['mode'];
 /** A lock that readers share. It is independent of `lock` with the same name. Not reentrant. */
 export function readWriteLock(kv: Kv, name: string): ReadWriteLock {
   checkKv(kv);
-  rules.readWriteLock.check(arguments[2]);
+  rules.readWriteLock.check(arguments[2], arguments[3]);
   const prefix = prefixOf('read-write-lock', name);
   const attempt = (mode: Mode, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> =>
     contend(kv, line.ttlMs, signal, (lease, limit) => awaitTurn(kv, line, mode, waits, lease, limit));
@@ -96,7 +96,7 @@ async function awaitTurn(
 /** All who hold or wait for a read-write lock, as of one revision: by name, and then in the order of arrival. */
 export async function listReadWriteLocks(kv: Kv): Promise<ReadWriteContender[]> {
   checkKv(kv);
-  rules.listReadWriteLocks.check(arguments[1]);
+  rules.listReadWriteLocks.check(arguments[1], arguments[2]);
   const all = prefixOf('read-write-lock', '*').slice(0, -2);
   const lines = new Map<string, (Omit<ReadWriteContender, 'isHolder'> & { readonly sequence: number })[]>();
   for await (const { key, value } of kv.scan({ prefix: all, limit: 1_000, revision: await kv.revision() })) {

@@ -8,7 +8,13 @@ const { counter, cron, elect, lock, queue, rateLimit, tryLock } = recipes;
 const yearly = ['0 0 1 1 *', () => {}];
 
 /** The arguments between the client and the options. */
-const leading = { withLock: ['x', () => {}], cron: ['x', ...yearly], nodeCronCoordinator: [], listQueues: [] };
+const leading = {
+  withLock: ['x', () => {}],
+  cron: ['x', ...yearly],
+  nodeCronCoordinator: [],
+  listQueues: [],
+  listReadWriteLocks: [],
+};
 
 async function expectRejected(kv, call, message) {
   const before = await kv.revision();

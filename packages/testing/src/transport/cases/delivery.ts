@@ -29,7 +29,11 @@ export const deliveryCases: readonly Case[] = [
     async run(cluster) {
       const [a, b] = await cluster.pair();
       const count = 10_000;
-      for (let round = 0; round < count; round++) a.transport.send('b', heartbeat(round));
+      for (let round = 0; round < count; round++) {
+        a.transport.send('b', heartbeat(round));
+        // On a busy machine the whole loop could outlast a dial, and a transport may drop what waits for a dial that fails.
+        if (round === 100) await b.receives(1);
+      }
       const received = await b.receives(count);
       const rounds = received.map(({ message }) => (message.type === 'heartbeatRequest' ? message.round : -1));
       assert.deepEqual(rounds, [...Array(count).keys()]);
