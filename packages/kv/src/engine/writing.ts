@@ -1,8 +1,8 @@
 import { type Guard, guardOf } from '../access/guard.js';
 import { sequenceDigits } from '../checks/fields.js';
 import { QueueEditor } from '../queue/editor.js';
+import { settleQueues } from '../queue/maintenance.js';
 import { runQueueStep } from '../queue/steps.js';
-import { settleQueues } from '../queue/upkeep.js';
 import { type Moment, newLeaseId, statusOf } from '../store/lease-times.js';
 import { leaseOf } from '../store/leases.js';
 import type { KvRecord, Pair } from '../store/record.js';

@@ -4,10 +4,10 @@ import { maxJobsPerStep } from './checks.js';
 import { backoffOf, type QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
 import { removalMarker, sortable } from './layout.js';
+import { countInWindow } from './maintenance.js';
 import type { QueueIndex } from './queue-index.js';
 import { countOf, noSettings, waiterOf } from './records.js';
 import type { Delivery, KvClaimedJob, KvJobState, KvPushStep, KvQueueAction, KvQueueResult } from './types.js';
-import { countInWindow } from './upkeep.js';
 import { withValue } from './values.js';
 
 type Action<Name> = KvQueueAction & { readonly action: Name };
@@ -118,7 +118,7 @@ function claim(editor: QueueEditor, step: Action<'claim'>, place: number): KvQue
   return { jobs, lease, waiter, ...wait(editor, waiter, count - jobs.length) };
 }
 
-/** The waiter goes to the end of the line. The command's upkeep wakes it, which the result foretells to save the worker a watch. */
+/** The waiter goes to the end of the line. The command's maintenance wakes it, which the result foretells to save the worker a watch. */
 function wait(editor: QueueEditor, waiter: string, wants: number): KvQueueResult {
   const { queue } = editor;
   if (wants === 0) {

@@ -15,7 +15,7 @@ const wokenPerLapse = 4;
 const perEntry = { steps: 5_000, bytes: 16 * 1024 * 1024 };
 const maxWindowParts = 32;
 
-class Upkeep {
+class Maintenance {
   #steps = 0;
   #bytes = 0;
   #lease: string | undefined;
@@ -67,8 +67,8 @@ class Upkeep {
 export function settleQueues(store: Store, moment: Moment, sequence: number): void {
   const { touched, dates } = store.queues;
   if (touched.size === 0 || store.level < 3) return;
-  const upkeep = new Upkeep(store, moment);
-  for (const queue of touched) upkeep.settle(queue);
+  const maintenance = new Maintenance(store, moment);
+  for (const queue of touched) maintenance.settle(queue);
   if (store.sequence > sequence) dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
 }
 
@@ -80,7 +80,7 @@ export function wake(store: Store, moment: Moment): void {
   expireLeases(store, moment);
   queues.lapses = null;
   if (store.level >= 3) {
-    const upkeep = new Upkeep(store, moment);
+    const maintenance = new Maintenance(store, moment);
     const unanswered = new Map<QueueIndex, number>();
     for (const lapse of lapses) {
       const { queue, path, record } = lapse;
@@ -89,9 +89,13 @@ export function wake(store: Store, moment: Moment): void {
         unanswered.set(queue, (unanswered.get(queue) ?? 0) + 1);
       }
     }
-    for (const queue of queues.touched) upkeep.settle(queue, wokenPerLapse * (unanswered.get(queue) ?? 0));
-    for (queues.flush(); upkeep.hasTime && (queues.earliest?.time ?? Infinity) <= moment.clusterTime; queues.flush()) {
-      upkeep.runDue(queues.open(queues.earliest!.queue.prefix));
+    for (const queue of queues.touched) maintenance.settle(queue, wokenPerLapse * (unanswered.get(queue) ?? 0));
+    for (
+      queues.flush();
+      maintenance.hasTime && (queues.earliest?.time ?? Infinity) <= moment.clusterTime;
+      queues.flush()
+    ) {
+      maintenance.runDue(queues.open(queues.earliest!.queue.prefix));
     }
     if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
     store.commit();
