@@ -101,16 +101,21 @@ async function demo({ rows: count, timeoutMs, json }: Options): Promise<DemoRepo
       ending.abort(new Error(unexpected.join('; ')));
     },
   });
+  let starting: Promise<unknown> | undefined;
   try {
     const rows = await loadCities(count);
     const progress = json ? noProgress : consoleProgress(rows.length, process.stdout);
-    await raceWith(signal, cluster.start());
+    signal.throwIfAborted();
+    starting = cluster.start();
+    await raceWith(signal, starting);
     const report = await raceWith(signal, runStory(cluster, rows, progress, signal));
     if (!report.ok && !json) process.stderr.write(await exitReasonInOf(cluster));
     return report;
   } finally {
     clearTimeout(deadline);
     ending.abort(new Error('the demo is over'));
+    // A start that was interrupted could otherwise spawn a node after the stop.
+    await starting?.catch(() => {});
     await cluster.stop();
     await rm(folder, { recursive: true, force: true });
   }

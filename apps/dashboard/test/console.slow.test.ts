@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { adminClient } from '@raft/admin-http';
 import { RaftNode } from '@raft/core';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { whyNoService } from '../../../tooling/services/index.mjs';
 import { TestBrowser, violationsOn } from './support/browser.js';
 import { html, type Member, startProcesses } from './support/cluster.js';
@@ -27,6 +27,15 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
   afterAll(async () => {
     await Promise.all(members.map(({ process }) => process.kill()));
     await browser?.[Symbol.asyncDispose]();
+  });
+
+  // After a failure, each of the other tests would wait for its whole timeout.
+  let hasFailed = false;
+  beforeEach(({ onTestFailed }) => {
+    if (hasFailed) throw new Error('an earlier test of the story has failed');
+    onTestFailed(() => {
+      hasFailed = true;
+    });
   });
 
   const button = (name: string): Locator => page.locator('button').getByText(name, { exact: true });

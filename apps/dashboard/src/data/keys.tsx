@@ -34,7 +34,8 @@ export function Keys({ prefix, opened }: Place): VNode {
   const close = (): void => {
     setCreating(false);
     setEdits(edits + 1);
-    location.replace(dataLink(prefix));
+    // A dialog reports its end a moment later, by when the user may be on another page.
+    if (location.hash.startsWith('#/data/')) location.replace(dataLink(prefix));
   };
   const type = (text: string): void => {
     setTyped(text === prefix ? undefined : text);

@@ -26,10 +26,8 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
   if (peers === undefined && read.peers.length === 0 && read.discovery.type === 'static') {
     if (id !== undefined) throw idWithoutPeers();
     // It has nobody to talk to, so it opens no port. The stored address follows `peers` once it has some.
-    return [
-      { node_id, peers: [{ id: node_id, address: '127.0.0.1', port: 7_000 }], transport: { type: 'memory' } },
-      ...sources,
-    ];
+    const own = { id: node_id, address: '127.0.0.1', port: 7_000 };
+    return [{ node_id, bind_addr: own.address, peers: [own], transport: { type: 'memory' } }, ...sources];
   }
   // A cluster on one machine is not exposed to the network.
   const own = read.peers.find((peer) => peer.id === node_id);

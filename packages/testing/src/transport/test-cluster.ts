@@ -3,13 +3,15 @@ import type { TestCertificates } from './certificates.js';
 import type { TransportConformance, TransportFixture, TransportSettings } from './fixture.js';
 import { RecordingLogger } from './recording-logger.js';
 import { TcpProxy } from './tcp-proxy.js';
-import { TestNode } from './test-node.js';
+import { TestNode, type TestNodeOptions } from './test-node.js';
 
 /** The message limit in tests: large enough for a snapshot chunk, and small enough to exceed cheaply. */
 export const maxMessageBytes = 1024 * 1024;
 
 /** The command limit that the test nodes advertise. */
 export const maxCommandBytes = 100_000;
+
+type Timing = Pick<TestNodeOptions, 'maxReconnectDelayMs'>;
 
 /** The nodes of one test. */
 export class TestCluster {
@@ -34,10 +36,15 @@ export class TestCluster {
   }
 
   /** A node that was not started. */
-  make(nodeId: string, identity: Partial<LocalIdentity> = {}, settings: Partial<TransportSettings> = {}): TestNode {
+  make(
+    nodeId: string,
+    identity: Partial<LocalIdentity> = {},
+    settings: Partial<TransportSettings> = {},
+    timing: Timing = {},
+  ): TestNode {
     const transport = this.fixture.create({ port: 0, maxMessageBytes, nodeId, ...settings });
     const whole = { clusterId: 'kit', nodeId, incarnation: `data of ${nodeId}`, ...identity };
-    const node = new TestNode(whole, transport, { logger: this.logger, maxCommandBytes });
+    const node = new TestNode(whole, transport, { logger: this.logger, maxCommandBytes, ...timing });
     this.nodes.push(node);
     return node;
   }
@@ -46,16 +53,17 @@ export class TestCluster {
     nodeId: string,
     identity: Partial<LocalIdentity> = {},
     settings: Partial<TransportSettings> = {},
+    timing: Timing = {},
   ): Promise<TestNode> {
-    const node = this.make(nodeId, identity, settings);
+    const node = this.make(nodeId, identity, settings, timing);
     await node.start();
     return node;
   }
 
   /** Two nodes that know each other. */
-  async pair(settings: Partial<TransportSettings> = {}): Promise<readonly [TestNode, TestNode]> {
-    const a = await this.start('a', {}, settings);
-    const b = await this.start('b', {}, settings);
+  async pair(settings: Partial<TransportSettings> = {}, timing: Timing = {}): Promise<readonly [TestNode, TestNode]> {
+    const a = await this.start('a', {}, settings, timing);
+    const b = await this.start('b', {}, settings, timing);
     a.knows(b);
     b.knows(a);
     return [a, b];

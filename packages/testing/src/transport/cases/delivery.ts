@@ -27,13 +27,10 @@ export const deliveryCases: readonly Case[] = [
   {
     name: 'keeps the order of 10,000 messages in a lane',
     async run(cluster) {
-      const [a, b] = await cluster.pair();
+      // The loop below blocks both nodes. With the kit's short timeouts, a busy machine would make the connection look dead.
+      const [a, b] = await cluster.pair({}, { maxReconnectDelayMs: 10_000 });
       const count = 10_000;
-      for (let round = 0; round < count; round++) {
-        a.transport.send('b', heartbeat(round));
-        // On a busy machine the whole loop could outlast a dial, and a transport may drop what waits for a dial that fails.
-        if (round === 100) await b.receives(1);
-      }
+      for (let round = 0; round < count; round++) a.transport.send('b', heartbeat(round));
       const received = await b.receives(count);
       const rounds = received.map(({ message }) => (message.type === 'heartbeatRequest' ? message.round : -1));
       assert.deepEqual(rounds, [...Array(count).keys()]);
