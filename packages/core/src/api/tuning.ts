@@ -70,7 +70,8 @@ export interface RaftTuning {
   readonly snapshotThreshold: number;
   /**
    * `snapshotThreshold` is ignored until the log since the last snapshot is at least this large, and at least as large
-   * as that snapshot. At twice that size, a snapshot is taken regardless of the entry count. Default 64 MiB.
+   * as that snapshot. From 8,192 batches on, each counts as 8 KiB at least, so that single writes do not make a restart slow. At
+   * twice that size, a snapshot is taken regardless of the entry count. Default 64 MiB.
    */
   readonly snapshotMinBytes: number;
   /** A snapshot is also taken after this long, if there are new entries; 0 turns this off. Default 30 minutes. */

@@ -2,6 +2,7 @@ import type { Configuration } from '../contracts/configuration.js';
 import { EntryBlock, EntryType, type Proposal } from '../contracts/entry-block.js';
 import type { ConsensusMessage, SnapshotMetadata } from '../contracts/messages.js';
 import { encodeConfiguration } from '../log/configuration.js';
+import { restoredIndexAt } from '../log/origin.js';
 import type { LogPosition } from '../log/terms.js';
 import { dispatch } from './handlers/dispatch.js';
 import { checkCommit } from './rules/check-commit.js';
@@ -53,6 +54,11 @@ export class Replica extends RaftState {
   /** The index that this node of a restored or recovered cluster has yet to jump to; 0 if none. */
   get pendingJump(): number {
     return pendingJump(this);
+  }
+
+  /** The index that this restored or recovered cluster has jumped to, or is about to; 0 for any other cluster. */
+  get restoredIndex(): number {
+    return this.pendingJump || restoredIndexAt({ index: this.log.lastIndex, configuration: this.configuration });
   }
 
   /** When `tick` has to be called next. */

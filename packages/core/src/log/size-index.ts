@@ -2,6 +2,8 @@ interface Mark {
   readonly lastIndex: number;
   /** Bytes of all entries up to here since the index was made. */
   readonly total: number;
+  /** The same for blocks. */
+  readonly blocks: number;
 }
 
 /** Bytes between two marks: the maximum error of a result. */
@@ -12,16 +14,24 @@ export class SizeIndex {
   private marks: Mark[] = [];
   private origin = 0;
   private total = 0;
+  private originBlocks = 0;
+  private totalBlocks = 0;
 
   /** Bytes of the whole log. */
   get bytes(): number {
     return this.total - this.origin;
   }
 
+  /** Blocks of the whole log. Those that were truncated may still be counted. */
+  get blocks(): number {
+    return this.totalBlocks - this.originBlocks;
+  }
+
   append(lastIndex: number, bytes: number): void {
     this.total += bytes;
+    this.totalBlocks++;
     if (this.total - (this.marks.at(-1)?.total ?? this.origin) >= markBytes) {
-      this.marks.push({ lastIndex, total: this.total });
+      this.marks.push({ lastIndex, total: this.total, blocks: this.totalBlocks });
     }
   }
 
@@ -37,6 +47,7 @@ export class SizeIndex {
     const at = this.markAt(index);
     if (at < 0) return;
     this.origin = this.marks[at]!.total;
+    this.originBlocks = this.marks[at]!.blocks;
     this.marks = this.marks.slice(at + 1);
   }
 
@@ -44,11 +55,18 @@ export class SizeIndex {
     this.marks = [];
     this.origin = 0;
     this.total = 0;
+    this.originBlocks = 0;
+    this.totalBlocks = 0;
   }
 
   bytesAfter(index: number): number {
     const at = this.markAt(index);
     return this.total - (at < 0 ? this.origin : this.marks[at]!.total);
+  }
+
+  blocksAfter(index: number): number {
+    const at = this.markAt(index);
+    return this.totalBlocks - (at < 0 ? this.originBlocks : this.marks[at]!.blocks);
   }
 
   /** The smallest index after which there are at most `bytes`; 0 when the whole log is smaller. */

@@ -123,6 +123,15 @@ describe('a watch in a restored cluster', () => {
     await expect(node.watch('all', { from: 1 }).next()).rejects.toMatchObject(error);
   });
 
+  it('gets no inherited event if it resumes before the jump', async () => {
+    await using cluster = await recovered();
+    const machine = new Watched();
+    const snapshot = machine.snapshot.bind(machine);
+    machine.snapshot = () => after(1_000).then(snapshot);
+    const node = await cluster.start('a', { stateMachine: machine });
+    await expect(node.watch('all', { from: 1 }).next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED' });
+  });
+
   it.each(['a', 'c'])('works on %s if it was opened without a start before the cluster had formed', async (id) => {
     await using cluster = await restored((await lostCluster()).backup, abc);
     const first = (await cluster.start(id, { stateMachine: new Watched() })).watch('all').next();

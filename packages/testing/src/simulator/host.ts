@@ -221,7 +221,9 @@ export class SimulatedHost implements Host {
     run.state = 'failed';
     this.world.coverage.selfStops++;
     this.world.trace.line(this.id, () => `fails: ${error.code} ${error.message}`);
-    const isRefused = this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(error.code);
+    const isDisowned = this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(error.code);
+    // Its intact records may end in a time when it had no peer to be repaired from. It then refuses to start, and is replaced.
+    const isRefused = isDisowned || (this.harm === 'damaged' && error.code === 'RAFT_STORAGE_CORRUPT' && this.wasAlone);
     const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || isBeyondBudget(this.world));
     if (isRefused || isDamaged) run.excuse(`its storage was ${this.harm}`);
     if (error.code === 'RAFT_CLUSTER_MISMATCH' && this.isFormerMember) run.excuse('it belongs to the lost cluster');
@@ -253,6 +255,12 @@ export class SimulatedHost implements Host {
           error.code === 'RAFT_NODE_REMOVED' ? this.rng.scaled(1_000, 30_000) : this.rng.scaled(50, 5_000),
         );
     });
+  }
+
+  /** Whether it has ever been the only member. */
+  private get wasAlone(): boolean {
+    const configurations = [...this.world.ledger.configurations.values()];
+    return configurations.some(({ members }) => members.length === 1 && members[0]!.id === this.id);
   }
 
   /** A supervisor keeps restarting the node until an operator acts on its error. */

@@ -4,7 +4,6 @@ import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
 import type { Member, Role } from '../../contracts/configuration.js';
 import { FeatureLevel } from '../../log/feature-level.js';
-import { restoredIndexAt } from '../../log/origin.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
@@ -32,7 +31,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   const active = nodes.filter(({ status }) => status === 'active');
   const warnings = runtime?.bootstrapper.agreement.warnings ?? [];
   const leads = (replica?.leadership ?? null) !== null;
-  const restoredIndex = replica === undefined ? 0 : restoredIndexIn(replica);
+  const restoredIndex = replica?.restoredIndex ?? 0;
   return {
     id,
     leader: replica?.leader ?? null,
@@ -54,10 +53,6 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
     ...(warnings.length > 0 && { warnings }),
     inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
   };
-}
-
-function restoredIndexIn({ pendingJump, log, configuration }: Replica): number {
-  return pendingJump || restoredIndexAt({ index: log.lastIndex, configuration });
 }
 
 function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Described, now: number): NodeInfo {

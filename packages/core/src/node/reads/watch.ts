@@ -3,7 +3,6 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
-import { restoredIndexAt } from '../../log/origin.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { invalidCall } from '../loop/error-factories.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
@@ -26,7 +25,7 @@ export interface WatchBatch<E> {
 }
 
 interface WatchParts {
-  readonly replica: Pick<Replica, 'configuration' | 'pendingJump'>;
+  readonly replica: Pick<Replica, 'restoredIndex'>;
   readonly applied: AppliedIndex;
   readonly calls: Calls;
   readonly clock: Clock;
@@ -96,7 +95,7 @@ export function watchState<E>(
   const parts = running();
   const { replica, applied, calls, clock } = parts;
   const { stateMachine } = parts.options;
-  let from = given ?? Math.max(applied.current, replica.pendingJump) + 1;
+  let from = given ?? Math.max(applied.current, replica.restoredIndex) + 1;
   /** The reader has chosen no start and got no events, so it has seen nothing that a restore could have undone. */
   let isUnplaced = given === undefined;
   let watcher: Watcher | undefined;
@@ -107,7 +106,7 @@ export function watchState<E>(
   const idle = (): RaftError => (idleError ??= new RaftError('RAFT_TIMEOUT', 'the watch had no events'));
 
   const checkRestore = (): void => {
-    const restoredIndex = restoredIndexAt({ index: applied.current, configuration: replica.configuration });
+    const { restoredIndex } = replica;
     if (restoredIndex === 0 || from > restoredIndex) return;
     if (!isUnplaced) throw precedesRestore(from, restoredIndex);
     from = restoredIndex + 1;

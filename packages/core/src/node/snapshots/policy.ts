@@ -5,22 +5,35 @@ type Tuning = Pick<RaftTuning, 'snapshotThreshold' | 'snapshotMinBytes' | 'trail
 
 const MiB = 1024 * 1024;
 
+/** A restart takes about as long to read and replay one block, however small, as to load so many bytes of a snapshot. */
+const bytesPerBlock = 8 * 1024;
+/** Fewer blocks than this are replayed too quickly to justify a snapshot. */
+const leastBlocks = 8_192;
+
 /**
- * Whether the log has grown enough since the last snapshot to justify another: in both entries and bytes, or by twice
- * the bytes alone.
+ * Whether the log has grown enough since the last snapshot to justify another: in entries and also in bytes or blocks, or by
+ * twice the bytes alone.
  */
 export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning): boolean {
   if (tuning.snapshotThreshold === 0) return false;
   const { log } = replica;
   const lastIndex = log.snapshot?.index ?? 0;
   const leastBytes = Math.max(tuning.snapshotMinBytes, log.snapshot?.size ?? 0);
+  const hasEntries = applied - lastIndex >= tuning.snapshotThreshold;
+  if (hasEntries && hasAppliedBlocks(replica, applied, Math.max(leastBlocks, leastBytes / bytesPerBlock))) return true;
   // A minimum of 0 asks for snapshots by entries, not for one after every write.
   const aloneBytes = 2 * Math.max(leastBytes, tuning.snapshotMinBytes === 0 ? 64 * MiB : MiB / 8);
-  const wanted = applied - lastIndex >= tuning.snapshotThreshold ? leastBytes : aloneBytes;
+  const wanted = hasEntries ? leastBytes : aloneBytes;
   // The first comparison spares most writes the search.
   if (log.sizes.bytes < wanted) return false;
   const unapplied = wanted === aloneBytes ? log.sizes.bytesAfter(applied) : 0;
   return log.sizes.bytesAfter(lastIndex) - unapplied >= wanted;
+}
+
+/** Writes that come one at a time make a block each. They need hours to fill many bytes, and would then delay a restart by a minute. */
+function hasAppliedBlocks({ log }: Replica, applied: number, wanted: number): boolean {
+  const { sizes } = log;
+  return sizes.blocks >= wanted && sizes.blocksAfter(log.snapshot?.index ?? 0) - sizes.blocksAfter(applied) >= wanted;
 }
 
 /**

@@ -45,3 +45,29 @@ it('a snapshot is due after enough entries, and after as many bytes as the last 
   replica.log.snapshotTaken(snapshotAt(5, 1, { size: 1e6 }));
   expect(wantsSnapshot(replica, 20, tuning)).toBe(true);
 });
+
+describe('writes that come one at a time', () => {
+  const defaults = { ...tuning, snapshotThreshold: 10_000, snapshotMinBytes: 64 * 2 ** 20 };
+
+  function logOf(blocks, entriesEach = 1) {
+    const log = new RaftLog();
+    const commands = Array.from({ length: entriesEach }, () => command('x'.repeat(100)));
+    for (let block = 0; block < blocks; block++) log.append(blockOf(log.lastIndex + 1, 1, ...commands));
+    return { log };
+  }
+
+  it('cause a snapshot at the threshold, which the same entries in large batches do not', () => {
+    expect(wantsSnapshot(logOf(12_000), 9_999, defaults)).toBe(false);
+    expect(wantsSnapshot(logOf(12_000), 10_000, defaults)).toBe(true);
+    expect(wantsSnapshot(logOf(120, 100), 12_000, defaults)).toBe(false);
+  });
+
+  it('cause fewer snapshots of a large state, or with a high minimum', () => {
+    const replica = logOf(40_000);
+    expect(wantsSnapshot(replica, 40_000, { ...defaults, snapshotMinBytes: 2 ** 30 })).toBe(false);
+    replica.log.snapshotTaken(snapshotAt(5_000, 1, { size: 2 ** 28 }));
+    replica.log.compactTo(2_000);
+    expect(wantsSnapshot(replica, 36_000, defaults)).toBe(false);
+    expect(wantsSnapshot(replica, 39_000, defaults)).toBe(true);
+  });
+});
