@@ -20,6 +20,7 @@ import { formatTable } from './report/table.mjs';
  * @property {boolean} quick a smoke test
  * @property {number} rounds
  * @property {number} windowMs
+ * @property {boolean} costs whether to count what an operation costs each process
  * @property {string | undefined} profiles the folder for CPU profiles when they are asked for
  * @property {(line: string) => void} log
  *
@@ -39,6 +40,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --keys 1000000                                 the sizes of the state in the suite large-state
   --data /mnt/disk                               where the members keep their data: the disk to measure
   --against ../other                             the build of another checkout beside this one
+  --costs                                        for each process: CPU time, instructions, system calls, switches and bytes
   --profile                                      CPU time by file and by function, and allocations`;
 
 const cache = join(root, '.cache', 'bench');
@@ -47,6 +49,7 @@ const { values } = readArguments(usage, {
     suite: { type: 'string' },
     json: { type: 'boolean', default: false },
     quick: { type: 'boolean', default: false },
+    costs: { type: 'boolean', default: false },
     profile: { type: 'boolean', default: false },
     clients: { type: 'string' },
     bytes: { type: 'string' },
@@ -142,6 +145,7 @@ async function contextOf(folder) {
     quick: values.quick,
     rounds: Number(values.rounds ?? (values.quick ? 1 : 5)),
     windowMs: 1_000 * Number(values.seconds ?? (values.quick ? 0.2 : 2)),
+    costs: values.costs,
     profiles,
     log: (line) => process.stderr.write(`${line}\n`),
   };

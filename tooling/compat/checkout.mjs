@@ -61,6 +61,7 @@ export const hasPackage = (checkout, name) => existsSync(join(checkout, 'package
  *   'core/sessions/sessions': typeof import('../../packages/core/src/sessions/sessions.js'),
  *   'kv/etcd/index': typeof import('@raft/kv/etcd'),
  *   'kv/index': typeof import('@raft/kv'),
+ *   'node/index': typeof import('@raft/node'),
  *   'observability/index': typeof import('@raft/observability'),
  *   'security/index': typeof import('@raft/security'),
  *   'state-machine/index': typeof import('@raft/state-machine'),

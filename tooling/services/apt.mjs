@@ -48,10 +48,10 @@ const updated = new Set();
 
 /**
  * Downloads packages and the libraries that this machine lacks for them, and unpacks them all into `target`.
- * @param {{ packages: string[], suite: string }} wanted
+ * @param {{ packages: string[], suite: string, dependencies?: RegExp }} wanted `dependencies` selects others than shared libraries
  * @param {{ target: string, scratch: string }} folders
  */
-export async function unpack({ packages, suite }, { target, scratch }) {
+export async function unpack({ packages, suite, dependencies = neededLibrary }, { target, scratch }) {
   const env = await privateApt(join(scratch, suite), suite);
   if (!updated.has(suite)) await outputOf('apt-get', ['update', '--error-on=any'], { env });
   updated.add(suite);
@@ -63,7 +63,7 @@ export async function unpack({ packages, suite }, { target, scratch }) {
     env,
   });
   const steps = [...plan.output.matchAll(/^Inst (\S+) (?:\[.*?\] )?\((\S+)/gm)];
-  const libraries = steps.flatMap(([, name = '', version]) => (neededLibrary.test(name) ? [`${name}=${version}`] : []));
+  const libraries = steps.flatMap(([, name = '', version]) => (dependencies.test(name) ? [`${name}=${version}`] : []));
   const archives = join(target, 'archives');
   mkdirSync(archives, { recursive: true });
   await outputOf('apt-get', ['download', ...exact, ...libraries], { env, cwd: archives });

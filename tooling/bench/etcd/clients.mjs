@@ -14,22 +14,10 @@ let leaderUrl = '';
 
 const methods = {
   ...instruments,
-  /**
-   * Connects to the leader, because a follower would add a hop to each write. Returns its URL.
-   * @param {string[]} urls
-   */
-  async start(urls) {
-    for (const url of urls) {
-      const client = new Etcd3({ hosts: url });
-      const status = await client.maintenance.status();
-      if (status.leader === status.header.member_id) {
-        leader = client;
-        leaderUrl = url;
-        return url;
-      }
-      client.close();
-    }
-    throw new Error('the etcd cluster has no leader');
+  /** @param {string} url */
+  start(url) {
+    leader = new Etcd3({ hosts: url });
+    leaderUrl = url;
   },
   /** @param {ServiceLoad} load */
   async load(load) {

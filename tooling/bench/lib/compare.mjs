@@ -67,7 +67,7 @@ async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
  * @param {ReadonlyMap<Subject, readonly Sample[]>} samples
  * @returns {Row}
  */
-function rowOf(subject, point, samples) {
+export function rowOf(subject, point, samples) {
   const own = samples.get(subject) ?? [];
   const others = [...samples].filter(([other]) => other !== subject);
   return {

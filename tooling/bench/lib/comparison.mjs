@@ -1,5 +1,6 @@
 import { rateTable } from '../report/rates.mjs';
 import { compare } from './compare.mjs';
+import { costsOf, costTable } from './costs.mjs';
 import { profile } from './profiling.mjs';
 
 /** @typedef {import('./measure.mjs').Subject} Subject */
@@ -23,6 +24,13 @@ export async function runComparison(context, loads, start) {
     for await (const subject of start()) subjects.push(subject);
     const rows = await compare(subjects, points, context);
     const tables = [rateTable(rows)];
+    if (context.costs) {
+      const costs = [];
+      for (const point of points) {
+        for (const subject of subjects) costs.push(...(await costsOf(subject, point, context.windowMs)));
+      }
+      tables.push(costTable(costs));
+    }
     if (folder !== undefined) {
       for (const point of points) {
         for (const subject of subjects) tables.push(...(await profile(subject, point, { ...context, folder })));

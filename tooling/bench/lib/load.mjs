@@ -1,8 +1,10 @@
 import { createHistogram } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 /**
  * @typedef {object} Load
  * @property {number} clients how many callers there are, each with one operation under way at a time
+ * @property {number} [perSecond] the most operations of each caller
  * @property {number} durationMs
  *
  * @typedef {object} Window the result of a load
@@ -17,12 +19,12 @@ import { createHistogram } from 'node:perf_hooks';
 const maxTimedEvery = 8;
 
 /**
- * Closed-loop clients: each begins its next operation when the last one has been answered.
+ * Closed-loop clients: each begins its next operation when the last one has been answered, and `perSecond` allows it.
  * @param {Load} load
  * @param {(client: number) => Promise<unknown>} operation
  * @returns {Promise<Window>}
  */
-export async function runLoad({ clients, durationMs }, operation) {
+export async function runLoad({ clients, perSecond, durationMs }, operation) {
   const nanos = createHistogram();
   const timedEvery = Math.min(clients, maxTimedEvery);
   let operations = 0;
@@ -46,6 +48,7 @@ export async function runLoad({ clients, durationMs }, operation) {
         failure ??= String(error);
       }
       if (from !== 0) nanos.record(Math.max(1, Math.round(1e6 * (performance.now() - from))));
+      if (perSecond !== undefined) await sleep(started + (1_000 * (turn - client + 1)) / perSecond - performance.now());
     }
   };
   const started = performance.now();

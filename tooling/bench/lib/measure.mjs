@@ -11,6 +11,7 @@
  *
  * @typedef {object} Member
  * @property {string} name
+ * @property {number} pid
  * @property {() => Promise<import('./instruments.mjs').Usage>} usage
  * @property {import('./instruments.mjs').MeasuredWorker} [worker] where it is one of ours: it can be profiled
  *
@@ -21,6 +22,7 @@
  * @property {Operation} operation
  * @property {number} clients
  * @property {number} bytes of a command
+ * @property {number} [perSecond] the most operations of each client
  *
  * @typedef {object} Sample one window
  * @property {number} operationsPerSecond
@@ -34,7 +36,7 @@
  */
 
 /**
- * Measures one window, after a lead-in of a fifth of its length.
+ * Measures one window. A load without pauses has a lead-in of a fifth of its length.
  * @param {Subject} subject
  * @param {Point} point
  * @param {number} durationMs
@@ -42,7 +44,7 @@
  */
 export async function measure(subject, point, durationMs) {
   const load = { ...point, durationMs };
-  await subject.load({ ...load, durationMs: durationMs / 5 });
+  if (point.perSecond === undefined) await subject.load({ ...load, durationMs: durationMs / 5 });
   const before = await usageOf(subject);
   const { operations, failures, failure, durationMs: took, latencyMicros } = await subject.load(load);
   const after = await usageOf(subject);

@@ -14,7 +14,7 @@ import { prepare } from './warm-up.mjs';
 export async function profile(subject, point, { folder, windowMs, quick }) {
   const workers = subject.members.slice(0, 2).flatMap(({ name, worker }) => {
     const title = `${subject.name}, ${name}, ${point.operation}, ${point.clients} clients, ${point.bytes} B`;
-    return worker ? [{ worker, title, file: join(folder, `${title.replaceAll(/\W+/g, '-')}.cpuprofile`) }] : [];
+    return worker ? [{ worker, title, file: join(folder, title.replaceAll(/\W+/g, '-')) }] : [];
   });
   if (workers.length === 0) return [];
   const load = { ...point, durationMs: quick ? windowMs : await prepare([subject], point, windowMs) };
@@ -28,8 +28,8 @@ export async function profile(subject, point, { folder, windowMs, quick }) {
   const allocations = await Promise.all(workers.map(({ worker }) => worker.call('stopAllocations')));
 
   return workers.flatMap(({ title, file }, i) => [
-    tableOf(`${title}: main thread by file; samples in ${file}`, 'µs', times[i]?.files, timed.operations),
-    tableOf(`${title}: main thread by function`, 'µs', times[i]?.functions, timed.operations),
+    tableOf(`${title}: time by file; samples in ${file}-*.cpuprofile`, 'µs', times[i]?.files, timed.operations),
+    tableOf(`${title}: time by function`, 'µs', times[i]?.functions, timed.operations),
     tableOf(`${title}: allocated on the JavaScript heap`, 'B', allocations[i], counted.operations),
   ]);
 }

@@ -1,20 +1,29 @@
-import { readFile } from 'node:fs/promises';
-
-/** Linux counts CPU time for user space in hundredths of a second. */
-const tickMicros = 10_000;
+import { readdir, readFile } from 'node:fs/promises';
 
 /**
- * The resource usage of any process, from `/proc`.
- * @param {number} pid
- * @returns {Promise<import('./instruments.mjs').Usage>}
+ * A process that is not ours. Its usage comes from Linux's `/proc`.
+ * @param {string} name
+ * @param {{ pid?: number | undefined } | undefined} child
+ * @returns {import('./measure.mjs').Member}
  */
-export async function usageOfProcess(pid) {
-  const line = await readFile(`/proc/${pid}/stat`, 'utf8');
-  // The name, in parentheses, may hold anything.
-  const fields = line.slice(line.lastIndexOf(')') + 2).split(' ');
-  const status = await readFile(`/proc/${pid}/status`, 'utf8');
-  return {
-    cpuMicros: tickMicros * (Number(fields[11]) + Number(fields[12])),
-    residentBytes: 1_024 * Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]),
-  };
+export function foreignMember(name, child) {
+  const pid = child?.pid ?? 0;
+  return { name, pid, usage: () => usageOf(pid) };
+}
+
+/** @param {string} status @param {string} name */
+const fieldOf = (status, name) => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(status)?.[1] ?? 0);
+
+/** @param {number} pid @returns {Promise<import('./instruments.mjs').Usage>} */
+async function usageOf(pid) {
+  const usage = { cpuMicros: 0, switches: 0, residentBytes: 0 };
+  for (const thread of await readdir(`/proc/${pid}/task`)) {
+    // A thread may end meanwhile.
+    const read = (/** @type {string} */ file) => readFile(`/proc/${pid}/task/${thread}/${file}`, 'utf8').catch(() => '0');
+    const status = await read('status');
+    usage.cpuMicros += Number.parseInt(await read('schedstat'), 10) / 1_000;
+    usage.switches += fieldOf(status, 'voluntary_ctxt_switches') + fieldOf(status, 'nonvoluntary_ctxt_switches');
+    usage.residentBytes = Math.max(usage.residentBytes, 1_024 * fieldOf(status, 'VmRSS'));
+  }
+  return usage;
 }

@@ -16,6 +16,7 @@ export function rateTable(rows) {
     ['ops/s', ({ median }) => whole(median.operationsPerSecond)],
     ['×', ratio('operationsPerSecond')],
     ['p50 ms', ({ median }) => milliseconds(median.p50Micros)],
+    ['×', ratio('p50Micros')],
     ['p99 ms', ({ median }) => milliseconds(median.p99Micros)],
     ['×', ratio('p99Micros')],
     ['p99.9 ms', ({ median }) => milliseconds(median.p999Micros)],

@@ -1,28 +1,44 @@
 /** A member as `@raft/node` starts it. */
-import { startNode } from '@raft/node';
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
+import { root as checkout } from '../../scripts/lib/workspace.mjs';
 import { instruments } from '../lib/instruments.mjs';
 import { runOnMap } from './operations.mjs';
 
-/** @type {import('@raft/node').StartedNode} */
-let member;
+/** @typedef {{ root?: string, start?: import('../subjects/service.mjs').Start, servesEtcd?: boolean, etcdApi?: object }} Settings */
+
+/** @type {import('@raft/kv').KvClient} */
+let kv;
+/** @type {import('../../compat/checkout.mjs').Loader} */
+let loadModule;
+let statusUrl = '';
 
 const methods = {
   ...instruments,
-  /** @param {import('../../processes/cluster.mjs').MemberPlan & { servesEtcd?: boolean, etcdApi?: object }} plan */
-  async start({ id, peers, folder, adminPort, etcdPort, servesEtcd, etcdApi }) {
+  /** @param {import('../../processes/cluster.mjs').MemberPlan & Settings} plan */
+  async start({ root = checkout, start = 'joinCluster', id, peers, folder, adminPort, etcdPort, servesEtcd, etcdApi }) {
     const etcd_api = servesEtcd ? { enabled: true, bind_port: etcdPort, ...etcdApi } : {};
-    member = await startNode({
+    loadModule = loaderOf(root);
+    statusUrl = `http://127.0.0.1:${adminPort}/consensus/status`;
+    const options = {
       id,
       peers: peers.map((peer) => `${peer.id}=${peer.address}:${peer.port}`),
       dir: folder,
       adminPort,
-      config: { etcd_api, observability: { logging: { level: 'error' } } },
-    });
+      config: { etcd_api, observability: { logging: { level: /** @type {const} */ ('error') } } },
+    };
+    const { joinCluster, startNode } = await loadModule('node/index');
+    ({ kv } = await (start === 'joinCluster' ? joinCluster(options) : startNode(options)));
   },
-  isLeader: () => member.node.isLeader,
+  async isLeader() {
+    const [response] = await once(get(statusUrl), 'response');
+    return /** @type {import('@raft/admin-http').NodeStatus} */ (await json(response)).stats.role === 'leader';
+  },
   /** @param {import('./operations.mjs').ServiceLoad} load */
-  load: (load) => runOnMap(load, member.kv),
+  load: (load) => runOnMap(load, loadModule, kv),
 };
 
 /** @typedef {typeof methods} MemberMethods */

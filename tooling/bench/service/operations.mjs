@@ -1,4 +1,3 @@
-import { lock } from '@raft/coordination';
 import { runLoad } from '../lib/load.mjs';
 
 /** @typedef {import('../lib/load.mjs').Load & import('../lib/measure.mjs').Point} ServiceLoad */
@@ -21,11 +20,20 @@ export async function runWatchLoad(load, write, nextEvent) {
   return window;
 }
 
-/** @param {ServiceLoad} load @param {import('@raft/kv').KvClient} kv @param {import('@raft/kv').KvClient} watcher */
-export async function runOnMap(load, kv, watcher = kv) {
+/**
+ * @param {ServiceLoad} load @param {import('../../compat/checkout.mjs').Loader} loadModule
+ * @param {import('@raft/kv').KvClient} kv @param {import('@raft/kv').KvClient} watcher
+ */
+export async function runOnMap(load, loadModule, kv, watcher = kv) {
   const value = 'x'.repeat(load.bytes);
-  if (load.operation === 'lock' || load.operation === 'election')
+  if (load.operation === 'lock' || load.operation === 'election') {
+    const { lock } = await loadModule('coordination/index');
     return runLoad(load, async () => (await lock(kv, 'contended')).release());
+  }
+  if (load.operation === 'get') {
+    await kv.set('read', value);
+    return runLoad(load, () => kv.get('read'));
+  }
   if (load.operation !== 'watch') return runLoad(load, (client) => kv.set(`client-${client}`, value));
   const events = watcher.watch({ key: 'watched', from: (await kv.revision()) + 1 });
   const window = await runWatchLoad(

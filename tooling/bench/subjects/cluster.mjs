@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Cluster } from '../../processes/cluster.mjs';
 import { until } from '../../processes/until.mjs';
 import { startService } from '../../services/index.mjs';
-import { execArgv, memberOf } from '../lib/instruments.mjs';
+import { memberOf } from '../lib/instruments.mjs';
 import { SlowDisk } from '../lib/slow-disk.mjs';
 
 /**
@@ -29,7 +29,7 @@ const maxAttempts = 10;
 export function startCluster({ nodes = 3, syncMs, folder, flags = [], ...settings }) {
   const disk = syncMs === undefined ? undefined : new SlowDisk(mkdtempSync(join(folder, 'disk-')));
   disk?.delay(syncMs ?? 0);
-  const options = { size: nodes, folder, settings, execArgv: [...execArgv, ...flags], env: disk?.env ?? {} };
+  const options = { size: nodes, folder, settings, execArgv: flags, env: disk?.env ?? {} };
   return Cluster.start(new URL('../cluster/member.mjs', import.meta.url), options);
 }
 

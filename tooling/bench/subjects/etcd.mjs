@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { freePorts } from '../../processes/ports.mjs';
-import { Worker } from '../../processes/worker.mjs';
+import { until } from '../../processes/until.mjs';
 import { runProgram, startService } from '../../services/index.mjs';
-import { execArgv, memberOf } from '../lib/instruments.mjs';
-import { usageOfProcess } from '../lib/system-usage.mjs';
+import { foreignMember } from '../lib/system-usage.mjs';
+import { startEtcdClients } from './etcd-clients.mjs';
 
 /** Fewer and larger commits of the backend, a faster free list, and less garbage collection. */
 const tuning = {
@@ -17,12 +17,13 @@ export async function etcdVersion() {
 }
 
 /**
- * Three members of etcd, called from Node through `etcd3`.
+ * Three members of etcd, and a process of clients.
  * @param {string} folder
+ * @param {import('./etcd-clients.mjs').EtcdClient} client
  * @param {'defaults' | 'tuned'} [settings]
  * @returns {Promise<import('../lib/measure.mjs').Subject>}
  */
-export async function startEtcd(folder, settings = 'defaults') {
+export async function startEtcd(folder, client, settings = 'defaults') {
   const { args, env } = settings === 'tuned' ? tuning : { args: [], env: {} };
   const peers = (await freePorts(3)).map((port, index) => ({ name: `e${index + 1}`, url: `http://127.0.0.1:${port}` }));
   const cluster = peers.map(({ name, url }) => `${name}=${url}`).join(',');
@@ -38,26 +39,30 @@ export async function startEtcd(folder, settings = 'defaults') {
       }),
     ),
   );
-  /** @type {Worker<import('../etcd/clients.mjs').EtcdClientMethods>} */
-  const clients = new Worker('the clients of etcd', new URL('../etcd/clients.mjs', import.meta.url), { execArgv });
-  const leaderUrl = await clients.call(
-    'start',
-    services.map(({ url }) => url),
-  );
+  const leaderUrl = await until('the election of a leader of etcd', async () => {
+    const leads = await Promise.all(services.map(({ url }) => isLeader(url)));
+    return services[leads.indexOf(true)]?.url;
+  });
   services.sort((a, b) => Number(b.url === leaderUrl) - Number(a.url === leaderUrl));
+  const clients = await startEtcdClients(client, leaderUrl);
   return {
-    name: settings === 'tuned' ? 'etcd through etcd3, tuned' : 'etcd through etcd3',
+    name: `etcd through ${client}${settings === 'tuned' ? ', tuned' : ''}`,
+    hasNoJit: client !== 'etcd3',
     members: [
-      ...services.map(({ process }, index) => ({
-        name: `server ${index + 1}`,
-        usage: () => usageOfProcess(process?.pid ?? 0),
-      })),
-      memberOf('clients', clients),
+      ...services.map(({ process }, index) => foreignMember(index === 0 ? 'leader' : `follower ${index}`, process)),
+      clients.member,
     ],
-    load: (load) => clients.call('load', load),
+    load: clients.load,
     async stop() {
-      await clients.kill();
+      await clients.stop();
       await Promise.all(services.map((service) => service.stop()));
     },
   };
+}
+
+/** @param {string} url */
+async function isLeader(url) {
+  const response = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+  const { leader, header } = await response.json();
+  return leader === header.member_id;
 }

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { LineProgram } from '../../processes/line-program.mjs';
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
-import { buildMember } from '../hashicorp/build.mjs';
-import { usageOfProcess } from '../lib/system-usage.mjs';
+import { buildProgram } from '../go/build.mjs';
+import { foreignMember } from '../lib/system-usage.mjs';
 
 /**
  * Three members of hashicorp/raft with Bolt and TCP; the clients call the leader's
@@ -14,7 +14,7 @@ import { usageOfProcess } from '../lib/system-usage.mjs';
  * @returns {Promise<import('../lib/measure.mjs').Subject>}
  */
 export async function startHashicorp(folder, settings) {
-  const program = await buildMember();
+  const program = await buildProgram('hashicorp');
   const addresses = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   const members = await Promise.all(
     addresses.map(async (_, id) => {
@@ -31,10 +31,7 @@ export async function startHashicorp(folder, settings) {
   return {
     name: settings === 'tuned' ? 'hashicorp/raft, tuned' : 'hashicorp/raft',
     hasNoJit: true,
-    members: ordered.map((member, index) => ({
-      name: index === 0 ? 'leader' : `follower ${index}`,
-      usage: () => usageOfProcess(member.child.pid ?? 0),
-    })),
+    members: ordered.map(({ child }, index) => foreignMember(index === 0 ? 'leader' : `follower ${index}`, child)),
     async load(load) {
       const window = await leader.ask({ method: 'load', ...load });
       const lastIndexes = () => Promise.all(members.map((member) => member.ask({ method: 'lastIndex' })));

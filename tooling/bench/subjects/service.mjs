@@ -1,47 +1,74 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { Cluster } from '../../processes/cluster.mjs';
 import { Worker } from '../../processes/worker.mjs';
-import { execArgv, memberOf } from '../lib/instruments.mjs';
-
-/** @typedef {import('../lib/measure.mjs').Subject} Subject */
+import { memberOf } from '../lib/instruments.mjs';
+import { startEtcdClients } from './etcd-clients.mjs';
 
 /**
- * Three members as `@raft/node` starts them, with the admin API and metrics, and a process of remote clients.
- * @param {string} folder
- * @param {{ servesEtcd?: boolean }} [settings] whether the clients use etcd's protocol instead of `@raft/client`
- * @returns {Promise<{ remote: Subject, local: Subject }>}
+ * @typedef {import('../lib/measure.mjs').Subject} Subject
+ * @typedef {'joinCluster' | 'startNode'} Start
+ *
+ * @typedef {object} ServicePlan
+ * @property {Start} start
+ * @property {'own' | '@raft/client' | import('./etcd-clients.mjs').EtcdClient} clients `own` are in the leader's process
+ * @property {string} root the checkout whose build is measured
+ * @property {string} suffix of the subject's name
  */
-export async function startMapService(folder, settings = {}) {
-  const { servesEtcd } = settings;
+
+/**
+ * A plan for each start and checkout that has it, with the builds of one start as neighbours.
+ * @param {import('../run.mjs').Context} context
+ * @param {Start[]} starts
+ * @param {ServicePlan['clients']} clients
+ * @returns {ServicePlan[]}
+ */
+export function servicePlans({ checkouts }, starts, clients) {
+  const canJoin = (/** @type {string} */ root) => existsSync(join(root, 'packages/node/dist/thread/main.js'));
+  // An older build is compared through the one call that it has.
+  const all = checkouts.every(({ root }) => canJoin(root)) ? starts : new Set([...starts, /** @type {const} */ ('startNode')]);
+  return [...all].flatMap((start) =>
+    checkouts.filter(({ root }) => start === 'startNode' || canJoin(root)).map((checkout) => ({ ...checkout, start, clients })),
+  );
+}
+
+/**
+ * Three members as `@raft/node` starts them, with the admin API and metrics, and their clients.
+ * @param {string} folder
+ * @param {ServicePlan} plan
+ * @returns {Promise<Subject>}
+ */
+export async function startService(folder, { start, clients: kind, root, suffix }) {
+  const settings = { start, root, servesEtcd: kind !== 'own' && kind !== '@raft/client' };
   /** @type {Cluster<import('../service/member.mjs').MemberMethods>} */
-  const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), {
-    folder,
-    settings,
-    execArgv,
-  });
-  const program = new URL(servesEtcd ? '../etcd/clients.mjs' : '../service/clients.mjs', import.meta.url);
-  /** @type {Worker<import('../service/clients.mjs').ClientMethods>} */
-  const clients = new Worker('clients', program, { execArgv });
-  const endpoints = cluster.places.map(({ adminPort, etcdPort }) => `127.0.0.1:${servesEtcd ? etcdPort : adminPort}`);
-  await clients.call('start', endpoints);
+  const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), { folder, settings });
   const leader = await cluster.leader();
   const ids = [leader, ...cluster.ids.filter((id) => id !== leader)];
-  const common = {
-    members: [...ids.map((id) => memberOf(id, cluster.member(id))), memberOf('clients', clients)],
+  const members = ids.map((id, i) => memberOf(i === 0 ? 'leader' : `follower ${i}`, cluster.member(id)));
+  if (kind === 'own') {
+    const stop = () => cluster.stop();
+    return { name: `${start}${suffix}`, members, load: (load) => cluster.member(leader).call('load', load), stop };
+  }
+  const clients = await (kind === '@raft/client'
+    ? startRemoteClients(root, cluster.places)
+    : startEtcdClients(kind, `http://127.0.0.1:${cluster.places.find(({ id }) => id === leader)?.etcdPort}`));
+  return {
+    name: `${start} through ${kind}${suffix}`,
+    members: [...members, clients.member],
+    load: clients.load,
     async stop() {
-      await clients.kill();
+      await clients.stop();
       await cluster.stop();
     },
   };
-  return {
-    remote: {
-      ...common,
-      name: `through ${servesEtcd ? 'etcd3' : '@raft/client'}`,
-      load: (load) => clients.call('load', load),
-    },
-    local: {
-      ...common,
-      name: "in the leader's process",
-      load: async (load) => cluster.member(await cluster.leader()).call('load', load),
-    },
-  };
+}
+
+/** @param {string} root @param {{ adminPort: number }[]} places @returns {Promise<import('./etcd-clients.mjs').Clients>} */
+async function startRemoteClients(root, places) {
+  /** @type {Worker<import('../service/clients.mjs').ClientMethods>} */
+  const worker = new Worker('clients', new URL('../service/clients.mjs', import.meta.url));
+  const endpoints = places.map(({ adminPort }) => `127.0.0.1:${adminPort}`);
+  await worker.call('start', root, endpoints);
+  const stop = async () => void (await worker.kill());
+  return { member: memberOf('clients', worker), load: (load) => worker.call('load', load), stop };
 }

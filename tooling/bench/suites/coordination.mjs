@@ -1,6 +1,6 @@
 import { runComparison } from '../lib/comparison.mjs';
 import { startEtcd } from '../subjects/etcd.mjs';
-import { startMapService } from '../subjects/service.mjs';
+import { servicePlans, startService } from '../subjects/service.mjs';
 
 /** For the list of suites and the report. */
 export const about =
@@ -10,8 +10,9 @@ export const about =
 export function run(context) {
   const { folder, clients } = context;
   return runComparison(context, { lock: clients ?? [1, 8], election: clients ?? [8], watch: [1] }, async function* () {
-    yield await startEtcd(folder);
-    const { remote, local } = await startMapService(folder);
-    yield* [remote, local];
+    yield await startEtcd(folder, 'etcd3');
+    for (const kind of /** @type {const} */ (['@raft/client', 'own'])) {
+      for (const plan of servicePlans(context, ['joinCluster'], kind)) yield await startService(folder, plan);
+    }
   });
 }

@@ -8,39 +8,32 @@ import { unpack } from '../../services/apt.mjs';
 
 /** The newest release that Debian has. */
 const suite = 'trixie';
-const cache = join(root, '.cache', 'bench', `hashicorp-${suite}`);
-const source = fileURLToPath(new URL('main.go', import.meta.url));
+const cache = join(root, '.cache', 'bench', `go-${suite}`);
 /** Of hashicorp/raft in that release. */
 export const hashicorpVersion = '1.5.0';
 const go = 'go-1.24';
 
-/** The compiler, hashicorp/raft with its store, and what they import. */
+/** The compiler, hashicorp/raft with its store, and etcd's client. */
 const packages = [
   'golang-1.24-go',
   'golang-1.24-src',
   'golang-github-hashicorp-raft-dev',
   'golang-github-hashicorp-raft-boltdb-dev',
-  'golang-github-boltdb-bolt-dev',
-  'golang-github-armon-go-metrics-dev',
-  'golang-github-hashicorp-go-hclog-dev',
-  'golang-github-hashicorp-go-immutable-radix-dev',
-  'golang-github-hashicorp-go-msgpack-dev',
-  'golang-github-hashicorp-golang-lru-dev',
-  'golang-github-fatih-color-dev',
-  'golang-github-mattn-go-colorable-dev',
-  'golang-github-mattn-go-isatty-dev',
-  'golang-golang-x-sys-dev',
+  'golang-etcd-server-dev',
 ];
 
 /**
- * The member's program, compiled from Debian's packages if necessary.
+ * One of the programs in this folder, compiled from Debian's packages if necessary.
+ * @param {'hashicorp' | 'etcd-client'} name
  * @returns {Promise<string>} its path
  */
-export async function buildMember() {
-  const program = join(cache, 'member');
+export async function buildProgram(name) {
+  const program = join(cache, name);
+  const sources = ['load', name].map((file) => fileURLToPath(new URL(`${file}.go`, import.meta.url)));
   await withLock(cache, async () => {
     await installCompiler();
-    if (!existsSync(program) || statSync(program).mtimeMs < statSync(source).mtimeMs) await compile(program);
+    const builtAt = existsSync(program) ? statSync(program).mtimeMs : 0;
+    if (sources.some((source) => statSync(source).mtimeMs > builtAt)) await compile(program, sources);
   });
   return program;
 }
@@ -51,12 +44,12 @@ async function installCompiler() {
   const draft = `${target}.partial`;
   rmSync(draft, { recursive: true, force: true });
   mkdirSync(draft, { recursive: true });
-  await unpack({ packages, suite }, { target: draft, scratch: join(cache, 'apt') });
+  await unpack({ packages, suite, dependencies: /^golang-.*-dev$/ }, { target: draft, scratch: join(cache, 'apt') });
   renameSync(draft, target);
 }
 
-/** @param {string} program */
-async function compile(program) {
+/** @param {string} program @param {string[]} sources */
+async function compile(program, sources) {
   const debian = join(cache, 'debian');
   const env = {
     GOROOT: join(debian, 'usr', 'lib', go),
@@ -65,5 +58,5 @@ async function compile(program) {
     GO111MODULE: 'off',
     CGO_ENABLED: '0',
   };
-  await outputOf(join(env.GOROOT, 'bin', 'go'), ['build', '-o', program, source], { env });
+  await outputOf(join(env.GOROOT, 'bin', 'go'), ['build', '-o', program, ...sources], { env });
 }
