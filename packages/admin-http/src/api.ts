@@ -209,7 +209,7 @@ function isResponse(result: unknown): result is Response {
 
 function textOf(result: unknown): string {
   try {
-    return jsonTextOf(() => result ?? null);
+    return jsonTextOf({ value: result ?? null });
   } catch {
     return JSON.stringify(result, jsonValueOf);
   }

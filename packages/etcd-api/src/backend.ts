@@ -64,10 +64,11 @@ export class Backend {
     return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
   }
 
-  async write<W extends EtcdWrite>(request: W, principal?: KvPrincipal): Promise<EtcdResult<W['op']>> {
+  write<W extends EtcdWrite>(request: W, principal?: KvPrincipal): Promise<EtcdResult<W['op']>> {
     // Once the node runs, its session repeats the write.
     const options = request.op === 'keepAlive' ? { urgent: true } : undefined;
-    return succeeded(await patiently(() => writeEtcd(this.#map, request, options, principal), isStarting));
+    const attempt = (): Promise<EtcdResult<W['op']> | EtcdFailed> => writeEtcd(this.#map, request, options, principal);
+    return (this.node.state === 'running' ? attempt() : patiently(attempt, isStarting)).then(succeeded);
   }
 
   async changeUsers(

@@ -8,7 +8,7 @@ import type { Body } from './grpc/body.js';
 import { Call } from './grpc/call.js';
 import { GrpcChannel } from './grpc/channel.js';
 import { GrpcError, Status } from './grpc/status.js';
-import { type Exchange, http2Exchange, type Page, sendPage } from './http/exchange.js';
+import { type Exchange, Http2Exchange, type Page, sendPage } from './http/exchange.js';
 import { errorPage, GatewayChannel } from './http/gateway.js';
 import { type CallCounts, Metrics } from './http/metrics.js';
 import { type Pages, probePages } from './http/probes.js';
@@ -96,7 +96,7 @@ export class Router {
   /** A stream of HTTP/2, which may be gRPC. */
   serveStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: Connection): void {
     if (!headers['content-type']?.startsWith(grpcContentType))
-      return this.serveHttp(http2Exchange(stream, headers), connection);
+      return this.serveHttp(new Http2Exchange(stream, headers), connection);
     const metadata = {
       path: headers[':path'] ?? '',
       requiresLeader: headers.hasleader === 'true',

@@ -17,15 +17,17 @@ import { mapAccess } from './access/map-access.js';
 import { applyAccess, isRequestAs } from './access/requests.js';
 import type { KvPrincipal } from './access/types.js';
 import { commandProblem, withoutPayload } from './checks/commands.js';
-import { isObject, type Problem } from './checks/fields.js';
+import { isObject, keyProblem, type Problem } from './checks/fields.js';
 import { checkOptions } from './checks/options.js';
 import { queryProblem, watchProblem } from './checks/queries.js';
 import { atOnce, type Sliced } from './engine/operations.js';
+import { putAtOnce } from './engine/writing.js';
 import { applyEtcd } from './etcd/commands.js';
 import { etcdAttachments } from './etcd/compile.js';
 import { answerEtcd } from './etcd/queries.js';
 import { watchAll } from './etcd/watches.js';
 import { applyNative, nativeAttachments } from './native/commands.js';
+import { EncodedSet } from './native/encoded-set.js';
 import { invalid } from './native/errors.js';
 import { answerNative, watchKeys } from './native/queries.js';
 import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
@@ -89,14 +91,21 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   /** Throws `CommandRejected` for an invalid command. */
   apply(entry: AppliedEntry<KvCommand>): KvResult {
     this.#advance(entry);
-    const outer: unknown = entry.command;
+    let outer: unknown = entry.command;
+    if (outer instanceof EncodedSet) {
+      const { key, text } = outer;
+      const existed = keyProblem(key) === undefined ? putAtOnce(this.#store, key, text, entry.index) : undefined;
+      if (existed !== undefined) return { ok: true, version: entry.index, existed };
+      outer = outer.toJSON();
+    }
     const as = isRequestAs(outer) ? outer : undefined;
     const given = withoutPayload(as === undefined ? outer : as.request);
     const problem = (as && principalProblem(as.principal)) ?? commandProblem(given);
     if (problem !== undefined) throw invalid(problem);
     const version = versionOf(as ?? given);
     if (version > this.#store.level) throw invalid(notUpgraded(version));
-    const moment = as === undefined ? entry : { ...entry, principal: as.principal };
+    const { index, clusterTime, wallTime } = entry;
+    const moment = { index, clusterTime, wallTime, principal: as?.principal };
     // The public types name only the commands that programs send themselves. `KvClient` knows the results of the others.
     return this.#run(given as MapCommand, moment) as KvResult;
   }
@@ -149,6 +158,11 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
     return command.type === 'etcd'
       ? etcdAttachments(command.request, [...path, 'request'])
       : nativeAttachments(command, path);
+  }
+
+  /** @internal A subclass's own `apply` gets plain objects. */
+  decodeCommand(bytes: Uint8Array): KvCommand | undefined {
+    return this.apply === ownApply && this.versionOf === ownVersionOf ? EncodedSet.of(bytes) : undefined;
   }
 
   /**
@@ -284,7 +298,7 @@ export class KvStateMachine implements StateMachine<KvCommand, KvResult, KvQuery
   }
 }
 
-const ownQuery = KvStateMachine.prototype.query;
+const { query: ownQuery, apply: ownApply, versionOf: ownVersionOf } = KvStateMachine.prototype;
 
 function check(what: string, problem: Problem): void {
   if (problem !== undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the ${what} is not valid: ${problem}`);

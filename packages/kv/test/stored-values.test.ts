@@ -49,7 +49,7 @@ describe('a large value', () => {
     const { events } = (await node.watch({ prefix: '' }, { from: 1 }).next()).value;
     let texts = [];
     const served = await parses(() => {
-      texts = [page, events].map((answer) => jsonTextOf(() => answer));
+      texts = [page, events].map((answer) => jsonTextOf({ value: answer }));
     });
     expect([written, served, await parses(() => kv.get('k'))]).toEqual([0, 0, 1]);
     expect(texts.map((text) => JSON.parse(text))).toEqual([page, events]);
@@ -61,21 +61,47 @@ describe('a large value', () => {
     await kv.set('k', document);
     const entry = machine.query({ type: 'get', key: 'k' });
     entry.value.list.length = 0;
-    expect(JSON.parse(jsonTextOf(() => entry)).value.list).toEqual([]);
+    expect(JSON.parse(jsonTextOf({ value: entry })).value.list).toEqual([]);
     expect(await kv.get('k')).toStrictEqual({ key: 'k', value: document, version: entry.version });
   });
 
-  it('reaches `changes`, and any node with the JSON codec, as it was sent', async () => {
+  it.each([
+    [1, { type: 'set', key: 'k', value: document }],
+    [1, { type: 'set', key: ',"value":', value: 'x'.repeat(200) }],
+    [0, { value: document, type: 'set', key: 'k' }],
+    [0, { type: 'cas', key: 'k', expect: { version: 0 }, value: document }],
+  ])('reaches `changes`, and any node with the JSON codec, as it was sent (%#)', async (form, command) => {
     await using cluster = await KvCluster.start(['a']);
     const node = cluster.nodes.get('a');
     const changes = node.changes();
-    const command = { type: 'set', key: 'k', value: document };
     const { index } = await node.apply(command);
     expect((await take(changes, 1))[0]).toMatchObject({ command });
     const { data } = (await node.readLog({ from: index }))[0];
-    expect([data[0], jsonCodec().decode(data)]).toEqual([0, command]);
+    expect([data[0], jsonCodec().decode(data)]).toEqual([form, command]);
     await changes.return();
   });
+
+  it.each(['k', 'größe/✓', 'a"b', 'a\\', 'a\n', '_coordination/queue/q/x'])(
+    'is stored under the key %j as by a subclass, whose own apply gets a plain command',
+    async (key) => {
+      const commands = [];
+      class Subclass extends KvStateMachine {
+        apply(entry) {
+          commands.push({ ...entry.command });
+          return super.apply(entry);
+        }
+      }
+      await using cluster = new KvCluster(['a', 'b']);
+      const machines = [new KvStateMachine(), new Subclass()];
+      await Promise.all(['a', 'b'].map((id, i) => cluster.start(id, machines[i])));
+      await after(3_000);
+      await cluster.nodes.get('a').apply({ type: 'set', key, value: document });
+      await after(200);
+      expect(commands.at(-1)).toEqual({ type: 'set', key, value: document });
+      expect(machines[0].query({ type: 'get', key }).value).toEqual(document);
+      expect(machines[0].digest()).toBe(machines[1].digest());
+    },
+  );
 
   it('stays plain JSON in the log while a member may be of an older release', async () => {
     const machine = new KvStateMachine();
@@ -88,6 +114,8 @@ describe('a large value', () => {
 
   it.each([
     { type: 'set', key: 'k', value: JSON.parse(`${'['.repeat(600)}${']'.repeat(600)}`) },
+    { type: 'set', key: '', value: document },
+    { type: 'set', key: 'k'.repeat(100_000), value: document },
     { type: 'txn', then: [set('k', '!'.repeat(2_000), { encoding: 'base64' })] },
     { type: 'etcd', request: { op: 'put', key: 'k', text: '{'.repeat(2_000), lease: '', previous: false } },
   ])('is still checked in a command of the type $type', async (command) => {

@@ -390,6 +390,7 @@ export namespace raft {
             commit: number;
             round: number;
             blocks: Uint8Array[];
+            isCommitOnly: boolean;
             static encode(message: raft.v1.AppendRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
             static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): raft.v1.AppendRequest & raft.v1.AppendRequest.$Shape;
         }
@@ -402,6 +403,7 @@ export namespace raft {
                 commit?: (number|null);
                 round?: (number|null);
                 blocks?: (Uint8Array[]|null);
+                isCommitOnly?: (boolean|null);
                 $unknowns?: Uint8Array[];
             }
             type $Shape = raft.v1.AppendRequest.$Properties;

@@ -1604,6 +1604,7 @@ export const raft = $root.raft = (() => {
             AppendRequest.prototype.commit = 0;
             AppendRequest.prototype.round = 0;
             AppendRequest.prototype.blocks = $util.emptyArray;
+            AppendRequest.prototype.isCommitOnly = false;
 
             AppendRequest.encode = function (message, writer, _depth) {
                 if (!writer)
@@ -1625,6 +1626,8 @@ export const raft = $root.raft = (() => {
                 if (message.blocks != null && message.blocks.length)
                     for (let i = 0; i < message.blocks.length; ++i)
                         writer.uint32(50).bytes(message.blocks[i]);
+                if (message.isCommitOnly != null && $Object.hasOwnProperty.call(message, "isCommitOnly") && message.isCommitOnly !== false)
+                    writer.uint32(56).bool(message.isCommitOnly);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -1709,6 +1712,15 @@ export const raft = $root.raft = (() => {
                             if (!(message.blocks && message.blocks.length))
                                 message.blocks = [];
                             message.blocks.push(reader.bytes());
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.bool())
+                                message.isCommitOnly = value;
+                            else
+                                delete message.isCommitOnly;
                             continue;
                         }
                     }

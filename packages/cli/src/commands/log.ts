@@ -37,7 +37,7 @@ export function problemsOf({ damaged, lostUpTo, lastIndex, nodeId }: StoredNode)
 function readable(bytes: Uint8Array): string {
   try {
     // The map's large commands are JSON with attachments.
-    if (bytes[0] === 0) return JSON.stringify(jsonCodec().decode(bytes));
+    if (bytes[0] === 0 || bytes[0] === 1) return JSON.stringify(jsonCodec().decode(bytes));
   } catch {
     // They are the bytes of another codec.
   }

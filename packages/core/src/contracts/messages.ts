@@ -33,6 +33,8 @@ export interface AppendRequest {
   readonly round: number;
   /** Consecutive entries from `prevIndex + 1`. */
   readonly blocks: readonly EntryBlock[];
+  /** It only brings the commit index, so a follower that accepts it need not respond. Older releases do anyway. */
+  readonly isCommitOnly?: boolean;
 }
 
 export interface AppendResponse {

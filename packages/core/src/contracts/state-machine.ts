@@ -161,13 +161,19 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    */
   openWatch?(query: unknown, context: WatchContext): Watcher;
   /**
-   * With the JSON codec: the values of a command of 1 KiB or more that are stored behind its JSON, where bytes need no base64 and
+   * With the JSON codec: the long values of a command, which are stored behind its JSON, where bytes need no base64 and
    * nothing is parsed until it is read. `apply` gets an equal command. Releases before feature level 4 cannot read such an entry,
    * so return none until the application version shows that every member is newer.
    *
    * @internal For `@raft/kv`.
    */
   attachmentsOf?(command: C): readonly Attachment[];
+  /**
+   * With the JSON codec: a faster way to the command that `apply` gets. Undefined leaves it to the codec.
+   *
+   * @internal For `@raft/kv`.
+   */
+  decodeCommand?(bytes: Uint8Array): unknown;
   /**
    * Whether a command may have twice the size of others, while `maxCommandBytes` has its default.
    *

@@ -87,30 +87,27 @@ interface Placed {
  * to an earlier one (thesis 4.1).
  */
 export class ConfigurationHistory {
+  /** The one in effect. It is read several times for each message. */
+  last: Placed;
   private readonly placed: Placed[];
 
   /** `base` is the configuration at the start of the log: the snapshot's, or the empty one. */
   constructor(base: Placed = { index: 0, configuration: emptyConfiguration }) {
     this.placed = [base];
-  }
-
-  get active(): Configuration {
-    return this.placed.at(-1)!.configuration;
-  }
-
-  get activeIndex(): number {
-    return this.placed.at(-1)!.index;
+    this.last = base;
   }
 
   append(index: number, configuration: Configuration): void {
-    if (index <= this.activeIndex) throw RaftError.internal(`configuration ${index} after ${this.activeIndex}`);
-    this.placed.push({ index, configuration });
+    if (index <= this.last.index) throw RaftError.internal(`configuration ${index} after ${this.last.index}`);
+    this.last = { index, configuration };
+    this.placed.push(this.last);
   }
 
-  /** Drops the configurations whose entries were truncated. True when the active one changed. */
+  /** Drops the configurations whose entries were truncated. True when the one in effect changed. */
   truncateFrom(index: number): boolean {
     const before = this.placed.length;
-    while (this.placed.length > 1 && this.activeIndex >= index) this.placed.pop();
+    while (this.placed.length > 1 && this.placed.at(-1)!.index >= index) this.placed.pop();
+    this.last = this.placed.at(-1)!;
     return this.placed.length !== before;
   }
 

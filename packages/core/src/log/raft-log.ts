@@ -31,15 +31,15 @@ export class RaftLog {
 
   /** The position before the first retained entry. */
   get start(): LogPosition {
-    return this.terms.startPosition;
+    return this.terms.start;
   }
 
   get firstIndex(): number {
-    return this.terms.startPosition.index + 1;
+    return this.terms.start.index + 1;
   }
 
   get lastIndex(): number {
-    return this.terms.lastIndex;
+    return this.terms.last;
   }
 
   get lastTerm(): number {
@@ -52,11 +52,11 @@ export class RaftLog {
 
   /** The configuration in effect: the last one in the log, committed or not. */
   get configuration(): Configuration {
-    return this.configurations.active;
+    return this.configurations.last.configuration;
   }
 
   get configurationIndex(): number {
-    return this.configurations.activeIndex;
+    return this.configurations.last.index;
   }
 
   /** Cluster time of the last entry. */

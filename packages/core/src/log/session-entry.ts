@@ -66,12 +66,22 @@ export function checkRequestVersion(data: Uint8Array): void {
   if (found < version || found > inOrderVersion) throw newerFormat(`a session entry has version ${found}`);
 }
 
+/** Entries of one session often follow each other. The same string needs no copy, and no new hash for the table. */
+let lastId = '';
+
+function idIn(bytes: Buffer, end: number): string {
+  let isSame = lastId.length === end - headerBytes;
+  for (let at = headerBytes; isSame && at < end; at++) isSame = bytes[at] === lastId.charCodeAt(at - headerBytes);
+  if (!isSame) lastId = bytes.toString('latin1', headerBytes, end);
+  return lastId;
+}
+
 export function decodeRequest(data: Uint8Array): SessionRequest {
   const bytes = Buffer.isBuffer(data) ? data : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   checkRequestVersion(bytes);
   const end = headerBytes + bytes[25]!;
   const request = {
-    id: bytes.toString('latin1', headerBytes, end),
+    id: idIn(bytes, end),
     ttlMs: bytes.readUIntLE(1, 6),
     holder: bytes.readUIntLE(7, 6),
     sequence: bytes.readUIntLE(13, 6),

@@ -22,21 +22,14 @@ interface Run {
  */
 export class TermIndex {
   /** The position before the first entry. */
-  private start: LogPosition;
-  private last: number;
+  start: LogPosition;
+  /** The index of the last entry. */
+  last: number;
   private readonly runs: Run[] = [];
 
   constructor(start: LogPosition = { index: 0, term: 0 }) {
     this.start = start;
     this.last = start.index;
-  }
-
-  get startPosition(): LogPosition {
-    return this.start;
-  }
-
-  get lastIndex(): number {
-    return this.last;
   }
 
   get lastTerm(): number {

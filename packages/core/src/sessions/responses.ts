@@ -13,12 +13,11 @@ export interface CommandAttempt extends Pick<SessionRequest, 'id' | 'sequence'> 
 
 /** Returns the client's result, or throws its error. Every retry gets the same, including index and term. */
 export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAttempt, codec: Codec<R>): ApplyResult<R> {
+  if (decision.type === 'done') return resultOf(decision.outcome, attempt, codec);
   const name = `session '${attempt.id}'`;
   const { mayBeDone } = attempt;
   const before = mayBeDone ? 'an earlier attempt may have been applied' : 'the command was not applied';
   switch (decision.type) {
-    case 'done':
-      return resultOf(decision.outcome, attempt, codec);
     case 'expired':
       throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Continue with a new session`, attempt);
     case 'resumed':

@@ -15,7 +15,7 @@ function isAscii(text: string): boolean {
 /** The bytes of a result, as Latin-1 text. */
 export function resultToText<R>(result: R, codec: ResultCodec<R>): string {
   if (codec.isJson !== true) return Buffer.from(codec.encode(result)).toString('latin1');
-  const json = stringify(() => result)!;
+  const json = stringify({ value: result })!;
   return isAscii(json) ? json : Buffer.from(json).toString('latin1');
 }
 

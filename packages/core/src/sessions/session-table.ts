@@ -134,14 +134,18 @@ export class SessionTable {
     if (sequence <= session.acknowledged && !session.hasSkipped(sequence)) return { type: 'forgotten' };
     if (holder !== 0 && holder !== session.holder) return { type: 'resumed' };
     if (request.inOrder === true && sequence < session.highest) return { type: 'overtaken' };
-    this.change(session, () => session.acknowledge(acknowledged));
+    this.count(session, -1);
+    session.acknowledge(acknowledged);
+    this.count(session, 1);
     return null;
   }
 
   /** Caches the response to a newly applied command. */
   record({ id, sequence }: SessionRequest, outcome: Outcome): void {
     const session = this.sessions.get(id)!;
-    this.change(session, () => session.keep(sequence, outcome));
+    this.count(session, -1);
+    session.keep(sequence, outcome);
+    this.count(session, 1);
     this.makeRoom();
   }
 
@@ -190,12 +194,6 @@ export class SessionTable {
     this.count(session, 1);
   }
 
-  private change(session: Session, change: () => void): void {
-    this.count(session, -1);
-    change();
-    this.count(session, 1);
-  }
-
   private count({ bytes, responseBytes }: Session, sign: 1 | -1): void {
     this.sessionBytes += sign * bytes;
     this.responseBytes += sign * responseBytes;
@@ -210,7 +208,9 @@ export class SessionTable {
     if (this.responseBytes <= maxResponseBytes) return;
     for (const session of this.recency) {
       if (this.responseBytes <= maxResponseBytes / 2) return;
-      this.change(session, () => session.dropResults());
+      this.count(session, -1);
+      session.dropResults();
+      this.count(session, 1);
     }
   }
 

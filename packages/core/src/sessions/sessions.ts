@@ -61,20 +61,33 @@ export class Sessions<R> {
   }
 
   /** `run` applies a new command to the state machine. */
-  apply(entry: LogEntry, run: (command: Uint8Array) => MaybePromise<R | Rejection>): MaybePromise<DeduplicationResult> {
+  apply(
+    entry: LogEntry,
+    run: (command: Uint8Array, entry: LogEntry) => MaybePromise<R | Rejection>,
+  ): MaybePromise<DeduplicationResult> {
     const request = decodeRequest(entry.data);
     const decision = this.table.decide(request, entry.clusterTime);
     if (decision !== null) return decision;
     // Before the state machine runs: it may change the bytes of the command.
     const position = positionOf(entry, request);
-    const done = (result: R | Rejection): DeduplicationResult => {
-      const outcome = this.outcomeOf(position, result);
-      this.table.record(request, outcome);
-      this.journal?.add(outcome);
-      return { type: 'done', outcome };
-    };
-    const result = run(request.command);
-    return isPromiseLike(result) ? result.then(done) : done(result);
+    const result = run(request.command, entry);
+    if (!isPromiseLike(result)) return this.done(request, position, result);
+    return this.doneLater(request, position, result);
+  }
+
+  private async doneLater(
+    request: SessionRequest,
+    position: Position,
+    result: Promise<R | Rejection>,
+  ): Promise<DeduplicationResult> {
+    return this.done(request, position, await result);
+  }
+
+  private done(request: SessionRequest, position: Position, result: R | Rejection): DeduplicationResult {
+    const outcome = this.outcomeOf(position, result);
+    this.table.record(request, outcome);
+    this.journal?.add(outcome);
+    return { type: 'done', outcome };
   }
 
   /** Replays an entry that the state machine applied before the restart: only its response is looked up. */

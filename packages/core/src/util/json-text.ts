@@ -5,6 +5,11 @@ import { randomUUID } from 'node:crypto';
  * text: it is parsed if a program reads it, and `stringify` copies the text into its output.
  */
 
+/** Its `value` may itself be such a property. */
+export interface Holder {
+  readonly value: unknown;
+}
+
 /** While it is set, a property that is still text reads as what this returns. */
 let substitute: ((text: string) => string) | null = null;
 
@@ -33,23 +38,32 @@ export function defineJsonText(holder: object, name: string, text: string): void
   });
 }
 
+const asText = (text: string): string => text;
+
 /** Runs `read`, for which properties that are still text read as that text. */
-export function withoutParsing<T>(read: () => T, replace = (text: string): string => text): T {
+export function withoutParsing<A, T>(read: (argument: A) => T, argument: A, replace = asText): T {
   const outer = substitute;
   substitute = replace;
   try {
-    return read();
+    return read(argument);
   } finally {
     substitute = outer;
   }
 }
 
-/** `JSON.stringify` of what `read` returns, which leaves the properties of `defineJsonText` unparsed. */
-export function stringify(read: () => unknown): string | undefined {
-  const texts: string[] = [];
-  const json: string | undefined = withoutParsing(
-    () => JSON.stringify(read()),
-    (text) => `${mark}${texts.push(text) - 1}`,
-  );
-  return texts.length === 0 ? json : json?.replace(marks, (_, at: string) => texts[Number(at)]!);
+/** The texts that the running calls of `stringify` have replaced by marks. A `toJSON` method can start another call. */
+const texts: string[] = [];
+const markFor = (text: string): string => `${mark}${texts.push(text) - 1}`;
+const textFor = (_: string, at: string): string => texts[Number(at)]!;
+const stringifyValue = ({ value }: Holder): string | undefined => JSON.stringify(value);
+
+/** `JSON.stringify` of the holder's value, which leaves the properties of `defineJsonText` unparsed. */
+export function stringify(holder: Holder): string | undefined {
+  const { length } = texts;
+  try {
+    const json = withoutParsing(stringifyValue, holder, markFor);
+    return texts.length === length ? json : json?.replace(marks, textFor);
+  } finally {
+    if (texts.length > length) texts.length = length;
+  }
 }

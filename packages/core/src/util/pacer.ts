@@ -19,8 +19,15 @@ export class Pacer {
 
   /** Like `run`, for a task whose work up to its first `await` counts. */
   start<T>(task: () => Promise<T>): Promise<T> {
-    const neverThrows = async (): Promise<T> => task();
-    return new Promise((resolve) => this.run(() => resolve(neverThrows())));
+    return new Promise((resolve, reject) => {
+      this.run(() => {
+        try {
+          task().then(resolve, reject);
+        } catch (error) {
+          reject(error);
+        }
+      });
+    });
   }
 
   private work(): void {

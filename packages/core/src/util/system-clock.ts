@@ -48,7 +48,9 @@ function setTimer(callback: () => void, delayMs: number): Timer {
   let timer: NodeJS.Timeout | undefined;
   const arm = (): void => {
     armedBy = currentSource();
-    timer = setTimeout(fire, Math.min(longestDelayMs, Math.max(0, Math.ceil(due - armedBy.now()))));
+    const leftMs = Math.max(0, Math.ceil(due - armedBy.now()));
+    // A long timer had better be a millisecond late than wake the process twice: see `fire`.
+    timer = setTimeout(fire, Math.min(longestDelayMs, leftMs >= 100 && !armedBy.isFake ? leftMs + 1 : leftMs));
   };
   const fire = (): void => {
     if (timer === undefined) return;
@@ -89,7 +91,7 @@ function defer(callback: () => void): void {
  * `node:test`, Vitest or Jest are on, it follows their time.
  */
 export const systemClock: Clock = Object.freeze({
-  now: () => currentSource().now(),
+  now: () => (source.set === setTimeout ? source : currentSource()).now(),
   wallNow: () => Date.now(),
   setTimer,
   defer,

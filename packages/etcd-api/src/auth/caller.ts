@@ -61,8 +61,12 @@ export class Caller {
     return this.backend.watchSource(this.principal);
   }
 
-  async write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
-    if (this.#needsCheck()) await this.read({ op: 'status' }, 'linearizable');
+  write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
+    if (!this.#needsCheck()) return this.#write(request);
+    return this.read({ op: 'status' }, 'linearizable').then(() => this.#write(request));
+  }
+
+  #write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
     const write = (): Promise<EtcdResult<W['op']>> => this.backend.write(request, this.#principalForLog());
     const isAudited = this.origin.name !== undefined && request.op !== 'keepAlive' && request.op !== 'timeToLive';
     return isAudited ? this.#audited({ type: 'etcd', request }, write) : write();

@@ -102,7 +102,30 @@ export class ChunkWriter {
 }
 
 /** The gRPC message in chunks. Null is only a chance to pause. */
-export function* chunksOf({ parts }: Body): Generator<Buffer | null, void> {
+export function chunksOf({ parts }: Body): Iterator<Buffer | null, void> {
+  const size = smallSizeOf(parts);
+  if (size === undefined) return chunksInSteps(parts);
+  const out = new ChunkWriter(size);
+  for (const part of parts as readonly (Uint8Array | Repeated)[]) {
+    if (part instanceof Uint8Array) out.bytes(part);
+    else if (part.length > 0) part.writeAt(0, out);
+  }
+  out.flush();
+  return out.ready.values();
+}
+
+/** Most responses have at most one pair, and need no pause. Undefined for the others. */
+function smallSizeOf(parts: readonly Part[]): number | undefined {
+  let size = 0;
+  for (const part of parts) {
+    if (part instanceof Uint8Array) size += part.length;
+    else if ('parts' in part || part.length > 1) return undefined;
+    else if (part.length > 0) size += part.sizeAt(0);
+  }
+  return size < chunkBytes / 4 ? size : undefined;
+}
+
+function* chunksInSteps(parts: readonly Part[]): Generator<Buffer | null, void> {
   const sizes = new Map<Part, number>();
   const out = new ChunkWriter(yield* measure(parts, sizes));
   yield* write(parts, sizes, out);

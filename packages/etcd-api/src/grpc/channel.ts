@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import { gunzipSync } from 'node:zlib';
 import { GrpcReader, grpcContentType } from '@raft/wire/grpc';
-import { type Exchange, http2Exchange } from '../http/exchange.js';
+import { type Exchange, Http2Exchange } from '../http/exchange.js';
 import { type Body, chunksOf } from './body.js';
 import { GrpcError, messageTooLarge, Status } from './status.js';
 
@@ -36,7 +36,7 @@ export class GrpcChannel implements Channel {
     headers: IncomingHttpHeaders,
     private readonly maxMessageBytes: number,
   ) {
-    this.exchange = http2Exchange(stream, headers);
+    this.exchange = new Http2Exchange(stream, headers);
     this.#reader = new GrpcReader((bytes) => {
       if (bytes <= maxMessageBytes) return true;
       throw messageTooLarge(bytes, maxMessageBytes);
@@ -67,7 +67,7 @@ export class GrpcChannel implements Channel {
       ? { 'grpc-status': error.status, 'grpc-message': percentEncoded(error.message.slice(0, 1_000)) }
       : { 'grpc-status': Status.ok };
     if (!stream.headersSent) return stream.respond({ ...responseHeaders, ...trailers }, { endStream: true });
-    stream.once('wantTrailers', () => stream.sendTrailers(trailers));
+    stream.on('wantTrailers', () => stream.sendTrailers(trailers));
     stream.end();
   }
 

@@ -20,45 +20,91 @@ export interface Exchange {
   abort(): void;
 }
 
-export function http1Exchange(request: IncomingMessage, response: ServerResponse): Exchange {
-  return {
-    method: request.method ?? '',
-    target: request.url ?? '',
-    headers: request.headers,
-    input: request,
-    get isClosed() {
-      return response.destroyed;
-    },
-    get hasResponded() {
-      return response.headersSent;
-    },
-    onClose: (listener) => response.once('close', listener),
-    respond: (status, headers) => response.writeHead(status, headers),
-    write: (chunk, done) => response.write(chunk, done),
-    end: (last) => response.end(last),
-    abort: () => request.socket.destroy(),
-  };
+// These are classes, because V8 keeps an object literal with getters, and all that they refer to, until a full garbage collection.
+
+export class Http1Exchange implements Exchange {
+  readonly method: string;
+  readonly target: string;
+  readonly headers: IncomingHttpHeaders;
+
+  constructor(
+    readonly input: IncomingMessage,
+    private readonly response: ServerResponse,
+  ) {
+    this.method = input.method ?? '';
+    this.target = input.url ?? '';
+    this.headers = input.headers;
+  }
+
+  get isClosed(): boolean {
+    return this.response.destroyed;
+  }
+
+  get hasResponded(): boolean {
+    return this.response.headersSent;
+  }
+
+  onClose(listener: () => void): void {
+    this.response.once('close', listener);
+  }
+
+  respond(status: number, headers: OutgoingHttpHeaders): void {
+    this.response.writeHead(status, headers);
+  }
+
+  write(chunk: Buffer, done: () => void): void {
+    this.response.write(chunk, done);
+  }
+
+  end(last?: string): void {
+    this.response.end(last);
+  }
+
+  abort(): void {
+    this.input.socket.destroy();
+  }
 }
 
-export function http2Exchange(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): Exchange {
-  return {
-    method: String(headers[':method']),
-    target: String(headers[':path']),
-    headers,
-    input: stream,
-    get isClosed() {
-      return stream.destroyed || stream.closed;
-    },
-    get hasResponded() {
-      return stream.headersSent;
-    },
-    onClose: (listener) => stream.once('close', listener),
-    respond: (status, fields) => stream.respond({ ':status': status, ...fields }),
-    write: (chunk, done) => stream.write(chunk, done),
+export class Http2Exchange implements Exchange {
+  readonly method: string;
+  readonly target: string;
+
+  constructor(
+    readonly input: ServerHttp2Stream,
+    readonly headers: IncomingHttpHeaders,
+  ) {
+    this.method = String(headers[':method']);
+    this.target = String(headers[':path']);
+  }
+
+  get isClosed(): boolean {
+    return this.input.destroyed || this.input.closed;
+  }
+
+  get hasResponded(): boolean {
+    return this.input.headersSent;
+  }
+
+  onClose(listener: () => void): void {
+    this.input.on('close', listener);
+  }
+
+  respond(status: number, fields: OutgoingHttpHeaders): void {
+    this.input.respond({ ':status': status, ...fields });
+  }
+
+  write(chunk: Buffer, done: () => void): void {
+    this.input.write(chunk, done);
+  }
+
+  end(last?: string): void {
     // Node ends the response to HEAD with its headers.
-    end: (last) => stream.writableEnded || stream.end(last),
-    abort: () => stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM),
-  };
+    if (!this.input.writableEnded) this.input.end(last);
+  }
+
+  abort(): void {
+    this.input.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+  }
 }
 
 /** A complete, small response. */

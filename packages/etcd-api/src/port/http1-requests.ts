@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { type Exchange, http1Exchange } from '../http/exchange.js';
+import { type Exchange, Http1Exchange } from '../http/exchange.js';
 
 /** A client that sends more requests ahead of their turn loses its connection, since the budget does not count those. */
 const maxPipelined = 16;
@@ -20,7 +20,7 @@ export class Http1Requests {
   ) {}
 
   add(request: IncomingMessage, response: ServerResponse): void {
-    const length = this.#queue.push(() => http1Exchange(request, response));
+    const length = this.#queue.push(() => new Http1Exchange(request, response));
     if (length > maxPipelined) this.socket.destroy();
     else if (length === 1) this.#next();
   }

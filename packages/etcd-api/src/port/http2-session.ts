@@ -41,7 +41,7 @@ export function startSession(
     const id = stream.id!;
     lastId = id;
     open.set(id, stream);
-    stream.on('error', () => {}).once('close', () => open.delete(id));
+    stream.on('error', () => {}).on('close', () => open.delete(id));
     if (cancelled.delete(id)) stream.close(constants.NGHTTP2_CANCEL);
     else onStream(stream, headers);
   });

@@ -26,6 +26,7 @@ export interface UnaryMethod {
   overheadOf?(request: Buffer): number;
   /** Its requests are decoded over several event-loop iterations if they come in a burst, in the order of their arrival. */
   readonly isPaced?: boolean;
+  /** May also throw at once. */
   unary(request: Buffer, call: CallInfo): Promise<Body>;
 }
 
@@ -66,7 +67,7 @@ export function unaryBody<Name extends keyof Requests>(
   handle: (request: Requests[Name], call: CallInfo) => Promise<Body>,
 ): UnaryMethod {
   const decode = messages.decoder(requestType);
-  return { role, unary: async (request, call) => handle(decode(request), call) };
+  return { role, unary: (request, call) => handle(decode(request), call) };
 }
 
 export function unary<Name extends keyof Requests>(

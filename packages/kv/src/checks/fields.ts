@@ -1,5 +1,6 @@
 import { attachmentAt } from '@raft/core';
 import { jsonProblem } from '../json.js';
+import { storedOfBase64 } from '../store/value.js';
 
 /** Says why a value is invalid, or returns `undefined`. */
 export type Problem = string | undefined;
@@ -47,7 +48,7 @@ export function wireValueProblem(holder: Fields): Problem {
 }
 
 export function isBase64(value: unknown): value is string {
-  return typeof value === 'string' && Buffer.from(value, 'base64').toString('base64') === value;
+  return typeof value === 'string' && storedOfBase64(value) !== undefined;
 }
 
 export function optionalTextProblem(name: string, text: unknown): Problem {

@@ -140,8 +140,13 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async set<T = V>(key: string, value: KvInput<V, T>, options?: KvSetOptions): Promise<KvDone> {
     const call = rules.set.check(options, arguments[3]);
     const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
-    if (isPlain(value, call)) return done(await this.#change(step as KvCommand, call));
-    return done(await this.#changeIf(key, undefined, { ...step, ...expiryOf(call) }, call));
+    if (!isPlain(value, call)) return done(await this.#changeIf(key, undefined, { ...step, ...expiryOf(call) }, call));
+    // As `#change` does it, but with one promise less.
+    try {
+      return done(written(await this.#node.apply(checked(step as KvCommand), inOrder(this.#node, call))));
+    } catch (error) {
+      throw typedError(error);
+    }
   }
 
   /**

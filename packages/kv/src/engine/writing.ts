@@ -5,6 +5,7 @@ import { settleQueues } from '../queue/maintenance.js';
 import { runQueueStep } from '../queue/steps.js';
 import { type Moment, newLeaseId, statusOf } from '../store/lease-times.js';
 import { leaseOf } from '../store/leases.js';
+import { namespaceLength } from '../store/recipe-keys.js';
 import type { KvRecord, Pair } from '../store/record.js';
 import type { Store } from '../store/store.js';
 import type { TreeView } from '../tree/view.js';
@@ -58,6 +59,18 @@ export function runCommand(store: Store, program: Program, moment: Moment, meter
   } finally {
     store.queues.flush();
   }
+}
+
+/**
+ * A shortcut for the most frequent command: a put without a lease or a user, which has room and is not for a recipe. Returns whether
+ * the key existed, or undefined if nothing was done and `runCommand` must decide.
+ */
+export function putAtOnce(store: Store, key: string, value: string, index: number): boolean | undefined {
+  if (namespaceLength(key) >= 0) return undefined;
+  const previous = store.put(key, value, index);
+  if (store.bytes > store.quotaBytes) return void store.rollBack();
+  store.commit();
+  return previous !== undefined;
 }
 
 function checkQuota({ bytes, sizes, quotaBytes }: Store, bytesBefore: number, dataBefore: number): void {

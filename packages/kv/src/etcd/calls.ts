@@ -5,15 +5,15 @@ import { inProcess } from '../protocol.js';
 import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from './types.js';
 
 /** Applies a request once, also across a change of leader. */
-export async function writeEtcd<W extends EtcdWrite>(
+export function writeEtcd<W extends EtcdWrite>(
   node: KvNode,
   request: W,
   options?: ApplyOptions,
   principal?: KvPrincipal,
 ): Promise<EtcdResult<W['op']> | EtcdFailed> {
-  return (await applyOnce(node, { type: 'etcd', request }, options, principal)).value as
-    | EtcdResult<W['op']>
-    | EtcdFailed;
+  return applyOnce(node, { type: 'etcd', request }, options, principal).then(
+    ({ value }) => value as EtcdResult<W['op']> | EtcdFailed,
+  );
 }
 
 export function readEtcd<R extends EtcdRead>(

@@ -11,7 +11,9 @@ import type { EtcdWrite } from './types.js';
 
 export function applyEtcd(store: Store, request: EtcdWrite, moment: Moment): object {
   try {
-    return { ...resultOf(store, request, moment), revision: store.changeNumber };
+    const result: { revision?: number } = resultOf(store, request, moment);
+    result.revision = store.changeNumber;
+    return result;
   } catch (error) {
     return failureOf(error);
   }

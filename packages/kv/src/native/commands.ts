@@ -4,7 +4,7 @@ import { type Fields, maxOperations } from '../checks/fields.js';
 import type { Meter } from '../engine/meter.js';
 import { atOnce, type Outcome, type Program } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
-import { commandMeter, runCommand } from '../engine/writing.js';
+import { commandMeter, putAtOnce, runCommand } from '../engine/writing.js';
 import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
 import { applyRate } from '../rate/window.js';
 import type { Moment } from '../store/lease-times.js';
@@ -81,6 +81,9 @@ function applyToMap(
 
 function applySingleKey(store: Store, command: KvCommand, moment: Moment): KvResult {
   const root = compileSingleKey(command);
+  const isPlain = root.op === 'put' && moment.principal === undefined;
+  const existed = isPlain ? putAtOnce(store, root.key, root.value!, moment.index) : undefined;
+  if (existed !== undefined) return { ok: true, version: moment.index, existed };
   const outcome = runCommand(store, { root }, moment);
   const { pairs, count } = outcome.outcomes[0] ?? outcome;
   if (root.op !== 'branch' || outcome.held) {

@@ -35,7 +35,7 @@ export type ReadableHistory = Pick<
 export const defaultSharedLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
 
 /** What the heap needs for a change, besides its key and values. */
-const changeOverheadBytes = 110;
+const changeOverheadBytes = 120;
 const timeStepMs = 1_000;
 
 /** What the history alone keeps alive: the new value is in the tree, or is counted by the next change of the key. */
@@ -75,6 +75,8 @@ export class History {
   /** Null keeps no older changes, as application versions 1 and 2 have it. */
   olderLimits: OlderLimits | null = null;
   #changes: Change[] = [];
+  /** The `sharedSizeOf` each of them. When a change stops being shared, its key and values have long left the processor's cache. */
+  #sizes: number[] = [];
   /** The position of `#changes[0]`, of the oldest change, and of the oldest shared change. */
   #offset = 0;
   #first = 0;
@@ -139,8 +141,7 @@ export class History {
   }
 
   add(change: Change): void {
-    this.#push(change);
-    this.#sharedBytes += sharedSizeOf(change);
+    this.#sharedBytes += this.#push(change);
     this.trim();
   }
 
@@ -182,15 +183,19 @@ export class History {
     for (const start of [this.shared, this.complete, this.reach]) raise(start, read, watch, number);
   }
 
-  #push(change: Change): void {
+  /** Returns its shared size. */
+  #push(change: Change): number {
     if (change.record !== undefined && change.record !== droppedRecord) change.record.position = this.end;
     this.#changes.push(change);
     this.#changeBytes += changeOverheadBytes + change.key.length;
+    const size = sharedSizeOf(change);
+    this.#sizes.push(size);
+    return size;
   }
 
   #unshare(): void {
     const change = this.at(this.#firstShared);
-    this.#sharedBytes -= sharedSizeOf(change);
+    this.#sharedBytes -= this.#sizes[this.#firstShared - this.#offset]!;
     if (change.number > 0) raise(this.shared, 0, 0, change.number + 1);
     if (change.previous !== undefined) this.#values.add(this.#firstShared);
     this.#firstShared++;
@@ -234,6 +239,7 @@ export class History {
     this.#changes[this.#first++ - this.#offset] = removed;
     if (this.#first - this.#offset <= this.length) return;
     this.#changes = this.#changes.slice(this.#first - this.#offset);
+    this.#sizes = this.#sizes.slice(this.#first - this.#offset);
     this.#offset = this.#first;
   }
 }

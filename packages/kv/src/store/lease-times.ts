@@ -7,9 +7,9 @@ import type { Store } from './store.js';
 export interface Moment {
   readonly index: number;
   readonly clusterTime: number;
-  readonly wallTime?: number;
+  readonly wallTime?: number | undefined;
   /** On whose behalf its command runs. Default: the command may do everything. */
-  readonly principal?: KvPrincipal;
+  readonly principal?: KvPrincipal | undefined;
 }
 
 /** A wake-up ends about this many leases or keys, and leaves the rest to the next, so that it does not block the node. */

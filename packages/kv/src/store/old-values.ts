@@ -19,6 +19,8 @@ export class OldValues {
   bytes = 0;
   /** Each has twice the sizes of the one before. */
   readonly #classes: SizeClass[] = Array.from({ length: 33 }, () => ({ positions: [], head: 0, bytes: 0 }));
+  /** The classes outside this range have always been empty. */
+  readonly #used = { first: 32, last: 0 };
   readonly #needed = new Set<number>();
   #neededBytes = 0;
 
@@ -31,6 +33,8 @@ export class OldValues {
   add(position: number): void {
     const bytes = sizeOf(this.at(position));
     const sizeClass = this.#classOf(bytes);
+    this.#used.first = Math.min(this.#used.first, Math.clz32(bytes));
+    this.#used.last = Math.max(this.#used.last, Math.clz32(bytes));
     sizeClass.positions.push(position);
     sizeClass.bytes += bytes;
     this.bytes += bytes;
@@ -45,7 +49,7 @@ export class OldValues {
   /** Removes the value to drop next, and returns its position. `bytes` must not be 0. */
   take(): number {
     while (this.#neededBytes <= this.bytes / 2) {
-      const position = this.#shift(this.#classes.reduce((a, b) => (b.bytes > a.bytes ? b : a)));
+      const position = this.#shift(this.#largestClass());
       const change = this.at(position);
       if (!this.reads.need(change, position)) return position;
       this.#needed.add(position);
@@ -55,6 +59,14 @@ export class OldValues {
     const [position] = this.#needed;
     this.#removeNeeded(position!);
     return position!;
+  }
+
+  #largestClass(): SizeClass {
+    let largest = this.#classes[this.#used.first]!;
+    for (let i = this.#used.first + 1; i <= this.#used.last; i++) {
+      if (this.#classes[i]!.bytes > largest.bytes) largest = this.#classes[i]!;
+    }
+    return largest;
   }
 
   #classOf(bytes: number): SizeClass {

@@ -1,5 +1,5 @@
-import { crc32 } from 'node:zlib';
-import { portableOf, sizeOfText, sizeOfValue } from './value.js';
+import { checksumOf } from './checksum.js';
+import { sizeOfText, sizeOfValue } from './value.js';
 
 /** A stored value. The tree, its views, the history and answers share it. */
 export interface KvRecord {
@@ -41,9 +41,7 @@ export function recordOf(
   created: number,
   writes: number,
 ): KvRecord {
-  // The version comes first and ends with a non-digit, so the field boundaries are unambiguous. Members of older releases compare
-  // their checksums with this one, and have the portable form.
-  const checksum = crc32(portableOf(text), crc32(`${version}:${key.length}:${key}${lease}`)) | 0;
+  const checksum = checksumOf(key, text, version, lease);
   const bytes = sizeOfText(key) + sizeOfValue(text);
   return { text, version, lease, modified, created, writes, checksum, bytes, position: -1 };
 }

@@ -11,12 +11,23 @@ export const isBytes = (stored: string): boolean => stored.charCodeAt(0) === 0;
 
 export const storedBytes = (bytes: Buffer): string => rawMark + bytes.toString('latin1');
 
-export function storedOf(portable: string): string {
-  return portable.startsWith(base64Mark) ? storedBytes(Buffer.from(portable.slice(1), 'base64')) : portable;
+/** A value is checked, stored and summed up, and then read by its watchers, one after another. So they share one conversion. */
+let last = { stored: rawMark, base64: '' };
+
+/** Undefined unless the text is base64 as Node writes it. */
+export function storedOfBase64(base64: string): string | undefined {
+  if (base64 === last.base64) return last.stored;
+  const bytes = Buffer.from(base64, 'base64');
+  if (bytes.toString('base64') !== base64) return undefined;
+  last = { stored: storedBytes(bytes), base64 };
+  return last.stored;
 }
 
-/** The readers of one value come one after another, so they share its base64. */
-let last = { stored: rawMark, base64: '' };
+export function storedOf(portable: string): string {
+  if (!portable.startsWith(base64Mark)) return portable;
+  const base64 = portable.slice(1);
+  return base64 === last.base64 ? last.stored : storedBytes(Buffer.from(base64, 'base64'));
+}
 
 export function base64Of(stored: string): string {
   if (stored !== last.stored) last = { stored, base64: Buffer.from(stored.slice(1), 'latin1').toString('base64') };

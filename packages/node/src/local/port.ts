@@ -37,7 +37,7 @@ export function servePort(server: ClientServer, port: MessagePort, options: Conn
       send(frame, sent) {
         port.postMessage(frame);
         if (frame.length > smallLength) unconfirmed.push(sent);
-        else queueMicrotask(sent);
+        else void Promise.resolve().then(sent);
       },
       pause() {
         isPaused = true;

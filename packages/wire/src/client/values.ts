@@ -18,7 +18,9 @@ export function encodeBytes(encoded: Uint8Array): string {
  * @throws {RaftError} `RAFT_INVALID_COMMAND`, which calls the value `name`, if a part of it would be lost
  */
 export function encodeValue(name: string, value: unknown, codec: Codec<unknown> | undefined): string {
-  return encodeProperty(name, { value }, codec);
+  if (value === undefined) return '[]';
+  if (codec?.encodesAnyValue === true) return encodeBytes(codec.encode(value));
+  return value instanceof Uint8Array ? `{"bytes":"${view(value).toString('base64')}"}` : encodeJson(name, { value });
 }
 
 /** Like `encodeValue`. A `value` that a member has left as JSON text is not parsed for it. */
@@ -27,14 +29,14 @@ export function encodeProperty(
   holder: { readonly value: unknown },
   codec: Codec<unknown> | undefined,
 ): string {
-  if (codec?.encodesAnyValue === true)
-    return holder.value === undefined ? '[]' : encodeBytes(codec.encode(holder.value));
-  // Only such a text is behind a getter, and it is neither of these two.
-  const { value, get } = Object.getOwnPropertyDescriptor(holder, 'value') ?? {};
-  if (value === undefined && get === undefined) return '[]';
-  if (value instanceof Uint8Array) return `{"bytes":"${view(value).toString('base64')}"}`;
+  // Only such a text is behind a getter.
+  const isText = codec?.encodesAnyValue !== true && Object.getOwnPropertyDescriptor(holder, 'value')?.get !== undefined;
+  return isText ? encodeJson(name, holder) : encodeValue(name, holder.value, codec);
+}
+
+function encodeJson(name: string, holder: { readonly value: unknown }): string {
   try {
-    return `[${jsonTextOf(() => holder.value)}]`;
+    return `[${jsonTextOf(holder)}]`;
   } catch (cause) {
     const { message, details } = RaftError.from(cause);
     const renamed = (text: unknown): string => String(text).replace('command', name);

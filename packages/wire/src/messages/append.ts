@@ -21,21 +21,18 @@ export const appendRequest: MessageCodec<AppendRequest> = {
     requireInteger(message.round, 'round');
     checkBlocks(message);
   },
-  write({ term, prevIndex, prevTerm, commit, round, blocks }, writer) {
+  write({ term, prevIndex, prevTerm, commit, round, blocks, isCommitOnly = false }, writer) {
     const bytes = blocks.map((block) => block.bytes);
-    raft.v1.AppendRequest.encode({ term, prevIndex, prevTerm, commit, round, blocks: bytes }, writer);
+    raft.v1.AppendRequest.encode({ term, prevIndex, prevTerm, commit, round, blocks: bytes, isCommitOnly }, writer);
   },
   read(reader, length) {
-    const { term, prevIndex, prevTerm, commit, round, blocks } = raft.v1.AppendRequest.decode(reader, length);
-    return {
-      type: 'appendRequest',
-      term,
-      prevIndex,
-      prevTerm,
-      commit,
-      round,
-      blocks: blocks.map((bytes) => EntryBlock.decode(bytes)),
-    };
+    const read = raft.v1.AppendRequest.decode(reader, length);
+    const { term, prevIndex, prevTerm, commit, round, isCommitOnly } = read;
+    const blocks = read.blocks.map((bytes) => EntryBlock.decode(bytes));
+    const type = 'appendRequest';
+    return isCommitOnly
+      ? { type, term, prevIndex, prevTerm, commit, round, blocks, isCommitOnly }
+      : { type, term, prevIndex, prevTerm, commit, round, blocks };
   },
 };
 

@@ -81,12 +81,15 @@ export class KeepAlive {
     this.timer?.cancel();
   }
 
-  /** The last message before a pause is followed by a ping too, so that its loss is reported. */
+  /**
+   * The last message before a pause is followed by a ping too, so that its loss is reported. That timer is a little late, because while
+   * messages flow, the ping is cheaper beside one of them than in a wake-up of its own.
+   */
   private wait(): void {
     this.timer?.cancel();
     const { intervalMs, timeoutMs, busyIntervalMs } = this.times;
     if (this.unconfirmed) {
-      const dueMs = this.lastResponseAt + Math.min(busyIntervalMs, intervalMs) - this.clock.now();
+      const dueMs = this.lastResponseAt + Math.min(1.25 * busyIntervalMs, intervalMs) - this.clock.now();
       this.timer = this.clock.setTimer(() => this.pingNow(), Math.max(0, dueMs));
       return;
     }

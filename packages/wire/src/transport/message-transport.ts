@@ -147,6 +147,13 @@ export class MessageTransport implements AdjustableTransport {
     return tls === undefined ? null : (currentCredentials(tls).ca ?? null);
   }
 
+  /** @internal */
+  get queuedBytes(): number {
+    let bytes = 0;
+    for (const peer of this.peers.values()) bytes += peer.queuedBytes;
+    return bytes;
+  }
+
   stats(): TransportStats {
     const { sent, received } = this.traffic;
     return { sent, received, peers: [...this.peers.values()].map(({ stats }) => stats) };

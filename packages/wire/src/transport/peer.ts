@@ -26,13 +26,19 @@ export class Peer {
     });
   }
 
+  get queuedBytes(): number {
+    let bytes = 0;
+    for (const { link } of this.links.values()) bytes += link.queuedBytes;
+    return bytes;
+  }
+
   get stats(): PeerTransportStats {
     const links = [...this.links.values()].map(({ link }) => link);
     return {
       id: this.address.id,
       reachable: links.some(({ isUp }) => isUp),
       reconnects: links.reduce((sum, { reconnects }) => sum + reconnects, 0),
-      queuedBytes: links.reduce((sum, { queuedBytes }) => sum + queuedBytes, 0),
+      queuedBytes: this.queuedBytes,
       circuit: this.circuit.status.state,
     };
   }

@@ -33,6 +33,7 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
   if (newest?.term === term) replica.clusterClock.observe(term, newest.clusterTime, replica.time.now);
   const last = blocks.at(-1)?.lastIndex ?? prevIndex;
   commitTo(replica, Math.min(message.commit, last));
+  if (message.isCommitOnly === true) return;
   const index = Math.max(last, replica.commit);
   const response = { type: 'appendResponse', term, round, accepted: true, index, hintIndex: 0, hintTerm: 0 } as const;
   replica.writes.afterAll(from, response, index);

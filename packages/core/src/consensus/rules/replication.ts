@@ -139,7 +139,10 @@ function sendCommit(replica: RaftState, leadership: Leadership, peer: string, pr
     }
   }
   const { shared } = leadership;
-  const message = shared.get(progress.next) ?? appendRequest(replica, leadership, progress.next, []);
+  const isCommitOnly = progress.state === 'replicate';
+  const ready = shared.get(progress.next);
+  const message =
+    ready?.isCommitOnly === isCommitOnly ? ready : appendRequest(replica, leadership, progress.next, [], isCommitOnly);
   shared.set(progress.next, message);
   sendAppend(replica, peer, progress, message);
   return false;
@@ -162,11 +165,12 @@ function appendRequest(
   leadership: Leadership,
   next: number,
   blocks: readonly EntryBlock[],
+  isCommitOnly = false,
 ): AppendRequest {
   const prevIndex = next - 1;
   const prevTerm = replica.log.termAt(prevIndex)!;
   const { term, commit } = replica;
-  return { type: 'appendRequest', term, prevIndex, prevTerm, commit, round: leadership.round, blocks };
+  return { type: 'appendRequest', term, prevIndex, prevTerm, commit, round: leadership.round, blocks, isCommitOnly };
 }
 
 /** Returns false if the window is full, or the append is a probe that needs a response first. */

@@ -7,11 +7,6 @@ type Lists = Mutable<Omit<Effects, 'write' | 'applyTo' | 'again'>>;
 /** Not frozen: mixing frozen and ordinary arrays slows the loops that run in every drain. */
 const nothing: readonly never[] = [];
 
-/** Empties a list. Most lists are empty in most drains, and those need no allocation. */
-function takeAll<T>(list: T[]): readonly T[] {
-  return list.length === 0 ? nothing : list.splice(0);
-}
-
 /** Effects that have not been drained yet. */
 export class Outbox implements Lists {
   readonly messages: Lists['messages'] = [];
@@ -24,17 +19,18 @@ export class Outbox implements Lists {
   /** Work was deferred to the next drain. */
   again = false;
 
+  /** Most lists are empty in most drains, and those need neither an allocation nor a call. */
   take(write: LogWrite | null, applyTo: number): Effects {
-    const { again } = this;
+    const { messages, reads, logReads, snapshotsWanted, chunks, snapshotResponses, events, again } = this;
     this.again = false;
     return {
-      messages: takeAll(this.messages),
-      reads: takeAll(this.reads),
-      logReads: takeAll(this.logReads),
-      snapshotsWanted: takeAll(this.snapshotsWanted),
-      chunks: takeAll(this.chunks),
-      snapshotResponses: takeAll(this.snapshotResponses),
-      events: takeAll(this.events),
+      messages: messages.length === 0 ? nothing : messages.splice(0),
+      reads: reads.length === 0 ? nothing : reads.splice(0),
+      logReads: logReads.length === 0 ? nothing : logReads.splice(0),
+      snapshotsWanted: snapshotsWanted.length === 0 ? nothing : snapshotsWanted.splice(0),
+      chunks: chunks.length === 0 ? nothing : chunks.splice(0),
+      snapshotResponses: snapshotResponses.length === 0 ? nothing : snapshotResponses.splice(0),
+      events: events.length === 0 ? nothing : events.splice(0),
       write,
       applyTo,
       again,

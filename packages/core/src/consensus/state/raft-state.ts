@@ -14,6 +14,7 @@ import { WriteQueue } from './write-queue.js';
  * other code uses the inputs of `Replica`.
  */
 export class RaftState {
+  readonly id: string;
   term: number;
   vote: string | null;
   role: 'follower' | 'candidate' | 'leader' = 'follower';
@@ -55,6 +56,8 @@ export class RaftState {
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();
   readonly clusterClock = new ClusterClock();
+  /** The result of `others`, which periodic checks ask for many times. */
+  private known: { readonly configuration: Configuration; readonly others: readonly string[] } | undefined;
 
   constructor(
     readonly options: ReplicaOptions,
@@ -64,6 +67,7 @@ export class RaftState {
     /** An index known to be committed, because the state machine applied it before the restart. */
     committed = 0,
   ) {
+    this.id = options.nodeId;
     this.term = hardState.term;
     this.vote = hardState.vote;
     this.commit = Math.max(committed, log.snapshot?.index ?? 0);
@@ -87,10 +91,6 @@ export class RaftState {
   private get hasAlwaysBeenAlone(): boolean {
     const { voters } = this.configuration;
     return this.term > 1 && this.log.configurationIndex === 1 && voters.length === 1 && voters[0] === this.id;
-  }
-
-  get id(): string {
-    return this.options.nodeId;
   }
 
   get configuration(): Configuration {
@@ -140,7 +140,7 @@ export class RaftState {
   }
 
   isVoter(id: string): boolean {
-    return isVoter(this.configuration, id);
+    return isVoter(this.log.configuration, id);
   }
 
   /** Whether a committed change has removed the node, and nothing in the log has added it again. */
@@ -158,8 +158,12 @@ export class RaftState {
   }
 
   /** The ids of the other members. */
-  others(): string[] {
-    return this.otherMembers().map(({ id }) => id);
+  others(): readonly string[] {
+    const { configuration } = this.log;
+    if (this.known?.configuration !== configuration) {
+      this.known = { configuration, others: this.otherMembers().map(({ id }) => id) };
+    }
+    return this.known.others;
   }
 
   otherMembers(): readonly Member[] {

@@ -343,8 +343,11 @@ export class Applier<C, R, Q, A> {
     if (entry.type === EntryType.control) return runner.applyControl(entry) as R | Promise<R>;
     if (entry.type !== EntryType.session) return undefined as R;
     // Returns a `DeduplicationResult` instead of an `R`; the session proposer unwraps it.
-    return this.parts.sessions.apply(entry, (data) => runner.applyCommand(entry, data)) as R | Promise<R>;
+    return this.parts.sessions.apply(entry, this.applyInSession) as R | Promise<R>;
   }
+
+  private readonly applyInSession = (data: Uint8Array, entry: LogEntry): R | Rejection | Promise<R | Rejection> =>
+    this.parts.runner.applyCommand(entry, data);
 
   private replayEntry(entry: LogEntry): R | Promise<R> {
     const { sessions, stateMachine, runner } = this.parts;

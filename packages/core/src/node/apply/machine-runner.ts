@@ -6,6 +6,7 @@ import { decodeControl } from '../../log/control-entry.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { checkApplicationVersion } from '../config/application-version.js';
+import { sharesMemory } from '../config/codecs.js';
 import { Outcomes } from './outcomes.js';
 
 export interface MachineOptions<C, R> {
@@ -55,7 +56,8 @@ export class MachineRunner<C, R> {
     this.appliedCommands++;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
     try {
-      const command = codec.decode(data);
+      const decoded = sharesMemory(codec) ? undefined : (stateMachine.decodeCommand?.(data) as C | undefined);
+      const command = decoded ?? codec.decode(data);
       // A member with older code does not know the command's version, and may have proposed it.
       const needed = stateMachine.versionOf?.(command) ?? 1;
       if (needed > version) return this.tooNew(index, needed);

@@ -20,11 +20,12 @@ function mixText(hash: number, text: string): number {
 /** Hashes a result. Members compare these hashes, so a change needs a new method in `OutcomeCheck`. */
 class ResultHasher {
   private valuesLeft = 0;
+  private readonly mixResult = (result: unknown): number => this.mixValue(0x81_1c_9d_c5, result);
 
   hash(result: unknown): number {
     this.valuesLeft = maxValues;
     try {
-      return withoutParsing(() => this.mixValue(0x81_1c_9d_c5, result));
+      return withoutParsing(this.mixResult, result);
     } catch {
       // A getter has thrown.
       return 0;

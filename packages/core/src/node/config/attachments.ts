@@ -7,6 +7,9 @@ import type { Attachment } from '../../contracts/state-machine.js';
  *
  * The header is the JSON of [command, attachments]. The command has null in place of each attachment, and each attachment is
  * [path, form, prefix, length in bytes].
+ *
+ * The short form is for a command whose only attachment is the JSON of its last property, `value`, and which has no object before that.
+ * It is the command's JSON, with the byte 1 in place of the first brace. `@raft/kv` reads its `set` in this form by itself.
  */
 
 type Listed = readonly [path: Attachment['path'], form: Attachment['form'], prefix: string, bytes: number];
@@ -14,13 +17,68 @@ type Holder = Record<string | number, unknown>;
 
 const headerAt = 5;
 
-/** By the object that has the property. No command has two attachments in one object. */
-const attached = new WeakMap<
-  object,
-  { readonly name: string | number; readonly form: string; readonly data: string }
->();
+const shortMark = 1;
+const shortSeparator = Buffer.from(',"value":');
 
-export const hasAttachments = (bytes: Uint8Array): boolean => bytes[0] === 0;
+interface Attached {
+  readonly name: string | number;
+  readonly form: Attachment['form'];
+  readonly prefix: string;
+  readonly data: string;
+}
+
+class Given {
+  constructor(holder: object) {
+    // biome-ignore lint/correctness/noConstructorReturn: a subclass then adds its private fields to this object.
+    return holder;
+  }
+}
+
+/**
+ * Keeps an attachment in a private field of the object that has the property; no command has two in one object. With a `WeakMap`, or
+ * with accessors of their own for each object, a small attachment would cost more than it saves.
+ */
+class Holding extends Given {
+  #attached: Attached | undefined;
+
+  static readonly #accessors = {
+    enumerable: true,
+    configurable: true,
+    get(this: Holding): unknown {
+      const { form, prefix, data } = this.#attached!;
+      if (form === 'json') return Holding.#accessors.set.call(this, JSON.parse(data));
+      return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
+    },
+    set(this: Holding, value: unknown): unknown {
+      // A frozen object keeps its accessors, and so its attachment.
+      if (Reflect.defineProperty(this, this.#attached!.name, { value, writable: true })) this.#attached = undefined;
+      return value;
+    },
+  };
+
+  static attach(holder: object, attached: Attached): void {
+    new Holding(holder).#attached = attached;
+    Object.defineProperty(holder, attached.name, Holding.#accessors);
+  }
+
+  static attachedTo(holder: object): Attached | undefined {
+    return #attached in holder ? holder.#attached : undefined;
+  }
+}
+
+export const hasAttachments = (bytes: Uint8Array): boolean => bytes[0] === 0 || bytes[0] === shortMark;
+
+/** Turns the JSON of a command into the short form, if it has one. */
+export function markShortForm(json: Uint8Array, command: object, attachments: readonly Attachment[]): boolean {
+  const [{ path, form }] = attachments as [Attachment];
+  if (attachments.length > 1 || form !== 'json' || path.length > 1 || path[0] !== 'value') return false;
+  const names = Object.keys(command);
+  if (names.pop() !== 'value' || names.length === 0) return false;
+  // The separator cannot be within a string, whose quotes are escaped.
+  if (!names.every((name) => typeof (command as Holder)[name] === 'string')) return false;
+  json[0] = shortMark;
+  return true;
+}
 
 export function encodeWithAttachments(command: unknown, attachments: readonly Attachment[]): Buffer {
   const copies = new Set<unknown>();
@@ -50,6 +108,7 @@ export function encodeWithAttachments(command: unknown, attachments: readonly At
 
 /** The command equals the one that was encoded. An attachment is converted back only if its property is read. */
 export function decodeWithAttachments(buffer: Buffer): unknown {
+  if (buffer[0] === shortMark) return decodeShortForm(buffer);
   let at = headerAt + buffer.readUInt32LE(1);
   const [command, listed] = JSON.parse(buffer.toString('utf8', headerAt, at)) as [Holder, readonly Listed[]];
   for (const [path, form, prefix, bytes] of listed) {
@@ -58,19 +117,27 @@ export function decodeWithAttachments(buffer: Buffer): unknown {
     ownProperty(holder, name);
     const data = buffer.toString(form === 'base64' ? 'latin1' : 'utf8', at, at + bytes);
     at += bytes;
-    const set = (value: unknown): unknown => {
-      attached.delete(holder);
-      Reflect.defineProperty(holder, name, { value, writable: true });
-      return value;
-    };
-    const get = (): unknown => {
-      if (form === 'json') return set(JSON.parse(data));
-      return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
-    };
-    attached.set(holder, { name, form, data });
-    Object.defineProperty(holder, name, { get, set });
+    Holding.attach(holder, { name, form, prefix, data });
   }
   return command;
+}
+
+function decodeShortForm(buffer: Buffer): unknown {
+  const at = separatorIn(buffer);
+  const command = JSON.parse(`{${buffer.toString('utf8', 1, at)}}`) as Holder;
+  const data = buffer.toString('utf8', at + shortSeparator.length, buffer.length - 1);
+  Holding.attach(command, { name: 'value', form: 'json', prefix: '', data });
+  return command;
+}
+
+/** It is near the start, where this is faster than `indexOf`. */
+function separatorIn(buffer: Buffer): number {
+  for (let at = 1; at < buffer.length; at++) {
+    let matched = 0;
+    while (matched < shortSeparator.length && buffer[at + matched] === shortSeparator[matched]) matched++;
+    if (matched === shortSeparator.length) return at;
+  }
+  throw new Error("the command has no place for the attachment 'value'");
 }
 
 /** A remote client can send these bytes too, so a path must not lead into a prototype. */
@@ -89,6 +156,6 @@ export function attachmentAt(
   holder: object,
   name: string,
 ): { readonly form: string; readonly data: string } | undefined {
-  const found = attached.get(holder);
+  const found = Holding.attachedTo(holder);
   return found?.name === name ? found : undefined;
 }

@@ -2,27 +2,29 @@ import { isUint8Array } from 'node:util/types';
 import { RaftError } from '../../contracts/errors.js';
 import type { Codec } from '../../contracts/state-machine.js';
 import type { ResultCodec } from '../../sessions/result-text.js';
-import { stringify, withoutParsing } from '../../util/json-text.js';
+import { type Holder, stringify, withoutParsing } from '../../util/json-text.js';
 import { decodeWithAttachments, hasAttachments } from './attachments.js';
 import { findJsonLoss, type JsonLoss } from './json-loss.js';
 
 function encodeJson(value: unknown): Uint8Array {
-  return Buffer.from(jsonTextOf(() => value));
+  return Buffer.from(jsonTextOf({ value }));
 }
 
+const lossOf = ({ value }: Holder): JsonLoss | null => findJsonLoss(value);
+
 /**
- * What the JSON codec makes of the value that `read` returns, as text. Properties of `defineJsonText` are not parsed for it.
+ * What the JSON codec makes of the holder's value, as text. Properties of `defineJsonText` are not parsed for it.
  *
  * @internal For the servers of other `@raft` packages.
  */
-export function jsonTextOf(read: () => unknown): string {
+export function jsonTextOf(holder: Holder): string {
   let text: string | undefined;
   try {
-    text = stringify(read);
+    text = stringify(holder);
   } catch (cause) {
-    throw unserializable(read(), cause);
+    throw unserializable(holder.value, cause);
   }
-  const loss = withoutParsing(() => findJsonLoss(read()));
+  const loss = withoutParsing(lossOf, holder);
   if (loss !== null) throw lossy(loss);
   if (text === undefined) throw new RaftError('RAFT_INVALID_COMMAND', 'the command is not a JSON value');
   return text;

@@ -54,6 +54,8 @@ export class Driver {
   private timer: Timer | null = null;
   private timerAt = Number.POSITIVE_INFINITY;
   private writing: Promise<void> | null = null;
+  /** The `applyTo` of the last flush that has sent something. */
+  private appliesTo = 0;
 
   constructor(
     readonly replica: Replica,
@@ -78,8 +80,11 @@ export class Driver {
     if (message.type === 'appendResponse' && this.mayFlushEarly) void Promise.resolve().then(this.awaitCallers);
   }
 
-  /** A tick that a microtask schedules runs after all microtasks, so after the callers whose promises a commit has resolved. */
-  private readonly awaitCallers = (): void => process.nextTick(this.flushEarly);
+  /**
+   * A tick that a microtask schedules runs after all microtasks, so after the callers whose promises a commit has resolved. The second
+   * tick lets a server send them their results first.
+   */
+  private readonly awaitCallers = (): void => process.nextTick(process.nextTick, this.flushEarly);
 
   /** Their next commands need not wait for the rest of this event-loop iteration. */
   private readonly flushEarly = (): void => {
@@ -156,7 +161,7 @@ export class Driver {
   private carryOut(effects: Effects): void {
     for (const { to, message } of effects.messages) this.transport.send(to, message);
     const appliesAfterSending = this.write(effects);
-    for (const event of effects.events) this.hooks.event(event);
+    if (effects.events.length > 0) for (const event of effects.events) this.hooks.event(event);
     const appliesLater = this.acknowledgesFirst(effects);
     this.hooks.carryOut(effects, appliesLater || appliesAfterSending ? 0 : effects.applyTo);
     if (effects.again || appliesLater) this.wake();
@@ -177,7 +182,9 @@ export class Driver {
    */
   private write({ write, messages, applyTo }: Effects): boolean {
     const hasSent = messages.length > 0;
-    if (write === null) return hasSent && this.sendBeforeApplying(applyTo);
+    const hasMoreToApply = applyTo !== this.appliesTo;
+    if (hasSent) this.appliesTo = applyTo;
+    if (write === null) return hasSent && hasMoreToApply && this.sendBeforeApplying(applyTo);
     const installing = this.hooks.installing(write);
     const begin = (): void => {
       if (!this.stopped) this.persist(write, installing);

@@ -30,7 +30,8 @@ export class Memory {
 
   /** Samples the size of the transport's queues. Called periodically. */
   poll(): void {
-    this.toSend = 0;
-    for (const { queuedBytes } of this.parts.transport.stats?.().peers ?? []) this.toSend += queuedBytes;
+    const { transport } = this.parts;
+    this.toSend =
+      transport.queuedBytes ?? transport.stats?.().peers.reduce((sum, peer) => sum + peer.queuedBytes, 0) ?? 0;
   }
 }

@@ -50,7 +50,13 @@ export class Observers {
       const wanting = all.filter((observer) => observer[name] !== undefined);
       // The casts are safe: the method name determines the argument's type.
       const notify = (what: never): void => {
-        for (const observer of wanting) this.guard(name, () => (observer[name] as (what: never) => void)(what));
+        for (const observer of wanting) {
+          try {
+            (observer[name] as (what: never) => void)(what);
+          } catch (error) {
+            this.threw(name, error);
+          }
+        }
       };
       if (wanting.length > 0) Object.assign(combined, { [name]: notify });
     }
@@ -69,8 +75,12 @@ export class Observers {
     try {
       return call();
     } catch (error) {
-      this.logger.error({ err: error, method }, 'an observer threw');
+      this.threw(method, error);
       return undefined;
     }
+  }
+
+  private threw(method: keyof Observer, error: unknown): void {
+    this.logger.error({ err: error, method }, 'an observer threw');
   }
 }

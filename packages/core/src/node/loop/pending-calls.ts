@@ -13,7 +13,7 @@ export abstract class Call<T> {
   previous: Call<never> | null = null;
   next: Call<never> | null = null;
   queue: TimeoutQueue | null = null;
-  stopListening: (() => void) | null = null;
+  signalGroup: SignalGroup | null = null;
   /** Counted in `Calls.awaited`. */
   isAwaited = false;
 
@@ -58,6 +58,13 @@ const ignore = (): void => {};
 
 type AnyCall = Call<never>;
 
+/** The calls that share a signal, and its one listener. */
+interface SignalGroup {
+  readonly signal: AbortSignal;
+  readonly calls: Set<AnyCall>;
+  readonly onAbort: () => void;
+}
+
 interface TimeoutQueue {
   readonly timeoutMs: number;
   head: AnyCall | null;
@@ -91,7 +98,7 @@ export class Calls {
   awaited = 0;
   private isClosing = false;
   private readonly queues = new Map<number, TimeoutQueue>();
-  private readonly signals = new Map<AbortSignal, { readonly calls: Set<AnyCall>; readonly stop: () => void }>();
+  private readonly signals = new Map<AbortSignal, SignalGroup>();
 
   constructor(
     private readonly clock: Clock,
@@ -144,25 +151,27 @@ export class Calls {
 
   /** One listener per signal, however many calls share it. */
   private listen(call: AnyCall, signal: AbortSignal): void {
-    let waiting = this.signals.get(signal);
-    if (waiting === undefined) {
-      const calls = new Set<AnyCall>();
-      const onAbort = (): void => {
-        const errorOf = shared((one) => one.abortError(signal.reason));
-        for (const one of calls) this.reject(one, errorOf(one));
-      };
-      signal.addEventListener('abort', onAbort, { once: true });
-      waiting = { calls, stop: () => signal.removeEventListener('abort', onAbort) };
-      this.signals.set(signal, waiting);
-    }
-    const { calls, stop } = waiting;
-    calls.add(call);
-    call.stopListening = () => {
-      calls.delete(call);
-      if (calls.size > 0) return;
-      this.signals.delete(signal);
-      stop();
+    call.signalGroup = this.signals.get(signal) ?? this.groupFor(signal);
+    call.signalGroup.calls.add(call);
+  }
+
+  private groupFor(signal: AbortSignal): SignalGroup {
+    const calls = new Set<AnyCall>();
+    const onAbort = (): void => {
+      const errorOf = shared((one) => one.abortError(signal.reason));
+      for (const one of calls) this.reject(one, errorOf(one));
     };
+    signal.addEventListener('abort', onAbort);
+    const group = { signal, calls, onAbort };
+    this.signals.set(signal, group);
+    return group;
+  }
+
+  private stopListening(call: AnyCall, { signal, calls, onAbort }: SignalGroup): void {
+    calls.delete(call);
+    if (calls.size > 0) return;
+    this.signals.delete(signal);
+    signal.removeEventListener('abort', onAbort);
   }
 
   private enqueue(call: AnyCall, timeoutMs: number): void {
@@ -187,7 +196,7 @@ export class Calls {
     if (call.settled) return false;
     call.settled = true;
     call.release();
-    call.stopListening?.();
+    if (call.signalGroup !== null) this.stopListening(call, call.signalGroup);
     const { queue, previous, next } = call;
     if (queue !== null) {
       this.heldBytes -= call.bytes;

@@ -9,6 +9,8 @@ import type { Parts } from './parts.js';
 
 /** Routes the driver's effects to the features that handle them. */
 export class EffectHandler<C, R, Q, A> implements DriverHooks {
+  private known: Parts<C, R, Q, A> | undefined;
+
   /** @param committed the commit index at the start */
   constructor(
     private readonly assembled: () => Parts<C, R, Q, A>,
@@ -16,12 +18,14 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   ) {}
 
   private get parts(): Parts<C, R, Q, A> {
-    return this.assembled();
+    this.known ??= this.assembled();
+    return this.known;
   }
 
   feed(time: Time): void {
-    this.parts.proposals.feed(time);
-    this.parts.reads.feed(this.parts.replica, time);
+    const { proposals, reads, replica } = this.parts;
+    proposals.feed(time);
+    reads.feed(replica, time);
   }
 
   installing(write: LogWrite): StoredSnapshot | null {
@@ -31,29 +35,35 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   readonly salvage: Salvage = (range) => this.parts.repairManager.log.salvage(range);
 
   written(write: LogWrite, durationMs: number): void {
-    this.parts.instrumentation.written(write, durationMs);
-    this.parts.nodeMonitor.syncLatency.record(durationMs);
+    const { instrumentation, nodeMonitor, disk, emitter, sessions, snapshots } = this.parts;
+    instrumentation.written(write, durationMs);
+    nodeMonitor.syncLatency.record(durationMs);
     const { blocks, compactTo, install } = write;
-    this.parts.disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
+    disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
     const first = blocks[0];
-    if (first !== undefined)
-      this.parts.emitter.emit('log.appended', { from: first.firstIndex, to: blocks.at(-1)!.lastIndex });
-    if (compactTo !== null) this.parts.emitter.emit('log.compacted', { to: compactTo.index });
+    if (first !== undefined) emitter.emit('log.appended', { from: first.firstIndex, to: blocks.at(-1)!.lastIndex });
+    if (compactTo !== null) emitter.emit('log.compacted', { to: compactTo.index });
     const start = install ?? compactTo;
-    if (start !== null) this.parts.sessions.compacted(start.index);
-    this.parts.snapshots.installed(write);
+    if (start !== null) sessions.compacted(start.index);
+    snapshots.installed(write);
   }
 
+  /** Before V8 has optimized it, even a loop over an empty list is costly, and most lists are empty in most flushes. */
   carryOut(effects: Effects, applyTo: number): void {
+    const { replica, instrumentation, conditions, leaderService, reads, snapshots } = this.parts;
+    instrumentation.carriedOut(effects);
+    conditions.poll();
+    leaderService.tasks.poll();
+    if (replica.commit !== this.committed) this.committedTo(replica.commit);
+    if (applyTo > 0) this.applyTo(applyTo);
+    if (effects.reads.length > 0) for (const { id, index } of effects.reads) reads.answered(id, index);
+    snapshots.carryOut(effects);
+    if (effects.logReads.length > 0) this.readLog(effects.logReads);
+  }
+
+  private readLog(logReads: Effects['logReads']): void {
     const { replica, repairManager, driver } = this.parts;
-    this.parts.instrumentation.carriedOut(effects);
-    this.parts.conditions.poll();
-    this.parts.leaderService.tasks.poll();
-    this.committedTo(replica.commit);
-    this.applyTo(applyTo);
-    for (const { id, index } of effects.reads) this.parts.reads.answered(id, index);
-    this.parts.snapshots.carryOut(effects);
-    for (const { peer, from, maxEntries, maxBytes } of effects.logReads) {
+    for (const { peer, from, maxEntries, maxBytes } of logReads) {
       repairManager.log.read(from, maxEntries, maxBytes).then(
         (blocks) => driver.input(() => replica.logRead(peer, from, blocks, driver.time())),
         (error: unknown) => this.failed(RaftError.from(error, 'RAFT_STORAGE_FAILED')),
@@ -62,7 +72,8 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   }
 
   applyTo(index: number): void {
-    if (this.parts.replica.installing === null) this.parts.applier.applyTo(index);
+    const { replica, applier } = this.parts;
+    if (replica.installing === null) applier.applyTo(index);
   }
 
   event(event: ReplicaEvent): void {
@@ -74,7 +85,6 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   }
 
   private committedTo(index: number): void {
-    if (index === this.committed) return;
     const { emitter, instrumentation, replica } = this.parts;
     // The indexes that a restored cluster has jumped over are no entries, and must not be counted.
     const restoredIndex = replica.installing === null ? 0 : restoredIndexAt(replica.installing);

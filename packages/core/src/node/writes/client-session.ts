@@ -44,8 +44,11 @@ export class ClientSession<C, R> {
    * Resolves like `RaftNode.apply`. An indeterminate error has the command's `sequence` in its details, with which
    * `RaftNode.apply` can retry it.
    */
-  async apply(command: C, options: ApplyOptions = {}): Promise<ApplyResult<R>> {
-    if (this.window !== null) return this.applyIn(this.window, command, options);
+  apply(command: C, options: ApplyOptions = {}): Promise<ApplyResult<R>> {
+    return this.window === null ? this.applyOnceOpen(command, options) : this.applyIn(this.window, command, options);
+  }
+
+  private async applyOnceOpen(command: C, options: ApplyOptions): Promise<ApplyResult<R>> {
     const { applyTimeoutMs, clock, maxPendingProposals, heartbeatIntervalMs } = this.calls.parts.options;
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;

@@ -3,7 +3,7 @@ import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { encodeWithAttachments } from '../config/attachments.js';
+import { encodeWithAttachments, markShortForm } from '../config/attachments.js';
 import { isBytes, sharesMemory } from '../config/codecs.js';
 import { tooLarge } from '../loop/error-factories.js';
 
@@ -14,26 +14,31 @@ export interface CommandOptions<C> {
   readonly maxLargeCommandBytes: number;
 }
 
-/** Attachments save a smaller command less than they cost. */
-const leastBytesToAttach = 1_024;
+/** Attachments save a smaller command less than they cost. Their short form costs little. */
+const leastBytesToAttach = { long: 1_024, short: 128 };
 
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
   const { codec, stateMachine, maxCommandBytes, maxLargeCommandBytes } = options;
-  let data = codec.encode(command);
-  if (!isBytes(data)) {
+  const plain = codec.encode(command);
+  if (!isBytes(plain)) {
     throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
   }
-  if (data.length >= leastBytesToAttach && !sharesMemory(codec) && isPlain(command)) {
-    const attachments = stateMachine.attachmentsOf?.(command) ?? [];
-    const attached = attachments.length === 0 ? data : encodeWithAttachments(command, attachments);
-    // The list of attachments takes a few bytes, which must not push a command over the limit.
-    if (attached.length <= Math.max(data.length, maxCommandBytes)) data = attached;
-  }
+  const mayAttach = plain.length >= leastBytesToAttach.short && !sharesMemory(codec) && isPlain(command);
+  const data = mayAttach ? withAttachments(command as C & object, plain, options) : plain;
   if (data.length <= maxCommandBytes) return data;
   const limit = stateMachine.isLargeCommand?.(command) === true ? maxLargeCommandBytes : maxCommandBytes;
   if (data.length > limit) throw tooLarge(data.length, limit);
   return data;
+}
+
+function withAttachments<C>(command: C & object, json: Uint8Array, options: CommandOptions<C>): Uint8Array {
+  const isLong = json.length >= leastBytesToAttach.long;
+  const attachments = isLong || 'value' in command ? (options.stateMachine.attachmentsOf?.(command) ?? []) : [];
+  if (attachments.length === 0 || markShortForm(json, command, attachments) || !isLong) return json;
+  const attached = encodeWithAttachments(command, attachments);
+  // The list of attachments takes a few bytes, which must not push a command over the limit.
+  return attached.length <= Math.max(json.length, options.maxCommandBytes) ? attached : json;
 }
 
 /** Runs the state machine's `validate` on a command as `apply` would get it. Returns the application version that it needs. */

@@ -86,18 +86,18 @@ export class SessionCalls<C, R> {
   constructor(readonly parts: SessionCallsParts<C, R>) {}
 
   /** Applies a command through a `ClientSession`, or with the caller's own sequence number. */
-  async applyWith(
-    command: C,
-    session: NumberingSession | SessionCommand,
-    options: ApplyOptions,
-  ): Promise<ApplyResult<R>> {
-    if (typeof session !== 'object' || session === null) {
-      throw new RaftError('RAFT_INVALID_COMMAND', 'session must be a ClientSession, or { id, sequence }');
+  applyWith(command: C, session: NumberingSession | SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
+    try {
+      if (typeof session !== 'object' || session === null) {
+        throw new RaftError('RAFT_INVALID_COMMAND', 'session must be a ClientSession, or { id, sequence }');
+      }
+      if (!('apply' in session)) return this.applyNumbered(command, session, options);
+      const { session: _, ...others } = options;
+      // The session comes from a node with the same command and result types.
+      return session.apply(command as never, others) as Promise<ApplyResult<R>>;
+    } catch (error) {
+      return Promise.reject(error);
     }
-    if (!('apply' in session)) return this.applyNumbered(command, session, options);
-    const { session: _, ...others } = options;
-    // The session comes from a node with the same command and result types.
-    return session.apply(command as never, others) as Promise<ApplyResult<R>>;
   }
 
   /** The options for the command `i` places after the first. `acknowledged` stays, because the earlier responses are still pending. */
@@ -113,7 +113,7 @@ export class SessionCalls<C, R> {
     return Math.max(0, sequence - (hasOwner ? maxOpenCommands : openingNumbers));
   }
 
-  private async applyNumbered(command: C, session: SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
+  private applyNumbered(command: C, session: SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
     const { sequence, acknowledged = this.acknowledgedBefore(session) } = session;
     const id = checkedId(session.id);
     if (!isNumber(sequence) || sequence === 0 || !isNumber(acknowledged) || acknowledged >= sequence) {
@@ -125,37 +125,38 @@ export class SessionCalls<C, R> {
     return this.apply(command, { id, holder: 0, sequence, acknowledged, inOrder }, options);
   }
 
-  async apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
+  /** Throws at once if the command cannot be proposed. Every remote write takes this way, so it makes as few promises as it can. */
+  apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
     const encoded = encodeCommand(command, this.parts.options);
     const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
-    const { decision, uncertain } = await this.propose(
-      numbered,
-      data,
-      options,
-      checkCommand(command, data, this.parts.options),
-    );
-    // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
-    const mayBeDone = uncertain || numbered.holder === 0;
-    return responseOf(
-      decision,
-      { id: numbered.id, sequence: numbered.sequence, mayBeDone },
-      this.parts.options.resultCodec,
-    );
+    return this.propose(numbered, data, options, checkCommand(command, data, this.parts.options), this.respond);
   }
+
+  private readonly respond = (
+    decision: DeduplicationResult,
+    numbered: Numbered,
+    uncertain: boolean,
+  ): ApplyResult<R> => {
+    const { id, sequence, holder } = numbered;
+    // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
+    return responseOf(decision, { id, sequence, mayBeDone: uncertain || holder === 0 }, this.parts.options.resultCodec);
+  };
 
   /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
   async open(id: string, holder: number): Promise<number> {
-    const { decision } = await this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, { urgent: true });
-    if (decision.type !== 'opened') throw RaftError.internal(`opening a session returned '${decision.type}'`);
-    return decision.next;
+    return this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, { urgent: true }, 1, (decision) => {
+      if (decision.type !== 'opened') throw RaftError.internal(`opening a session returned '${decision.type}'`);
+      return decision.next;
+    });
   }
 
-  private async propose(
+  private propose<T>(
     numbered: Numbered,
     command: Uint8Array,
     options: ApplyOptions,
-    version = 1,
-  ): Promise<{ readonly decision: DeduplicationResult; readonly uncertain: boolean }> {
+    version: number,
+    respond: (decision: DeduplicationResult, numbered: Numbered, uncertain: boolean) => T,
+  ): Promise<T> {
     const { running, knowsLeader } = this.parts;
     const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
     const runtime = running();
@@ -167,17 +168,20 @@ export class SessionCalls<C, R> {
     const { id, holder, sequence, acknowledged, inOrder = false } = numbered;
     const data = encodeRequest({ id, holder, sequence, acknowledged, ttlMs, command, keepsEvicted, inOrder });
     let call: ApplyCall<DeduplicationResult>;
-    const { value: decision } = await new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
+    const decided = new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
       call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
       call.type = EntryType.session;
       call.version = version;
       // Entries of this type resolve with a `DeduplicationResult`; see `Applier`.
       runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs, runtime.versionGate);
     });
-    if (decision.type === 'full') throw tableIsFull(ttlMs, call!.uncertain);
-    const { written } = runtime.sessions;
-    if (written !== undefined) await this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal);
-    return { decision, uncertain: call!.uncertain };
+    return decided.then(({ value: decision }) => {
+      if (decision.type === 'full') throw tableIsFull(ttlMs, call.uncertain);
+      const { written } = runtime.sessions;
+      if (written === undefined) return respond(decision, numbered, call.uncertain);
+      const persisted = this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal);
+      return persisted.then(() => respond(decision, numbered, call.uncertain));
+    });
   }
 
   private untilWritten(calls: Calls, written: Promise<void>, leftMs: number, signal?: AbortSignal): Promise<void> {
