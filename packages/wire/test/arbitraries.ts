@@ -95,9 +95,16 @@ export const messages: Arbitraries = {
     preVote: fc.boolean(),
     granted: fc.boolean(),
   }),
-  appendRequest: record({ append, commit: integer, round: integer, ahead: fc.nat(5) }).map(
-    ({ append: { term, ...rest }, commit, round, ahead }) => {
-      return { type: 'appendRequest', term: term + ahead, commit, round, ...rest };
+  appendRequest: record({ append, commit: integer, round: integer, ahead: fc.nat(5), isCommitOnly: fc.boolean() }).map(
+    ({ append: { term, ...rest }, commit, round, ahead, isCommitOnly }) => {
+      return {
+        type: 'appendRequest',
+        term: term + ahead,
+        commit,
+        round,
+        ...rest,
+        ...(isCommitOnly && { isCommitOnly }),
+      };
     },
   ),
   appendResponse: record({

@@ -27,7 +27,8 @@ export async function costsOf(subject, point, durationMs) {
   const allocations = await Promise.all(members.map(({ worker }) => worker?.call('stopAllocations')));
 
   return members.map(({ name }, i) => {
-    const grown = (/** @type {'cpuMicros' | 'switches'} */ field) => Number(after[i]?.[field]) - Number(before[i]?.[field]);
+    const grown = (/** @type {'cpuMicros' | 'switches'} */ field) =>
+      Number(after[i]?.[field]) - Number(before[i]?.[field]);
     const costs = [
       grown('cpuMicros') / used,
       Number(counts[i]?.instructions) / counted,

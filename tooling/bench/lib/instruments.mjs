@@ -66,4 +66,9 @@ export const instruments = {
 /** @typedef {import('../../processes/worker.mjs').Worker<typeof instruments>} MeasuredWorker */
 
 /** @param {string} name @param {MeasuredWorker} worker @returns {import('./measure.mjs').Member} */
-export const memberOf = (name, worker) => ({ name, worker, pid: worker.child.pid ?? 0, usage: () => worker.call('usage') });
+export const memberOf = (name, worker) => ({
+  name,
+  worker,
+  pid: worker.child.pid ?? 0,
+  usage: () => worker.call('usage'),
+});

@@ -1,7 +1,5 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Program } from '../../processes/program.mjs';
 
 /** @typedef {{ instructions: number, systemCalls: number }} Counts NaN for what this machine cannot count */
 
@@ -16,15 +14,11 @@ const attachMs = 200;
  */
 export async function startCounting(pid) {
   const args = ['stat', '-x,', '-e', Object.values(events).join(','), '-p', String(pid)];
-  const perf = spawn('perf', args, { stdio: ['ignore', 'ignore', 'pipe'] });
-  const output = Promise.all([text(perf.stderr), once(perf, 'close')]).then(
-    ([lines]) => lines.split('\n').map((line) => line.split(',')),
-    () => [],
-  );
+  const perf = new Program('perf', args);
   await sleep(attachMs);
   return async () => {
-    perf.kill('SIGINT');
-    const rows = await output;
+    await perf.kill('SIGINT');
+    const rows = perf.stderr.split('\n').map((line) => line.split(','));
     const countOf = (/** @type {string} */ event) => Number(rows.find((row) => row[2]?.startsWith(event))?.[0]);
     return { instructions: countOf(events.instructions), systemCalls: countOf(events.systemCalls) };
   };

@@ -19,7 +19,8 @@ async function usageOf(pid) {
   const usage = { cpuMicros: 0, switches: 0, residentBytes: 0 };
   for (const thread of await readdir(`/proc/${pid}/task`)) {
     // A thread may end meanwhile.
-    const read = (/** @type {string} */ file) => readFile(`/proc/${pid}/task/${thread}/${file}`, 'utf8').catch(() => '0');
+    const read = (/** @type {string} */ file) =>
+      readFile(`/proc/${pid}/task/${thread}/${file}`, 'utf8').catch(() => '0');
     const status = await read('status');
     usage.cpuMicros += Number.parseInt(await read('schedstat'), 10) / 1_000;
     usage.switches += fieldOf(status, 'voluntary_ctxt_switches') + fieldOf(status, 'nonvoluntary_ctxt_switches');

@@ -26,9 +26,13 @@ import { startEtcdClients } from './etcd-clients.mjs';
 export function servicePlans({ checkouts }, starts, clients) {
   const canJoin = (/** @type {string} */ root) => existsSync(join(root, 'packages/node/dist/thread/main.js'));
   // An older build is compared through the one call that it has.
-  const all = checkouts.every(({ root }) => canJoin(root)) ? starts : new Set([...starts, /** @type {const} */ ('startNode')]);
+  const all = checkouts.every(({ root }) => canJoin(root))
+    ? starts
+    : new Set([...starts, /** @type {const} */ ('startNode')]);
   return [...all].flatMap((start) =>
-    checkouts.filter(({ root }) => start === 'startNode' || canJoin(root)).map((checkout) => ({ ...checkout, start, clients })),
+    checkouts
+      .filter(({ root }) => start === 'startNode' || canJoin(root))
+      .map((checkout) => ({ ...checkout, start, clients })),
   );
 }
 

@@ -13,7 +13,8 @@ export function run(context) {
   const { folder, clients = [1, 64, 1_024] } = context;
   return runComparison(context, { put: clients }, async function* () {
     yield await startHashicorp(join(folder, 'tuned'), 'tuned');
-    for (const plan of servicePlans(context, ['joinCluster', 'startNode'], 'own')) yield await startService(folder, plan);
+    for (const plan of servicePlans(context, ['joinCluster', 'startNode'], 'own'))
+      yield await startService(folder, plan);
     yield* startStacks(context, [counterStack]);
     yield await startHashicorp(join(folder, 'defaults'), 'defaults');
   });

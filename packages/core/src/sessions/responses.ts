@@ -14,21 +14,25 @@ export interface CommandAttempt extends Pick<SessionRequest, 'id' | 'sequence'> 
 /** Returns the client's result, or throws its error. Every retry gets the same, including index and term. */
 export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAttempt, codec: Codec<R>): ApplyResult<R> {
   if (decision.type === 'done') return resultOf(decision.outcome, attempt, codec);
+  throw refusalOf(decision.type, attempt);
+}
+
+function refusalOf(type: Exclude<DeduplicationResult['type'], 'done'>, attempt: CommandAttempt): RaftError {
   const name = `session '${attempt.id}'`;
   const { mayBeDone } = attempt;
   const before = mayBeDone ? 'an earlier attempt may have been applied' : 'the command was not applied';
-  switch (decision.type) {
+  switch (type) {
     case 'expired':
-      throw problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Continue with a new session`, attempt);
+      return problem('RAFT_SESSION_EXPIRED', `${name} has expired: ${before}. Continue with a new session`, attempt);
     case 'resumed':
-      throw problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, attempt);
+      return problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, attempt);
     case 'mismatched': {
       const what = `sequence number ${attempt.sequence} of ${name} belongs to another command, and this one was not applied`;
-      throw problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, attempt, false);
+      return problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, attempt, false);
     }
     case 'overtaken': {
       const what = `a later command of ${name} was applied before number ${attempt.sequence}, which is not applied out of order`;
-      throw problem(
+      return problem(
         'RAFT_SESSION_CONFLICT',
         `${what}. Check the state, and send it again if it is still needed`,
         attempt,
@@ -36,7 +40,7 @@ export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAtt
     }
     case 'forgotten': {
       const what = `sequence number ${attempt.sequence} of ${name} was already acknowledged by the client`;
-      throw problem(
+      return problem(
         'RAFT_SESSION_CONFLICT',
         `${what}: its response is no longer cached, and the command is not applied`,
         attempt,
@@ -45,7 +49,7 @@ export function responseOf<R>(decision: DeduplicationResult, attempt: CommandAtt
     }
     case 'opened':
     case 'full':
-      throw RaftError.internal(`a command returned '${decision.type}'`);
+      return RaftError.internal(`a command returned '${type}'`);
   }
 }
 

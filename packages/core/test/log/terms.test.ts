@@ -81,16 +81,16 @@ describe('the terms of a log, against a plain array', () => {
 
   it('begins empty', () => {
     const terms = new TermIndex();
-    expect(terms).toMatchObject({ lastIndex: 0, lastTerm: 0, startPosition: { index: 0, term: 0 } });
+    expect(terms).toMatchObject({ last: 0, lastTerm: 0, start: { index: 0, term: 0 } });
     expect(terms.termAt(0)).toBe(0);
     expect(terms.termAt(1)).toBeUndefined();
   });
 });
 
 function compare(terms: TermIndex, model: Model): void {
-  expect(terms.lastIndex).toBe(model.last);
+  expect(terms.last).toBe(model.last);
   expect(terms.lastTerm).toBe(model.termAt(model.last));
-  expect(terms.startPosition).toEqual(model.start);
+  expect(terms.start).toEqual(model.start);
   for (let index = model.start.index - 1; index <= model.last + 2; index++) {
     expect(terms.termAt(index)).toBe(model.termAt(index));
     if (index > model.start.index && index <= model.last)

@@ -35,7 +35,7 @@ export class BlockReader {
   }
 
   text(length = this.u32(), encoding: 'utf8' | 'utf16le' = 'utf8'): string {
-    return this.block.toString(encoding, this.#skip(length), this.#at);
+    return length === 0 ? '' : this.block.toString(encoding, this.#skip(length), this.#at);
   }
 
   /** A stored value: JSON in UTF-8, or bytes behind their mark. */

@@ -2,6 +2,9 @@ import { crc32 } from 'node:zlib';
 import type { TreeView } from '../tree/view.js';
 import { blockBytes, blockHeaderBytes, checksumOf, signature, trailerBytes, writeU64 } from './format.js';
 
+/** For a longer text, the call into Node is worth its cost. */
+const maxCopiedLength = 40;
+
 /** Writes records into blocks. Yield `start()`, then `take()` whenever `endRecord()` returns true, then `finish()`. */
 export class SnapshotWriter {
   #buffer = newBlock();
@@ -39,8 +42,21 @@ export class SnapshotWriter {
   /** The length in bytes (u32), and the text. */
   text(text: string, encoding: 'utf8' | 'utf16le' | 'latin1' = 'utf8'): void {
     this.#reserve(4 + (encoding === 'latin1' ? 1 : 3) * text.length);
-    const length = this.#buffer.write(text, this.#end + 4, encoding);
+    const isCopied = text.length <= maxCopiedLength && encoding !== 'utf16le' && this.#copyAscii(text, this.#end + 4);
+    const length = isCopied ? text.length : this.#buffer.write(text, this.#end + 4, encoding);
     this.#end = this.#buffer.writeUInt32LE(length, this.#end) + length;
+  }
+
+  /** False if the text is not ASCII. */
+  #copyAscii(text: string, at: number): boolean {
+    const buffer = this.#buffer;
+    let bits = 0;
+    for (let i = 0; i < text.length; i++) {
+      const code = text.charCodeAt(i);
+      bits |= code;
+      buffer[at + i] = code;
+    }
+    return bits < 0x80;
   }
 
   /** Returns whether the block is full. */

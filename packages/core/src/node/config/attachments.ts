@@ -39,6 +39,7 @@ class Given {
  * with accessors of their own for each object, a small attachment would cost more than it saves.
  */
 class Holding extends Given {
+  // biome-ignore lint/style/useReadonlyClassProperties: the static functions assign it.
   #attached: Attached | undefined;
 
   static readonly #accessors = {

@@ -48,8 +48,8 @@ describe('the configurations of a log, against a plain list', () => {
             const at = model.findLastIndex(({ index }) => index <= start);
             model = model.slice(Math.max(0, at));
           }
-          expect(history.activeIndex).toBe(model.at(-1)!.index);
-          expect(history.active).toEqual(model.at(-1)!.configuration);
+          expect(history.last.index).toBe(model.at(-1)!.index);
+          expect(history.last.configuration).toEqual(model.at(-1)!.configuration);
           for (let index = start; index <= last + 1; index++) {
             expect(history.at(index)).toEqual(model.findLast((placed) => placed.index <= index) ?? model[0]);
           }
@@ -64,7 +64,7 @@ describe('the configurations of a log, against a plain list', () => {
     history.append(5, configuration(2));
     expect(history.truncateFrom(6)).toBe(false);
     expect(history.truncateFrom(5)).toBe(true);
-    expect(history.active).toEqual(configuration(1));
+    expect(history.last.configuration).toEqual(configuration(1));
   });
 
   it('rolled back to a compacted entry', () => {
@@ -74,13 +74,13 @@ describe('the configurations of a log, against a plain list', () => {
     history.append(9, configuration(3));
     history.compactTo(7);
     history.truncateFrom(8);
-    expect(history).toMatchObject({ activeIndex: 5, active: configuration(2) });
+    expect(history).toMatchObject({ last: { index: 5, configuration: configuration(2) } });
   });
 
   it('never goes back behind its base', () => {
     const history = new ConfigurationHistory({ index: 5, configuration: configuration(1) });
     expect(history.truncateFrom(1)).toBe(false);
-    expect(history.active).toEqual(configuration(1));
+    expect(history.last.configuration).toEqual(configuration(1));
   });
 
   it('takes configurations in order only', () => {
@@ -89,7 +89,7 @@ describe('the configurations of a log, against a plain list', () => {
   });
 
   it('starts empty', () => {
-    expect(new ConfigurationHistory().active).toBe(emptyConfiguration);
+    expect(new ConfigurationHistory().last.configuration).toBe(emptyConfiguration);
     expect(isVoter(emptyConfiguration, 'a')).toBe(false);
   });
 });

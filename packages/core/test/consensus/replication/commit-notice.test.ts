@@ -62,3 +62,25 @@ it.each([0, maxCommitDelayMs])('writes that are %i ms apart reach the followers 
   cluster.propose('x');
   expect(lagOf(cluster)).toBe(0);
 });
+
+describe('an append with only the commit index', () => {
+  it('gets no response', () => {
+    const cluster = afterWrites(maxCommitDelayMs);
+    const before = cluster.network.sent.length;
+    cluster.propose('x');
+    const sent = cluster.network.sent.slice(before).map(({ message }) => message.type);
+    expect(sent.filter((type) => type === 'appendRequest')).toHaveLength(4);
+    expect(sent.filter((type) => type === 'appendResponse')).toHaveLength(2);
+  });
+
+  it('is still rejected by a follower that has missed entries, so that the leader sends them again', () => {
+    const cluster = afterWrites(maxCommitDelayMs);
+    const { term, commit } = cluster.node('a');
+    const before = cluster.network.sent.length;
+    const ahead = { prevIndex: commit + 1, prevTerm: term, commit, round: 0, blocks: [], isCommitOnly: true };
+    cluster.inject('a', 'b', { type: 'appendRequest', term, ...ahead });
+    cluster.settle();
+    const responses = cluster.network.sent.slice(before).filter(({ message }) => message.type === 'appendResponse');
+    expect(responses[0].message).toMatchObject({ accepted: false, index: commit + 1 });
+  });
+});
