@@ -1,4 +1,11 @@
-import { type ApplyResult, type ByteAccount, type Codec, RaftError, type ReadResult } from '@raft/core';
+import {
+  type ApplyResult,
+  type ByteAccount,
+  type Codec,
+  RaftError,
+  type ReadOptions,
+  type ReadResult,
+} from '@raft/core';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
 import type { StateCalls } from './contracts.js';
 
@@ -19,9 +26,10 @@ export function apply(
   [, id, acknowledged, term, inOrder = false]: Message<'session'>,
   [, , sequence, timeoutMs, command, fields]: Message<'apply'>,
 ): Promise<Result> {
-  const own = { session: { id, sequence, acknowledged, inOrder }, timeoutMs, signal };
+  const session = { id, sequence, acknowledged, inOrder };
   // Most commands have no fields, and a spread is slow.
-  const options = fields === undefined ? Object.assign(own, { term }) : { term, ...fields, ...own };
+  const options =
+    fields === undefined ? { term, session, timeoutMs, signal } : { term, ...fields, session, timeoutMs, signal };
   return node.apply(decodeValue(command, codec), options);
 }
 
@@ -30,8 +38,11 @@ export function read(
   [, , timeoutMs, query, fields]: Message<'read'>,
 ): Promise<Result> {
   // Only the leader has a lease, and the client may be unable to reach it.
-  const fallback = fields.consistency === 'lease' && !node.isLeader ? { consistency: 'linearizable' as const } : null;
-  return node.read(decodeValue(query, codec), { ...fields, ...fallback, timeoutMs, signal, gate: account });
+  const consistency = fields.consistency === 'lease' && !node.isLeader ? 'linearizable' : fields.consistency;
+  const { maxStalenessMs, minIndex } = fields;
+  const options = { consistency, maxStalenessMs, minIndex, timeoutMs, signal, gate: account };
+  // A node takes an undefined option for an absent one.
+  return node.read(decodeValue(query, codec), options as ReadOptions);
 }
 
 /** The JSON text of the message. Throws `RAFT_INVALID_COMMAND` if the value cannot be encoded. */
