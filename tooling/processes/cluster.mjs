@@ -8,7 +8,7 @@ import { Worker } from './worker.mjs';
 /**
  * @typedef {import('@raft/core').PeerAddress & { adminPort: number, etcdPort: number, folder: string }} Place
  * @typedef {Place & { peers: import('@raft/core').PeerAddress[] }} MemberPlan what `start` gets, besides the settings
- * @typedef {{ start: (plan: never) => unknown, isLeader: () => boolean }} MemberMethods what a member's program serves
+ * @typedef {{ start: (plan: never) => unknown, isLeader: () => boolean | Promise<boolean> }} MemberMethods what a member's program serves
  *
  * @typedef {object} ClusterPlan
  * @property {number} [size] default 3

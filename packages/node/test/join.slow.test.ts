@@ -1,8 +1,10 @@
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { lock, queue, tryLock } from '@raft/coordination';
+import { createAuthority, issueCertificate, writeCertificateFiles } from '@raft/security';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { outputOf } from '../../../tooling/processes/command.mjs';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
@@ -253,4 +255,53 @@ it('grows from a cluster of one to three, with its data', async () => {
   await others[0].kv.set('more', 1);
   expect((await others[1].kv.get('greeting')).value).toBe('hello');
   await Promise.all(others.map(({ stop }) => stop()));
+});
+
+it('renews a lock through endpoints with a token and TLS, while the event loop is blocked', async () => {
+  const [[adminPort], dir] = [await freePorts(1), newFolder()];
+  const authority = await createAuthority({ keyBits: 2048 });
+  const [certFile, keyFile, caFile] = ['cert', 'key', 'ca'].map((name) => `${dir}/${name}.pem`);
+  const credentials = await issueCertificate({ authority, nodeId: 'a', hosts: ['127.0.0.1'] });
+  await writeCertificateFiles({ certFile, keyFile, caFile }, credentials);
+  const token = 'a token that is long enough for the admin API'.replaceAll(' ', '-');
+  const admin_api = {
+    enable_auth: true,
+    api_key: token,
+    tls: { cert_file: certFile, key_file: keyFile },
+  };
+  await using _member = await joinCluster({ dir, adminPort, config: { ...quiet, admin_api } });
+  const tls = { ca: Buffer.from(authority.cert) };
+  await using replica = await joinCluster({ endpoints: `https://127.0.0.1:${adminPort}`, token: () => token, tls });
+  const held = await lock(replica.kv, 'stall', { ttlMs: 4_000 });
+  block(5_000);
+  expect([held.isHeld(), (await replica.kv.txn({ if: [held.guard], then: [] })).ok]).toEqual([true, true]);
+});
+
+it('finds its peers by discovery', async () => {
+  const hosts = [1, 2, 3];
+  const dns = createSocket('udp4').on('message', (query, { port, address }) => {
+    const question = query.subarray(0, query.indexOf(0, 12) + 5);
+    question.set([0x81, 0x80, 0, 1, 0, hosts.length, 0, 0, 0, 0], 2);
+    // An A record for the name of the question, valid for a second.
+    const answers = hosts.map((host) => Buffer.of(0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 1, 0, 4, 127, 0, 0, host));
+    dns.send(Buffer.concat([question, ...answers]), port, address);
+  });
+  await once(dns.bind(0, '127.0.0.1').unref(), 'listening');
+  const [bind_port] = await freePorts(1);
+  const discovery = {
+    type: 'dns',
+    record_type: 'A',
+    service_name: 'raft.test.',
+    endpoints: [`127.0.0.1:${dns.address().port}`],
+  };
+  const members = await Promise.all(
+    hosts.map((host) => {
+      const config = { ...quiet, bind_addr: `127.0.0.${host}`, bind_port };
+      return joinCluster({ id: `n${host}`, discovery, bootstrapExpect: 3, dir: newFolder(), config });
+    }),
+  );
+  await members[0].kv.set('greeting', 'hello');
+  expect((await members[2].kv.get('greeting')).value).toBe('hello');
+  await Promise.all(members.map(({ stop }) => stop()));
+  dns.close();
 });

@@ -63,6 +63,6 @@ export async function startEtcd(folder, client, settings = 'defaults') {
 /** @param {string} url */
 async function isLeader(url) {
   const response = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
-  const { leader, header } = await response.json();
+  const { leader, header } = /** @type {{ leader: string, header: { member_id: string } }} */ (await response.json());
   return leader === header.member_id;
 }
