@@ -17,6 +17,7 @@ import type { Abandon, Harm, Host, Promised, World } from './model.js';
 import { SimulatedEndpoint } from './network/endpoint.js';
 import { Operator } from './operator.js';
 import { Run } from './run.js';
+import { InjectedSnapshotFailure } from './workload/machine.js';
 
 export class SimulatedHost implements Host {
   readonly address: { readonly id: string; readonly address: string; readonly port: number };
@@ -226,6 +227,9 @@ export class SimulatedHost implements Host {
     const isRefused = isDisowned || (this.harm === 'damaged' && error.code === 'RAFT_STORAGE_CORRUPT' && this.wasAlone);
     const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || isBeyondBudget(this.world));
     if (isRefused || isDamaged) run.excuse(`its storage was ${this.harm}`);
+    // Only the snapshot of an index jump is one that a node cannot do without.
+    if (error.cause instanceof InjectedSnapshotFailure && error.message.startsWith('the first snapshot'))
+      run.excuse('its first snapshot after a recovery was made to fail');
     if (error.code === 'RAFT_CLUSTER_MISMATCH' && this.isFormerMember) run.excuse('it belongs to the lost cluster');
     if (error.code === 'RAFT_INTERNAL' && !this.world.options.countAssertions) run.excuse('assertions do not count');
     if (error.code === 'RAFT_NODE_REMOVED' && this.world.plan.faults.includes('membership'))

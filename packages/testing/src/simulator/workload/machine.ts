@@ -3,6 +3,10 @@ import type { Host } from '../model.js';
 import type { Run, SimulatedMachine } from '../run.js';
 import { type Command, Objects, type Query, type Value } from './objects.js';
 
+export class InjectedSnapshotFailure extends Error {
+  override message = 'the state machine could not read its own state, as asked';
+}
+
 interface Image {
   readonly index: number;
   readonly chain: number;
@@ -171,7 +175,7 @@ export class Machine implements SimulatedMachine {
     for (let at = 0; at < bytes.length; at += piece) {
       const delay = host.snapshotDelay();
       if (delay > 0) await new Promise<void>((resolve) => host.post(run, delay, resolve));
-      if (host.snapshotFails()) throw new Error('the state machine could not read its own state, as asked');
+      if (host.snapshotFails()) throw new InjectedSnapshotFailure();
       yield bytes.subarray(at, Math.min(bytes.length, at + piece));
     }
   }
