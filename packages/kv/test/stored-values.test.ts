@@ -115,6 +115,7 @@ describe('a large value', () => {
   it.each([
     { type: 'set', key: 'k', value: JSON.parse(`${'['.repeat(600)}${']'.repeat(600)}`) },
     { type: 'set', key: '', value: document },
+    { type: 'set', key: 'k'.repeat(200), value: Object.assign([...document.list], { toJSON() {} }) },
     { type: 'set', key: 'k'.repeat(100_000), value: document },
     { type: 'txn', then: [set('k', '!'.repeat(2_000), { encoding: 'base64' })] },
     { type: 'etcd', request: { op: 'put', key: 'k', text: '{'.repeat(2_000), lease: '', previous: false } },

@@ -227,9 +227,7 @@ export class SimulatedHost implements Host {
     const isRefused = isDisowned || (this.harm === 'damaged' && error.code === 'RAFT_STORAGE_CORRUPT' && this.wasAlone);
     const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || isBeyondBudget(this.world));
     if (isRefused || isDamaged) run.excuse(`its storage was ${this.harm}`);
-    // Only the snapshot of an index jump is one that a node cannot do without.
-    if (error.cause instanceof InjectedSnapshotFailure && error.message.startsWith('the first snapshot'))
-      run.excuse('its first snapshot after a recovery was made to fail');
+    if (isInjectedAtJump(error)) run.excuse('its first snapshot after a recovery was made to fail');
     if (error.code === 'RAFT_CLUSTER_MISMATCH' && this.isFormerMember) run.excuse('it belongs to the lost cluster');
     if (error.code === 'RAFT_INTERNAL' && !this.world.options.countAssertions) run.excuse('assertions do not count');
     if (error.code === 'RAFT_NODE_REMOVED' && this.world.plan.faults.includes('membership'))
@@ -363,4 +361,9 @@ export class SimulatedHost implements Host {
     const runtime = this.isUp ? inspect(this.run!.node) : null;
     return runtime !== null && runtime.replica.leadership !== null;
   }
+}
+
+/** The snapshot of an index jump is the only one that a node cannot do without. */
+function isInjectedAtJump({ cause, message }: RaftError): boolean {
+  return cause instanceof InjectedSnapshotFailure && message.startsWith('the first snapshot');
 }

@@ -20,52 +20,14 @@ const headerAt = 5;
 const shortMark = 1;
 const shortSeparator = Buffer.from(',"value":');
 
-interface Attached {
-  readonly name: string | number;
-  readonly form: Attachment['form'];
-  readonly prefix: string;
-  readonly data: string;
-}
+/** A shorter command in the short form is parsed at once, which costs less than putting it off. */
+const leastUnparsedBytes = 1_024;
 
-class Given {
-  constructor(holder: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: a subclass then adds its private fields to this object.
-    return holder;
-  }
-}
-
-/**
- * Keeps an attachment in a private field of the object that has the property; no command has two in one object. With a `WeakMap`, or
- * with accessors of their own for each object, a small attachment would cost more than it saves.
- */
-class Holding extends Given {
-  // biome-ignore lint/style/useReadonlyClassProperties: the static functions assign it.
-  #attached: Attached | undefined;
-
-  static readonly #accessors = {
-    enumerable: true,
-    configurable: true,
-    get(this: Holding): unknown {
-      const { form, prefix, data } = this.#attached!;
-      if (form === 'json') return Holding.#accessors.set.call(this, JSON.parse(data));
-      return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
-    },
-    set(this: Holding, value: unknown): unknown {
-      // A frozen object keeps its accessors, and so its attachment.
-      if (Reflect.defineProperty(this, this.#attached!.name, { value, writable: true })) this.#attached = undefined;
-      return value;
-    },
-  };
-
-  static attach(holder: object, attached: Attached): void {
-    new Holding(holder).#attached = attached;
-    Object.defineProperty(holder, attached.name, Holding.#accessors);
-  }
-
-  static attachedTo(holder: object): Attached | undefined {
-    return #attached in holder ? holder.#attached : undefined;
-  }
-}
+/** By the object that has the property. No command has two attachments in one object. */
+const attached = new WeakMap<
+  object,
+  { readonly name: string | number; readonly form: string; readonly data: string }
+>();
 
 export const hasAttachments = (bytes: Uint8Array): boolean => bytes[0] === 0 || bytes[0] === shortMark;
 
@@ -77,6 +39,8 @@ export function markShortForm(json: Uint8Array, command: object, attachments: re
   if (names.pop() !== 'value' || names.length === 0) return false;
   // The separator cannot be within a string, whose quotes are escaped.
   if (!names.every((name) => typeof (command as Holder)[name] === 'string')) return false;
+  // A `toJSON` method can leave the value out.
+  if (separatorIn(json) < 0) return false;
   json[0] = shortMark;
   return true;
 }
@@ -118,27 +82,41 @@ export function decodeWithAttachments(buffer: Buffer): unknown {
     ownProperty(holder, name);
     const data = buffer.toString(form === 'base64' ? 'latin1' : 'utf8', at, at + bytes);
     at += bytes;
-    Holding.attach(holder, { name, form, prefix, data });
+    attach(holder, name, form, prefix, data);
   }
   return command;
 }
 
 function decodeShortForm(buffer: Buffer): unknown {
-  const at = separatorIn(buffer);
-  const command = JSON.parse(`{${buffer.toString('utf8', 1, at)}}`) as Holder;
-  const data = buffer.toString('utf8', at + shortSeparator.length, buffer.length - 1);
-  Holding.attach(command, { name: 'value', form: 'json', prefix: '', data });
+  const at = buffer.length < leastUnparsedBytes ? -1 : separatorIn(buffer);
+  if (at < 0) return JSON.parse(`{${buffer.toString('utf8', 1)}`);
+  const command = JSON.parse(`{${buffer.toString('utf8', 1, at)},"value":null}`) as Holder;
+  attach(command, 'value', 'json', '', buffer.toString('utf8', at + shortSeparator.length, buffer.length - 1));
   return command;
 }
 
 /** It is near the start, where this is faster than `indexOf`. */
-function separatorIn(buffer: Buffer): number {
-  for (let at = 1; at < buffer.length; at++) {
+function separatorIn(bytes: Uint8Array): number {
+  for (let at = 1; at < bytes.length; at++) {
     let matched = 0;
-    while (matched < shortSeparator.length && buffer[at + matched] === shortSeparator[matched]) matched++;
+    while (matched < shortSeparator.length && bytes[at + matched] === shortSeparator[matched]) matched++;
     if (matched === shortSeparator.length) return at;
   }
-  throw new Error("the command has no place for the attachment 'value'");
+  return -1;
+}
+
+function attach(holder: Holder, name: string | number, form: Attachment['form'], prefix: string, data: string): void {
+  const set = (value: unknown): unknown => {
+    attached.delete(holder);
+    Reflect.defineProperty(holder, name, { value, writable: true });
+    return value;
+  };
+  const get = (): unknown => {
+    if (form === 'json') return set(JSON.parse(data));
+    return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
+  };
+  attached.set(holder, { name, form, data });
+  Object.defineProperty(holder, name, { get, set });
 }
 
 /** A remote client can send these bytes too, so a path must not lead into a prototype. */
@@ -157,6 +135,6 @@ export function attachmentAt(
   holder: object,
   name: string,
 ): { readonly form: string; readonly data: string } | undefined {
-  const found = Holding.attachedTo(holder);
+  const found = attached.get(holder);
   return found?.name === name ? found : undefined;
 }
