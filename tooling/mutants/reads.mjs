@@ -22,8 +22,8 @@ export const reads = [
   {
     name: 'an append names the round that comes next',
     file: 'consensus/rules/replication.ts',
-    find: 'commit, round: leadership.round, blocks };',
-    replace: 'commit, round: leadership.round + 1, blocks };',
+    find: 'commit, round: leadership.round, blocks, isCommitOnly };',
+    replace: 'commit, round: leadership.round + 1, blocks, isCommitOnly };',
   },
   {
     name: 'a leased read does not wait for what is committed',

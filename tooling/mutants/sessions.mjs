@@ -92,7 +92,7 @@ export const sessions = [
     name: 'the results of a durable state machine are told before they are kept',
     fast: true,
     file: 'sessions/sessions.ts',
-    find: 'this.table.record(request, outcome);\n      this.journal?.add(outcome);',
+    find: 'this.table.record(request, outcome);\n    this.journal?.add(outcome);',
     replace: 'this.table.record(request, outcome);',
     only: ['crashes', 'stops'],
     plan: longMemory,

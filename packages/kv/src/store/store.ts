@@ -219,9 +219,10 @@ export class Store {
   }
 
   /** Returns the previous record. */
-  put(key: string, text: string, version: number, lease = ''): KvRecord | undefined {
+  put(given: string, text: string, version: number, lease = ''): KvRecord | undefined {
     const number = this.#nextNumber;
-    this.tree.update(key, (previous) => {
+    // With the tree's string, the history does not keep a copy of the key for each of its changes.
+    this.tree.update(given, (previous, key) => {
       const record = this.isUpgraded
         ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
         : plainRecord(key, text, version);

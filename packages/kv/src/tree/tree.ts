@@ -48,14 +48,14 @@ export class Tree<V> {
     return previous;
   }
 
-  /** Sets `key` to what `valueFor` makes of its previous value, with one search if the key exists. */
-  update(key: string, valueFor: (previous: V | undefined) => V): void {
+  /** Sets `key` to what `valueFor` makes of its previous value, with one search if the key exists. It also gets the tree's own string for the key. */
+  update(key: string, valueFor: (previous: V | undefined, key: string) => V): void {
     let node = ownedBy(this.#epoch, this.#root);
     this.#replaceRoot(node);
     while (!node.isLeaf) node = ownChild(node, childIndex(node.keys, key));
     const at = lowerBound(node.keys, key);
-    if (node.keys[at] === key) node.values[at] = valueFor(node.values[at]);
-    else this.#insert(key, valueFor(undefined));
+    if (node.keys[at] === key) node.values[at] = valueFor(node.values[at], node.keys[at]!);
+    else this.#insert(key, valueFor(undefined, key));
   }
 
   #insert(key: string, value: V): void {
