@@ -10,7 +10,10 @@ export interface RaftTuning {
   readonly preVote: boolean;
   /** A leader that lost contact with a quorum steps down. Default true. */
   readonly checkQuorum: boolean;
-  /** How long vote requests are ignored after a leader's message; 0 turns it off. Default `electionTimeoutMinMs`. */
+  /**
+   * How long vote requests are ignored after a leader's message. Default `electionTimeoutMinMs`. 0 turns it off; leader tasks
+   * then exclude each other only if it is off on all members, and all have the same `leaderLeaseTimeoutMs`.
+   */
   readonly leaderStickinessMs: number;
   /** A leader whose storage does not complete a write for this long steps down. Default `electionTimeoutMaxMs`. */
   readonly diskStallTimeoutMs: number;

@@ -21,6 +21,8 @@ export class Run {
   machine!: SimulatedMachine;
   /** The host's application version at the start. */
   applicationVersion = 1;
+  /** The factor by which its timing options were last changed. */
+  timingFactor = 1;
   /** Operations of its storage that the disk has not completed. */
   operations = 0;
   /** When each command that this machine had appended as the leader was applied. */

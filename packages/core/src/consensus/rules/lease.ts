@@ -35,8 +35,8 @@ export function leaseUntil(replica: RaftState): number {
  * Until when this node may run leader tasks: the end of the lease, if stickiness can sustain one.
  *
  * Without stickiness a successor can be elected at any time. A leader then runs tasks for `leaderLeaseTimeoutMs` after
- * a quorum has responded, and every new leader first waits that long, so tasks are still mutually exclusive. Reads
- * cannot use this, because the successor commits writes meanwhile.
+ * a quorum has responded, and every new leader first waits that long, so tasks are still mutually exclusive if all
+ * members have the same value. Reads cannot use this, because the successor commits writes meanwhile.
  */
 export function tasksUntil(replica: RaftState, now: number): number {
   const { leadership, commit, options, configuration } = replica;

@@ -2,7 +2,7 @@ import type { RaftTuning } from '../../api/tuning.js';
 import type { ApplyOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
-import type { Clock } from '../../contracts/clock.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
@@ -70,6 +70,8 @@ export class Proposals<R> {
   private lastPosition = 0;
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
+  /** Ends the pause. There is only one: with a timer per rejected batch, each retry of the two lanes would double their number. */
+  private retryTimer: Timer | null = null;
   /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
   private inFlight = 0;
   /** Calls that the version gate held at the last `add`. */
@@ -348,7 +350,8 @@ export class Proposals<R> {
       if (!call.settled) (call.isUrgent ? this.urgent : this.ordinary).queue.add(call);
     }
     this.holdUntil = clock.now() + pauseMs;
-    clock.setTimer(driver.wake, pauseMs);
+    this.retryTimer?.cancel();
+    this.retryTimer = clock.setTimer(driver.wake, pauseMs);
   }
 
   /** What the queued commands were waiting for may have ended. */

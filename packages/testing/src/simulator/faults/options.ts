@@ -22,6 +22,7 @@ function retime(host: Host, factor: number): void {
   world.coverage.retimings++;
   world.trace.line(host.id, () => `runs at ${factor} times its timing`);
   world.touch(host, host.run!);
+  host.run!.timingFactor = factor;
   const timing = {
     heartbeatIntervalMs: factor * heartbeatIntervalMs,
     electionTimeoutMinMs: factor * electionTimeoutMinMs,

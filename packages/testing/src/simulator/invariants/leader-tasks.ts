@@ -8,11 +8,14 @@ const delaying: readonly string[] = ['clocks', 'late-timers', 'slow-nodes'];
 export function startLeaderTask(host: Host, run: Run): void {
   const { world, id } = host;
   const isTimely = !delaying.some((name) => world.plan.faults.includes(name));
+  const isSticky = (world.plan.tuningOf(host.number).leaderStickinessMs ?? 0) > 0;
   run.node.onLeadership(({ signal }) => {
     const { onDuty } = world;
     if (!run.dead) {
       const isOther = onDuty !== null && !onDuty.run.dead && !onDuty.signal.aborted;
-      if (isTimely && isOther && !onDuty.host.isBehind)
+      // Without stickiness, a new leader waits for the length of its own lease, so the guarantee assumes that none is longer.
+      const waitsEnough = isSticky || run.timingFactor >= (onDuty?.run.timingFactor ?? 0);
+      if (isTimely && waitsEnough && isOther && !onDuty.host.isBehind)
         world.violate('one on duty', `${onDuty.host.id} and ${id} run the leader task at the same time`);
       world.onDuty = { host, run, signal };
       world.coverage.duties++;
