@@ -44,6 +44,7 @@ test('the report of a real run has its unhandled rejections, retries, and failur
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const tests = `let attempts = 0;
     test('leaks', async () => { Promise.reject(new Error('leaked')); await new Promise((done) => setTimeout(done, 20)); });
+    test('fails', () => { throw new Error('no leader'); });
     test('retries', { retry: 1 }, () => expect(attempts++).toBe(1));
     describe('suite', () => { beforeAll(() => { throw new Error('no server'); }); test('needs it', () => {}); });`;
   writeFileSync(join(folder, 'a.test.mjs'), tests);
@@ -54,7 +55,8 @@ test('the report of a real run has its unhandled rejections, retries, and failur
   await runCaptured({ file: process.execPath, args, cwd: folder, env: { RAFT_TEST_REPORT: file } });
   expect(summaryOf(readReport(file)).split('\n').sort()).toEqual([
     '0 flaky (failed, then passed when rerun)',
-    '2 passed, 4 failed, 1 skipped',
+    '2 passed, 5 failed, 1 skipped',
+    'failed: a.test.mjs > fails: no leader',
     'failed: a.test.mjs > suite > (setup or teardown)',
     'failed: b.test.mjs > (setup or teardown)',
     'failed: passed only by its own retry: a.test.mjs > retries',

@@ -185,6 +185,20 @@ describe('a replacement connection', () => {
     expect(both.node.reachability.every(({ reachable }) => reachable)).toBe(true);
   });
 
+  it('is itself replaced only after the old one was read, when both ends have new certificates', async () => {
+    const both = await bench();
+    const raw = await connected(both);
+    raw.say(FrameKind.renew);
+    const heir = await both.listener.connection(1);
+    await heir.accept();
+    await raw.hears(3);
+    heir.say(FrameKind.renew);
+    await roundTrip(both.node);
+    expect(both.listener.connections).toHaveLength(2);
+    raw.say(FrameKind.pong);
+    await both.listener.connection(2);
+  });
+
   it('takes over and reports a loss when the old one ends early', async () => {
     const both = await bench();
     const raw = await connected(both);

@@ -27,9 +27,10 @@ export default class TestReporter {
         if (suite.errors().length > 0) report.tests.push({ file, name, status: 'failed', isHook: true });
       }
       for (const test of module.children.allTests()) {
-        const { state } = test.result();
+        const { state, errors } = test.result();
+        const reason = errors?.[0]?.message.replace(/\s+/g, ' ').slice(0, 400);
         // Still pending: its worker has died.
-        report.tests.push({ file, name: test.fullName, status: state === 'pending' ? 'failed' : state });
+        report.tests.push({ file, name: test.fullName, status: state === 'pending' ? 'failed' : state, reason });
         if (test.diagnostic()?.flaky) report.errors.push(`passed only by its own retry: ${file} > ${test.fullName}`);
       }
     }

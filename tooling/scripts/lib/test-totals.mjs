@@ -7,6 +7,7 @@ import { root } from './workspace.mjs';
  * @property {string} file  Relative to the workspace.
  * @property {string} name  With its suites: `suite > test`.
  * @property {'passed' | 'failed' | 'skipped'} status
+ * @property {string | undefined} [reason]  The start of its first error, for those who have only the end of the output.
  * @property {boolean} [isHook]  Not a test: a file or suite that failed outside of its tests.
  *
  * @typedef {object} Report
@@ -55,6 +56,9 @@ export function totalsOf({ tests, errors }) {
   return { passed: count('passed'), failed: count('failed') + errors.length, skipped: count('skipped') };
 }
 
+/** @param {TestResult} test */
+const lineOf = ({ file, name, reason }) => `${file} > ${name}${reason === undefined ? '' : `: ${reason}`}`;
+
 /**
  * The end of CI's output. The last line is exactly "N passed, N failed", with ", N skipped" when there are any.
  * @param {Report} report
@@ -63,9 +67,9 @@ export function summaryOf(report) {
   const { tests, errors, flaky = [] } = report;
   const { passed, failed, skipped } = totalsOf(report);
   return [
-    ...tests.filter(({ status }) => status === 'failed').map(({ file, name }) => `failed: ${file} > ${name}`),
+    ...tests.filter(({ status }) => status === 'failed').map((test) => `failed: ${lineOf(test)}`),
     ...errors.map((error) => `failed: ${error}`),
-    ...flaky.map(({ file, name }) => `flaky: ${file} > ${name}`),
+    ...flaky.map((test) => `flaky: ${lineOf(test)}`),
     `${flaky.length} flaky (failed, then passed when rerun)`,
     `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
   ].join('\n');

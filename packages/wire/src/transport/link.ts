@@ -57,6 +57,8 @@ export class Link {
   private dialledAt = 0;
   /** A replaced connection, kept until the peer has read all of it. */
   private draining: Dialled | undefined;
+  /** A renewal waits for the end of `draining`: the peer closes a connection that was replaced twice, read or not. */
+  private isRenewalDue = false;
   private lastFailure: string | undefined;
   private firstFailedAt: number | undefined;
   private readonly outbox: Outbox;
@@ -167,6 +169,8 @@ export class Link {
    */
   renew(): void {
     if (this.state.name !== 'up' || this.state.replacement !== undefined) return;
+    this.isRenewalDue = this.draining !== undefined;
+    if (this.isRenewalDue) return;
     this.state.replacement = this.connect((events) => new Outbound(this.peer, this.purpose, this.environment, events));
   }
 
@@ -256,6 +260,7 @@ export class Link {
       this.draining = undefined;
       if (!isRead) this.events.onLoss('its old connection ended before everything was read');
       if (this.state.name === 'up' && this.state.connection === replacement) this.outbox.attach(connection, agreement);
+      if (this.isRenewalDue) this.renew();
     });
     this.log('info', 'renewed its connection');
   }
