@@ -3,5 +3,5 @@ name: raft
 description: A Raft cluster that serves a replicated key-value map, or runs any image that reads the same configuration file.
 type: application
 version: 0.2.0
-appVersion: 0.1.0
+appVersion: 0.2.0
 kubeVersion: ">=1.30.0-0"
