@@ -101,12 +101,15 @@ it('runs no query for a client that does not read, and refuses it at its deadlin
 
 it('serves a client that reads beside others that do not', async () => {
   const { client } = await start();
-  const stalled = times(16, () => client(true));
+  const stalled = times(Math.ceil((4 * MiB) / large.length), () => client(true));
+  const unsentBytes = () => stalled.reduce((sum, one) => sum + one.unsentBytes, 0);
   await settle();
-  for (const one of stalled) one.stall().send(times(10, get));
-  await until(() => expect(stalled.reduce((sum, { unsentBytes }) => sum + unsentBytes, 0)).toBeGreaterThan(4 * MiB));
+  // One request each fills the budget on any machine. With more, how full it gets depends on how many run in one event-loop iteration.
+  for (const one of stalled) one.stall().send([get(0)]);
+  await until(() => expect(unsentBytes()).toBeGreaterThan(4 * MiB));
+  for (const one of stalled) one.send(times(9, (i) => get(i + 1)));
   await settle();
-  expect(stalled.reduce((sum, { unsentBytes }) => sum + unsentBytes, 0)).toBeLessThan(4.5 * MiB);
+  expect(unsentBytes()).toBeLessThan(4.5 * MiB);
   const prompt = client(true);
   prompt.send([get(1)]);
   await until(() => expect(prompt.of('result')).toHaveLength(1));

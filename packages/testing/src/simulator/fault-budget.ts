@@ -37,8 +37,11 @@ export function isHealed(host: Host): boolean {
   const takesPart = replica.admitted && replica.log.isWhole && oldVoters === null && isSettled;
   const { rotten } = host;
   if (rotten?.run === host.run && host.disk.durably(rotten!.record.key) === rotten!.record.value) return false;
+  const { durableLog } = host.disk;
+  // The node ignores the entries after a corrupt record, and deletes them when the leader sends their replacement.
+  if (durableLog.lastIndex > replica.log.lastIndex) return false;
   const last = ledger.lastCommitted;
-  return takesPart && host.disk.durableLog.holds(last, ledger.termCommittedAt(last)!);
+  return takesPart && durableLog.holds(last, ledger.termCommittedAt(last)!);
 }
 
 /** Whether every set of voters has a majority without the harmed machines, and without `next` if that is harmed too. */
