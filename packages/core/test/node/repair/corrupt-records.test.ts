@@ -41,6 +41,19 @@ it('a corrupt record that is overwritten entirely causes no error', async () => 
   expect(await storage.getRange(logStart, logEnd)).toHaveLength(60);
 });
 
+it('ignored records stay until entries replace them, and none is left behind those entries', async () => {
+  const storage = await logWith(60);
+  const durable = new DurableLog(storage, true);
+  durable.distrustFrom(0);
+  const nothing = { id: 1, hardState: null, install: null, truncateFrom: null, blocks: [], compactTo: null };
+  await durable.write({ ...nothing, hardState: { term: 2, vote: null }, end: { index: 0, term: 0 } }, null);
+  // Lets the test read every record.
+  storage.refused = hex(logKey(0));
+  expect(await storage.getRange(logStart, logEnd)).toHaveLength(80);
+  await durable.write({ ...nothing, blocks: [entry(1)], end: { index: 1, term: 1 } }, null);
+  expect(await storage.getRange(logStart, logEnd)).toHaveLength(1);
+});
+
 it('one corrupt response of a session command hides no other', async () => {
   const storage = corruptRecordStorage();
   await storage.open();
