@@ -118,11 +118,19 @@ function begin(world: World, host: Host, what: string, call: Promise<unknown>): 
     (error: RaftError) => {
       if (run!.dead) return;
       settle(error.code);
-      if (!expectedRefusals.has(error.code)) {
+      if (!isExpectedRefusal(world, error)) {
         world.violate('typed failures', `${what} failed with ${error.code} ${error.message}`);
       }
     },
   );
+}
+
+/** Whether a membership change or a leadership transfer may fail with this error. */
+export function isExpectedRefusal(world: World, { code, details }: RaftError): boolean {
+  if (code !== 'RAFT_IDENTITY_CONFLICT') return expectedRefusals.has(code);
+  // A call that is retried finds its node added already, and that node may have lost its storage since.
+  const added = world.host(String(details.nodeId));
+  return added !== undefined && (added.wasHarmed || added.harm !== null);
 }
 
 const expectedRefusals: ReadonlySet<string> = new Set([
