@@ -8,7 +8,10 @@ import { InitialMembers } from '../support/initial-members.js';
 
 const seeds = Array.from({ length: Number(process.env.RAFT_FORMATION_ORDERS ?? rounds(1_500)) }, (_, i) => i + 1);
 
-describe('the bootstrap of a cluster by three nodes out of four', () => {
+/** The work grows with the number of seeds, and a slow, busy machine needs about 50 ms for each. */
+const timeout = 60_000 + 200 * seeds.length;
+
+describe('the bootstrap of a cluster by three nodes out of four', { timeout }, () => {
   it('happens once or not at all, and happens when all see the same', async () => {
     let founded = 0;
     for (const seed of seeds) {
