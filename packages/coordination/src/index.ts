@@ -1,6 +1,7 @@
 export { type Counter, counter } from './counter.js';
 export { cronSchedule, listSchedules } from './cron/controls.js';
 export { cron } from './cron/cron.js';
+export { type NodeCronCoordinator, nodeCronCoordinator } from './cron/node-cron.js';
 export type {
   CronContext,
   CronControls,
@@ -11,10 +12,16 @@ export type {
   CronStatus,
   CronSteps,
 } from './cron/types.js';
-export { campaign, type ElectOptions, elect, type Leader, leaderOf, watchLeader } from './election.js';
-export type { Held } from './line.js';
-export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock, withLock } from './lock.js';
-export { type NodeCronCoordinator, nodeCronCoordinator } from './node-cron.js';
+export { campaign, type ElectOptions, elect, type Leader, leaderOf, watchLeader } from './locks/election.js';
+export type { Held } from './locks/line.js';
+export { type LockOptions, lock, type SemaphoreOptions, semaphore, tryLock, withLock } from './locks/lock.js';
+export {
+  listReadWriteLocks,
+  type ReadWriteContender,
+  type ReadWriteLock,
+  readWriteLock,
+} from './locks/read-write-lock.js';
+export { listQueues, queue } from './queue/queue.js';
 export type {
   Job,
   JobInfo,
@@ -29,7 +36,5 @@ export type {
   RunningJob,
   WorkOptions,
 } from './queue/types.js';
-export { listQueues, queue } from './queue.js';
-export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit.js';
-export { listReadWriteLocks, type ReadWriteContender, type ReadWriteLock, readWriteLock } from './read-write-lock.js';
+export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit/rate-limit.js';
 export type { WaitOptions } from './waiting.js';

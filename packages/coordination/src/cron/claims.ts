@@ -2,7 +2,7 @@
 import { RaftError } from '@raft/core';
 import type { KvCondition } from '@raft/kv';
 import { thisProcess } from '../keys.js';
-import { revokeQuietly } from '../line.js';
+import { revokeQuietly } from '../locks/line.js';
 import { invalid } from '../options.js';
 import type { Claim } from './planner.js';
 import { messageOf } from './reporter.js';

@@ -1,7 +1,7 @@
 import type { RaftError, ReadOptions } from '@raft/core';
+import { gapInHistory, wereMissed } from '../compat/cron-past.js';
 import { invalid } from '../options.js';
 import { clipped, closed, type Gap, gapAt, maxGaps, opened, toleranceMs } from './gaps.js';
-import { gapInHistory, wereMissed } from './past.js';
 import { inFuture, overrun } from './problems.js';
 import { repeatMs } from './reporter.js';
 import type { Setup } from './setup.js';

@@ -1,12 +1,12 @@
 import { inspect } from 'node:util';
 import type { ApplyOptions } from '@raft/core';
 import { fromWire, type KvClaimedJob, type KvQueueAction, type KvQueueResult, type KvTxn, plainValue } from '@raft/kv';
+import { version2Txn } from '../compat/queue-version-2.js';
 import { checkInteger, invalid } from '../options.js';
 import type { Channel, Sent } from './channel.js';
 import { perWrite, sizeOf } from './push.js';
 import { rules } from './rules.js';
 import type { AckOptions, Job, NackOptions } from './types.js';
-import { version2Txn } from './version-2.js';
 import type { Waiter } from './waiter.js';
 
 /** The jobs of one claim. `token` identifies their deliveries, and `sentAt` is a time before the lease began. */

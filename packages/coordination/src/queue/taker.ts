@@ -1,9 +1,9 @@
 import type { Holding } from '@raft/core';
+import { Version2Claims } from '../compat/queue-version-2.js';
 import { persist, Scope, unlessStopped, type WaitOptions } from '../waiting.js';
 import { type Channel, mayBeTooOld } from './channel.js';
 import { type Claim, claimOf, Delivery, type DeliverySettings, type Holder } from './delivery.js';
 import type { Job } from './types.js';
-import { Version2Claims } from './version-2.js';
 import { leaveWithinMs, Waiter } from './waiter.js';
 
 /** For how long a place in the line is kept for the next `take`. It is less than the time that a woken waiter has to answer. */

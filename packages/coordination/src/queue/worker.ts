@@ -1,5 +1,6 @@
 import { type Holding, RaftError } from '@raft/core';
 import type { Renewal, RenewalOrder } from '@raft/kv';
+import { Version2Claims } from '../compat/queue-version-2.js';
 import { isTransient, Scope, sleep } from '../waiting.js';
 import { type Channel, mayBeTooOld } from './channel.js';
 import { type Claim, claimOf, type DeliverySettings, type Ending, errorText } from './delivery.js';
@@ -7,7 +8,6 @@ import { perWrite, sizeOf } from './push.js';
 import { Run } from './run.js';
 import { leastClaimTimeoutMs } from './taker.js';
 import type { RunningJob, WorkOptions } from './types.js';
-import { Version2Claims } from './version-2.js';
 import { Waiter } from './waiter.js';
 
 const retryAfterMs = { transient: 100, lasting: 1_000 };

@@ -1,10 +1,10 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 import { type CallOptions, RaftError } from '@raft/core';
 import { maxRangeLimit } from '@raft/kv';
-import { type Kv, prefixOf } from './keys.js';
-import { checkInteger, checkKv } from './options.js';
-import { countWithKeys, maxCostInKeys } from './rate-limit-version-2.js';
-import { rules } from './rules.js';
+import { countWithKeys, maxCostInKeys } from '../compat/rate-limit-version-2.js';
+import { type Kv, prefixOf } from '../keys.js';
+import { checkInteger, checkKv } from '../options.js';
+import { rules } from '../rules.js';
 
 export interface RateLimitOptions extends CallOptions {
   /** The most calls that are allowed within any `windowMs`. A call counts as its `cost`. */

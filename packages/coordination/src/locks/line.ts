@@ -4,10 +4,10 @@
  */
 import { RaftError } from '@raft/core';
 import type { JsonValue, KvCondition, KvEntry, KvKeys, KvRenewedLease } from '@raft/kv';
+import type { Kv } from '../keys.js';
+import { checkCallback, rules } from '../rules.js';
+import { isTransient, nextEvent, Scope, withSignal } from '../waiting.js';
 import { isEmpty, nextProof, surveyOf } from './agreement.js';
-import type { Kv } from './keys.js';
-import { checkCallback, rules } from './rules.js';
-import { isTransient, nextEvent, Scope, withSignal } from './waiting.js';
 
 /** A lock, a permit of a semaphore, or a leadership. `await using` releases it. */
 export interface Held extends AsyncDisposable {

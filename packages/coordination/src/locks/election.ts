@@ -3,12 +3,12 @@
 import { isUint8Array } from 'node:util/types';
 import type { ReadOptions } from '@raft/core';
 import { type JsonFields, type JsonValue, type KvEntry, plainValue } from '@raft/kv';
-import { type Kv, prefixOf, sequenceOf } from './keys.js';
+import { type Kv, prefixOf, sequenceOf } from '../keys.js';
+import { checkKv, invalid } from '../options.js';
+import { rules } from '../rules.js';
+import { nextEvent, persist, unlessStopped, withSignal } from '../waiting.js';
 import type { Held, Place } from './line.js';
 import { acquire, type LockOptions, lineOf } from './lock.js';
-import { checkKv, invalid } from './options.js';
-import { rules } from './rules.js';
-import { nextEvent, persist, unlessStopped, withSignal } from './waiting.js';
 
 export interface ElectOptions<T = never> extends LockOptions {
   /** What others read about this candidate when it is the leader, such as its URL. Default: its host name and process id. */

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import { type Kv, prefixOf, thisProcess } from './keys.js';
-import { checkKv, invalid } from './options.js';
-import { rules } from './rules.js';
+import { type Kv, prefixOf, thisProcess } from '../keys.js';
+import { checkKv, invalid } from '../options.js';
+import { rules } from '../rules.js';
 
 /** The shape of node-cron's `RunCoordinator`. */
 export interface NodeCronCoordinator {

@@ -1,9 +1,9 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import { type Kv, prefixOf, thisProcess } from './keys.js';
+import { type Kv, prefixOf, thisProcess } from '../keys.js';
+import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from '../options.js';
+import { rules } from '../rules.js';
+import { persist, type WaitOptions } from '../waiting.js';
 import { enter, type Held, type Line } from './line.js';
-import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from './options.js';
-import { rules } from './rules.js';
-import { persist, type WaitOptions } from './waiting.js';
 
 /** `signal` and `timeoutMs` limit only the wait: neither releases what was acquired. */
 export interface LockOptions extends WaitOptions {

@@ -2,9 +2,9 @@
 import type { ReadOptions } from '@raft/core';
 import type { KvEntry, KvOperation } from '@raft/kv';
 import { thisProcess } from '../keys.js';
+import type { Channel, QueueTxn } from '../queue/channel.js';
+import type { Claim, Ending } from '../queue/delivery.js';
 import { nextEvent } from '../waiting.js';
-import type { Channel, QueueTxn } from './channel.js';
-import type { Claim, Ending } from './delivery.js';
 
 /** The value of a claim that only delays the next delivery. */
 const delayed = false;

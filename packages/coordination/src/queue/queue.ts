@@ -8,14 +8,15 @@ import {
   type KvQueueQuery,
   queueSettingsProblem,
 } from '@raft/kv';
-import type { Kv } from './keys.js';
-import { checkInteger, checkKv, invalid } from './options.js';
-import { Channel, mayBeTooOld, readQueue } from './queue/channel.js';
-import type { DeliverySettings } from './queue/delivery.js';
-import { jobOptionsOf, pushMany, pushSteps, stepOf } from './queue/push.js';
-import { resultOf } from './queue/results.js';
-import { rules } from './queue/rules.js';
-import { Taker } from './queue/taker.js';
+import type { Kv } from '../keys.js';
+import { checkInteger, checkKv, invalid } from '../options.js';
+import { persist, type WaitOptions } from '../waiting.js';
+import { Channel, mayBeTooOld, readQueue } from './channel.js';
+import type { DeliverySettings } from './delivery.js';
+import { jobOptionsOf, pushMany, pushSteps, stepOf } from './push.js';
+import { resultOf } from './results.js';
+import { rules } from './rules.js';
+import { Taker } from './taker.js';
 import type {
   Job,
   JobInfo,
@@ -31,9 +32,8 @@ import type {
   QueueWorker,
   RunningJob,
   WorkOptions,
-} from './queue/types.js';
-import { Worker } from './queue/worker.js';
-import { persist, type WaitOptions } from './waiting.js';
+} from './types.js';
+import { Worker } from './worker.js';
 
 interface QueuePage {
   readonly queues: readonly QueueStatus[];

@@ -4,7 +4,7 @@
  * even for a moment in which a third could take it as the rule.
  */
 import type { KvCondition, KvEntry } from '@raft/kv';
-import { invalid } from './options.js';
+import { invalid } from '../options.js';
 
 /** The steps that read what `nextProof` needs. */
 export function surveyOf(prefix: string, markers: string) {

@@ -1,7 +1,7 @@
 /** `rateLimit` while the cluster is at application version 2: each allowed call is as many keys as its cost. */
 import type { CallOptions } from '@raft/core';
 import type { KvCondition, KvRateCall, KvRateResult } from '@raft/kv';
-import type { Kv } from './keys.js';
+import type { Kv } from '../keys.js';
 
 /** A transaction has a limited number of steps. */
 export const maxCostInKeys = 500;

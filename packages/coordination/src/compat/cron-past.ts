@@ -1,10 +1,10 @@
 /** What can be learnt about the claims of an earlier release, which records neither its expression nor gaps. */
 import { RaftError, type ReadOptions } from '@raft/core';
 import type { KvEntry } from '@raft/kv';
+import type { Gap } from '../cron/gaps.js';
+import type { Schedule } from '../cron/schedule.js';
+import type { Stored } from '../cron/stored.js';
 import type { Kv } from '../keys.js';
-import type { Gap } from './gaps.js';
-import type { Schedule } from './schedule.js';
-import type { Stored } from './stored.js';
 
 /** Ticks that were missed for no longer than this are put down to the deploy that brought this release. */
 const deployMs = 3_600_000;

@@ -3,12 +3,12 @@
  * Readers and writers append their keys under two prefixes. The map numbers all appended keys from one sequence, so together they are
  * one line, in which a contender finds the nearest one of either kind without reading those in between.
  */
-import { type Kv, prefixOf, sequenceOf } from './keys.js';
+import { type Kv, prefixOf, sequenceOf } from '../keys.js';
+import { checkKv } from '../options.js';
+import { rules } from '../rules.js';
+import { persist } from '../waiting.js';
 import { contend, type Held, type Line, nextChange, type Place, removed, type Turn } from './line.js';
 import { type LockOptions, lineOf } from './lock.js';
-import { checkKv } from './options.js';
-import { rules } from './rules.js';
-import { persist } from './waiting.js';
 
 /** Any number of readers, or one writer, in the order of arrival. The `try` methods give null instead of waiting. */
 export interface ReadWriteLock {
