@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
-import { bytePrefixRange, changeAccess, newUserToken } from '@raft/kv/etcd';
+import { bytePrefixRange, changeAccess, newUserToken } from '@raft/kv/access';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { clientProtocol } from '@raft/wire/client';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';

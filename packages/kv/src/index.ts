@@ -24,7 +24,7 @@ export {
 export type { KvWatchOptions } from './client/watch.js';
 export { type JsonFields, type JsonValue, jsonEqual, type KvInput, maxJsonDepth } from './json.js';
 export type { KvLimitChanges, KvUsage } from './protocol.js';
-export { jobOptionsProblem, queueSettingsProblem } from './queue/checks.js';
+export { jobOptionsProblem, queueSettingsProblem } from './recipes/queue/checks.js';
 export type {
   KvBackoff,
   KvClaimedJob,
@@ -34,8 +34,8 @@ export type {
   KvQueueQuery,
   KvQueueResult,
   KvQueueStatus,
-} from './queue/types.js';
-export type { KvRateCall, KvRateResult } from './rate/command.js';
+} from './recipes/queue/types.js';
+export type { KvRateCall, KvRateResult } from './recipes/rate/command.js';
 export { KvStateMachine } from './state-machine.js';
 export type { KvLimits, KvStateMachineOptions } from './store/limits.js';
 export type {

@@ -2,8 +2,8 @@
 import type { AccessCommand, AccessResult, RequestAs } from './access/types.js';
 import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
-import type { DeliveryCondition, InNamespace, KvQueueQuery, QueueStep } from './queue/types.js';
-import type { KvRateResult, RateCommand } from './rate/command.js';
+import type { DeliveryCondition, InNamespace, KvQueueQuery, QueueStep } from './recipes/queue/types.js';
+import type { KvRateResult, RateCommand } from './recipes/rate/command.js';
 import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';

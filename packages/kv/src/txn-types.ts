@@ -1,5 +1,5 @@
 import type { JsonValue } from './json.js';
-import type { KvPushStep } from './queue/types.js';
+import type { KvPushStep } from './recipes/queue/types.js';
 import type { KvCount, KvEntry, KvGet, KvKeys, KvPage, KvRange } from './types.js';
 
 /** How the stored side compares with the given one. */

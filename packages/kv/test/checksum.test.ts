@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { checksumOf } from '../src/store/checksum.js';
+import { checksumOf } from '../src/compat/checksum.js';
 
 it("a record's checksum is that of the releases, with which members compare it", () => {
   const versions = [

@@ -60,7 +60,7 @@ const below = 'has a table of its own';
 /** A function makes the requests for a target: they must work for the user's own, and be denied for that of another. */
 const tables = {
   commands: {
-    names: casesOf('checks/commands.ts', 'commandProblem'),
+    names: casesOf('requests/command-checks.ts', 'commandProblem'),
     send: 'apply',
     cases: {
       set: ({ key }) => [
@@ -96,7 +96,7 @@ const tables = {
     },
   },
   steps: {
-    names: casesOf('checks/commands.ts', 'operationProblem'),
+    names: casesOf('requests/command-checks.ts', 'operationProblem'),
     send: 'apply',
     cases: {
       set: (t) =>
@@ -122,7 +122,7 @@ const tables = {
     },
   },
   'queue actions': {
-    names: casesOf('queue/checks.ts', 'queueStepProblem'),
+    names: casesOf('recipes/queue/checks.ts', 'queueStepProblem'),
     send: 'apply',
     cases: Object.fromEntries([
       action('claim', () => ({ count: 1, ttlMs: 1, worker: 'w' })),
@@ -136,7 +136,7 @@ const tables = {
     ]),
   },
   queries: {
-    names: casesOf('checks/queries.ts', 'queryProblem'),
+    names: casesOf('requests/query-checks.ts', 'queryProblem'),
     send: 'read',
     cases: {
       get: ({ key }) => [
@@ -158,7 +158,7 @@ const tables = {
     },
   },
   'queue queries': {
-    names: casesOf('queue/checks.ts', 'queueQueryProblem'),
+    names: casesOf('recipes/queue/checks.ts', 'queueQueryProblem'),
     send: 'read',
     cases: {
       version: always({ type: 'queue', read: 'version' }),

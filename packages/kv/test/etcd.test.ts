@@ -1,9 +1,9 @@
 import { CommandRejected } from '@raft/core';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { byteKey, storedKey } from '../src/engine/byte-keys.ts';
 import { bytesOfText, textOfBytes } from '../src/etcd/bytes.ts';
 import { KvStateMachine } from '../src/index.ts';
+import { byteKey, storedKey } from '../src/store/byte-keys.ts';
 import { bytesOf, cut } from './helpers.ts';
 
 const put = (key: string, lease = '') => ({ op: 'put', key, text: '1', lease, previous: false });

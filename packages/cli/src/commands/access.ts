@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { type AccessChange, type AccessView, changeAccess, readAccess } from '@raft/kv/etcd';
+import { type AccessChange, type AccessView, changeAccess, readAccess } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { ExitCode } from '../exit-codes.js';
 import { type MapUse, withMap } from '../map.js';

@@ -1,4 +1,4 @@
-import { type AccessChange, bytePrefixRange, byteRangeText, type Permission } from '@raft/kv/etcd';
+import { type AccessChange, bytePrefixRange, byteRangeText, type Permission } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { Shell } from '../shell.js';
 import { type AccessUse, collect, invalid, withAccess } from './access.js';

@@ -1,6 +1,7 @@
 /** Permissions are ranges of byte strings. Native requests order their keys by UTF-16 units, which differs beyond ASCII. */
-import { asciiLength, byteKey } from '../engine/byte-keys.js';
+
 import type { Keys } from '../engine/operations.js';
+import { asciiLength, byteKey } from '../store/byte-keys.js';
 import { type KeyRange, keyAfter, prefixEnd, sharedPrefix } from '../store/key-range.js';
 
 /** The byte strings that begin with these bytes. */

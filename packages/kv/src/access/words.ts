@@ -1,6 +1,7 @@
 /** How errors and the audit log name keys. */
-import { storedKey } from '../engine/byte-keys.js';
+
 import type { Keys } from '../engine/operations.js';
+import { storedKey } from '../store/byte-keys.js';
 import { type KeyRange, keyAfter, prefixEnd } from '../store/key-range.js';
 import { bytePrefixRange } from './ranges.js';
 

@@ -12,7 +12,7 @@ import {
 } from '@raft/core';
 import type { JsonFields, JsonValue, KvInput, KvStepInput } from '../json.js';
 import type { KvLimitChanges, KvUsage } from '../protocol.js';
-import { namespaceProblem } from '../store/recipe-keys.js';
+import { namespaceProblem } from '../recipes/layout.js';
 import type { KvCondition, KvExpiry, KvLeaseStatus, KvOperation, KvTxn, KvTxnResult } from '../txn-types.js';
 import type {
   KvCommand,

@@ -9,9 +9,9 @@ import {
 } from '@raft/core';
 import { requestAs } from '../access/requests.js';
 import type { KvPrincipal } from '../access/types.js';
-import { commandProblem } from '../checks/commands.js';
 import { isObject } from '../checks/fields.js';
 import type { CommandResults, MapCommand, MapQuery, Version2Command, Version3Command } from '../protocol.js';
+import { commandProblem } from '../requests/command-checks.js';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '../types.js';
 import type { Renewer } from './renewal.js';
 import { SharedSession } from './session.js';

@@ -1,5 +1,5 @@
 import type { CallOptions, Clock, ReadOptions, ReadResult } from '@raft/core';
-import type { KvQueueQuery } from '../queue/types.js';
+import type { KvQueueQuery } from '../recipes/queue/types.js';
 import { type KvNode, query } from './node.js';
 import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
 

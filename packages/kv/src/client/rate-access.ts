@@ -1,5 +1,5 @@
 import type { CallOptions } from '@raft/core';
-import type { KvRateCall, KvRateResult } from '../rate/command.js';
+import type { KvRateCall, KvRateResult } from '../recipes/rate/command.js';
 import { applyOnce, type KvNode } from './node.js';
 
 /**

@@ -1,5 +1,5 @@
 import { RaftError, type ReadResult, type WatchBatch, type WatchOptions } from '@raft/core';
-import { watchProblem } from '../checks/queries.js';
+import { watchProblem } from '../requests/query-checks.js';
 import { keyAfter } from '../store/key-range.js';
 import type { KvEvent, KvKeys, KvPage, KvRange } from '../types.js';
 import { fromWire } from './bytes.js';

@@ -1,7 +1,7 @@
 /** What both protocols compile to. Nothing here knows a protocol's syntax, results or error texts. */
 import type { JsonValue } from '../json.js';
-import type { PushAction } from '../queue/steps.js';
-import type { Delivery, KvQueueAction } from '../queue/types.js';
+import type { PushAction } from '../recipes/queue/steps.js';
+import type { Delivery, KvQueueAction } from '../recipes/queue/types.js';
 import type { Scale } from '../store/change.js';
 import type { KeyRange } from '../store/key-range.js';
 import type { Pair } from '../store/record.js';

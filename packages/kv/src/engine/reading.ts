@@ -1,5 +1,5 @@
-import { acknowledgeable } from '../queue/steps.js';
-import type { Delivery } from '../queue/types.js';
+import { acknowledgeable } from '../recipes/queue/steps.js';
+import type { Delivery } from '../recipes/queue/types.js';
 import { contains, type KeyRange } from '../store/key-range.js';
 import { droppedRecord, type KvRecord, type Pair } from '../store/record.js';
 import type { ReadableStore } from '../store/store.js';

@@ -1,7 +1,7 @@
+import { asciiLength, byteKey, storedRange } from '../store/byte-keys.js';
 import { contains, type KeyRange, keyAfter } from '../store/key-range.js';
 import type { KvRecord, Pair } from '../store/record.js';
 import type { TreeView } from '../tree/view.js';
-import { asciiLength, byteKey, storedRange } from './byte-keys.js';
 import type { Meter } from './meter.js';
 import type { Keys, Sliced } from './operations.js';
 import { compareText, sorted } from './sort.js';

@@ -1,15 +1,15 @@
 import { type Guard, guardOf } from '../access/guard.js';
 import { sequenceDigits } from '../checks/fields.js';
-import { QueueEditor } from '../queue/editor.js';
-import { settleQueues } from '../queue/maintenance.js';
-import { runQueueStep } from '../queue/steps.js';
+import { namespaceLength } from '../recipes/layout.js';
+import { QueueEditor } from '../recipes/queue/editor.js';
+import { settleQueues } from '../recipes/queue/maintenance.js';
+import { runQueueStep } from '../recipes/queue/steps.js';
+import { byteKey, storedKey } from '../store/byte-keys.js';
 import { type Moment, newLeaseId, statusOf } from '../store/lease-times.js';
 import { leaseOf } from '../store/leases.js';
-import { namespaceLength } from '../store/recipe-keys.js';
 import type { KvRecord, Pair } from '../store/record.js';
 import type { Store } from '../store/store.js';
 import type { TreeView } from '../tree/view.js';
-import { byteKey, storedKey } from './byte-keys.js';
 import { Meter } from './meter.js';
 import {
   atOnce,

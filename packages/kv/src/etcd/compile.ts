@@ -1,9 +1,9 @@
 /** Compiles etcd's requests, which have been checked, to the engine's operations. */
 import { type Attachment, attachmentAt } from '@raft/core';
 import { isBase64, isObject } from '../checks/fields.js';
-import { storedKey } from '../engine/byte-keys.js';
 import type { Condition, NumberField, Read, Step } from '../engine/operations.js';
 import { leastAttachedLength } from '../native/values.js';
+import { storedKey } from '../store/byte-keys.js';
 import { base64Mark, rawMark, storedOf } from '../store/value.js';
 import { isJsonText } from './bytes.js';
 import { maxTxnDepth } from './checks.js';

@@ -1,10 +1,10 @@
 /**
- * What `@raft/etcd-api` and the CLI need of the map. Not for applications.
+ * What `@raft/etcd-api` needs of the map. Not for applications. Users and roles are exported for earlier releases:
+ * import them from `@raft/kv/access`.
  * @internal
  * @module
  */
 
-export { accessViewOf, changeAccess, readAccess } from '../access/calls.js';
 export { bytePrefixRange } from '../access/ranges.js';
 export { newUserToken } from '../access/tokens.js';
 export type {
@@ -17,11 +17,12 @@ export type {
   Permission,
 } from '../access/types.js';
 export { byteRangeText } from '../access/words.js';
-export { byteKey } from '../engine/byte-keys.js';
+export { isMap, readEtcd, writeEtcd } from '../client/etcd.js';
+export { accessViewOf, changeAccess, readAccess } from '../client/users.js';
 export type { WireEntry, WireValue } from '../protocol.js';
+export { byteKey } from '../store/byte-keys.js';
 export { WatchIndex, type WatchScope } from '../watch/watch-index.js';
 export { byteLengthOfText, bytesOfText, isJsonText, textOfBytes } from './bytes.js';
-export { isMap, readEtcd, writeEtcd } from './calls.js';
 export { isReadOnly, maxTxnDepth, maxTxnLength } from './checks.js';
 export { byteRange as permissionRange, etcdKeysOf, scopeOf } from './keys.js';
 export type {

@@ -1,5 +1,5 @@
-import { asciiLength, byteKey, storedKey } from '../engine/byte-keys.js';
 import type { Keys } from '../engine/operations.js';
+import { asciiLength, byteKey, storedKey } from '../store/byte-keys.js';
 import { contains, type KeyRange, keyAfter, sharedPrefix } from '../store/key-range.js';
 import type { WatchScope } from '../watch/watch-index.js';
 import type { EtcdKeys } from './types.js';

@@ -1,12 +1,12 @@
 import { RaftError } from '@raft/core';
 import { type Guard, guardOf } from '../access/guard.js';
 import type { KvPrincipal } from '../access/types.js';
-import { byteKey } from '../engine/byte-keys.js';
 import { Meter } from '../engine/meter.js';
 import type { Sliced } from '../engine/operations.js';
 import { Reading } from '../engine/reading.js';
 import { compareText, sorted } from '../engine/sort.js';
 import { type EtcdQuery, inProcess } from '../protocol.js';
+import { byteKey } from '../store/byte-keys.js';
 import type { ReadableStore } from '../store/store.js';
 import { portableOf } from '../store/value.js';
 import type { Watches } from '../watch/watches.js';

@@ -1,8 +1,9 @@
 /** Turns the engine's outcomes into the results of etcd's protocol. */
-import { byteKey } from '../engine/byte-keys.js';
+
 import type { Meter } from '../engine/meter.js';
 import type { Outcome, Program, Sliced } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
+import { byteKey } from '../store/byte-keys.js';
 import type { Change } from '../store/change.js';
 import { droppedRecord, type KvRecord } from '../store/record.js';
 import { base64Mark, isBytes, portableOf } from '../store/value.js';

@@ -6,7 +6,7 @@ import { atOnce, type Outcome, type Program } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import { commandMeter, putAtOnce, runCommand } from '../engine/writing.js';
 import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
-import { applyRate } from '../rate/window.js';
+import { applyRate } from '../recipes/rate/window.js';
 import type { Moment } from '../store/lease-times.js';
 import type { Store } from '../store/store.js';
 import type { KvCommand, KvResult } from '../types.js';

@@ -1,7 +1,7 @@
 /** Compiles the commands and queries of `KvClient`, which have been checked, to the engine's operations. */
 import type { Condition, Expiry, Keys, Read, Step, Write } from '../engine/operations.js';
 import { isOfQueue, type TxnCommand, type WireCondition, type WireOperation, type WireValue } from '../protocol.js';
-import { queuePrefix } from '../queue/layout.js';
+import { queuePrefix } from '../recipes/queue/layout.js';
 import { endingAt, keyAfter, rangeOf } from '../store/key-range.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';

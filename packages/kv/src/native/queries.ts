@@ -13,7 +13,7 @@ import {
   type WireEntry,
   type WireEvent,
 } from '../protocol.js';
-import { answerQueue } from '../queue/queries.js';
+import { answerQueue } from '../recipes/queue/queries.js';
 import type { Change } from '../store/change.js';
 import { contains, type KeySelector, keyAfter, rangeOf, sharedPrefix } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';

@@ -16,7 +16,7 @@
  */
 import { AccessModel } from '../access/model.js';
 import type { AccessImage } from '../access/types.js';
-import type { DateMark } from '../queue/dates.js';
+import type { DateMark } from '../recipes/queue/dates.js';
 import type { Change } from '../store/change.js';
 import { History, type HistoryStart, raise, raisePast } from '../store/history.js';
 import { type Lease, Leases } from '../store/leases.js';

@@ -1,4 +1,4 @@
-import { checksumOf } from './checksum.js';
+import { checksumOf } from '../compat/checksum.js';
 import { sizeOfText, sizeOfValue } from './value.js';
 
 /** A stored value. The tree, its views, the history and answers share it. */

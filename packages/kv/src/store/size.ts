@@ -1,4 +1,4 @@
-import { namespaceLength } from './recipe-keys.js';
+import { namespaceLength, recipesPrefix } from '../recipes/layout.js';
 import { type KvRecord, recordOverheadBytes } from './record.js';
 
 /** What the heap needs for a lease, or for the entry of a key in its lease. */
@@ -8,7 +8,7 @@ export const leaseOverheadBytes = 250;
 const jobOverheadBytes = 200;
 
 /** The keys of recipes, apart from jobs and rate limits, of which there can be any number. The group is set for those of jobs. */
-const recipeKey = /^_coordination\/(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|results)\/)?/;
+const recipeKey = /^(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|results)\/)?/;
 
 /**
  * The size of the keys, as the quota counts it. Those of recipes are counted apart: they have a reserve above the quota, since a
@@ -21,7 +21,7 @@ export class KeySizes {
   replace(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     const growth = sizeOf(record) - sizeOf(previous);
     const at = namespaceLength(key);
-    const match = at < 0 ? null : recipeKey.exec(key.slice(at));
+    const match = at < 0 ? null : recipeKey.exec(key.slice(at + recipesPrefix.length));
     if (match === null) this.data += growth;
     else if (match[1] === undefined) this.recipes += growth;
     else this.data += growth + jobOverheadBytes * (Number(record !== undefined) - Number(previous !== undefined));

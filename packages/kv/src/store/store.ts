@@ -1,12 +1,12 @@
 import { AccessModel } from '../access/model.js';
-import { Queues } from '../queue/queues.js';
-import { Schedules } from '../schedule-figures.js';
+import { Schedules } from '../recipes/cron-metrics.js';
+import { namespaceLength } from '../recipes/layout.js';
+import { Queues } from '../recipes/queue/queues.js';
 import { Tree } from '../tree/tree.js';
 import type { Change } from './change.js';
 import { defaultSharedLimits, History, type ReadableHistory } from './history.js';
 import { type Lease, Leases } from './leases.js';
 import { defaultHistory, defaultWork, heapShares, type KvLimits, type KvStateMachineOptions } from './limits.js';
-import { namespaceLength } from './recipe-keys.js';
 import { type KvRecord, plainRecord, recordOf } from './record.js';
 import { KeySizes, leaseOverheadBytes } from './size.js';
 

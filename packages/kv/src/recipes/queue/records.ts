@@ -1,6 +1,6 @@
 /** Reads the values of a queue's keys. Anyone can write those, so a value that is not valid counts as absent, and nothing throws. */
-import { type Fields, isObject } from '../checks/fields.js';
-import type { KvRecord } from '../store/record.js';
+import { type Fields, isObject } from '../../checks/fields.js';
+import type { KvRecord } from '../../store/record.js';
 import { jobOptionsProblem, queueSettingsProblem } from './checks.js';
 import type { KvPushStep, KvQueueLimits } from './types.js';
 

@@ -1,8 +1,8 @@
 import type { ApplyOptions, ReadOptions, StateAccess } from '@raft/core';
-import { applyOnce, type KvNode, query } from '../client/node.js';
+import { AccessModel } from '../access/model.js';
+import type { AccessChange, AccessImage, AccessResult, AccessView, KvPrincipal } from '../access/types.js';
 import { inProcess } from '../protocol.js';
-import { AccessModel } from './model.js';
-import type { AccessChange, AccessImage, AccessResult, AccessView, KvPrincipal } from './types.js';
+import { applyOnce, type KvNode, query } from './node.js';
 
 /** Makes all the changes or none, once. */
 export async function changeAccess(

@@ -1,4 +1,4 @@
-import { type KvRecord, recordOverheadBytes } from '../store/record.js';
+import { type KvRecord, recordOverheadBytes } from '../../store/record.js';
 import { JobIndex } from './job-index.js';
 import { isJobId, sortable } from './layout.js';
 import { countOf, expiryOf, noSettings, settingsOf, type Window, waiterOf, windowOf } from './records.js';

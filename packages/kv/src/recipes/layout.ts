@@ -1,6 +1,26 @@
 /** `@raft/coordination` keeps its keys under `_coordination/KIND/NAME/`, after the prefix of the client's namespace. */
 export const recipesPrefix = '_coordination/';
 
+export type RecipeKind =
+  | 'lock'
+  | 'read-write-lock'
+  | 'semaphore'
+  | 'semaphore-permits'
+  | 'election'
+  | 'counter'
+  | 'rate'
+  | 'queue'
+  | 'cron'
+  | 'node-cron';
+
+/** The prefix of all recipes of one kind. */
+export const kindPrefix = (kind: RecipeKind): string => `${recipesPrefix}${kind}/`;
+
+/** The prefix of one recipe's keys. `/` is escaped, so that the keys of one name never lie under another's prefix. */
+export function recipePrefix(kind: RecipeKind, name: string): string {
+  return `${kindPrefix(kind)}${name.replace(/[%/]/g, encodeURIComponent)}/`;
+}
+
 /** The length of the namespace of a recipe's key; -1 for any other key. */
 export const namespaceLength = (key: string): number => key.indexOf(recipesPrefix);
 

@@ -1,9 +1,9 @@
 import type { StateAccess } from '@raft/core';
+import { isRequestAs, requestAs } from '../access/requests.js';
+import { hashOfToken, isUserToken, tokenIdOf } from '../access/tokens.js';
 import { isObject } from '../checks/fields.js';
 import type { ReadableStore } from '../store/store.js';
 import { describeChanges } from './describe.js';
-import { isRequestAs, requestAs } from './requests.js';
-import { hashOfToken, isUserToken, tokenIdOf } from './tokens.js';
 
 /** What servers need of the map. `current` gives the store, which a snapshot replaces. */
 export function mapAccess(current: () => ReadableStore): StateAccess {

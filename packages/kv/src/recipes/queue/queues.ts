@@ -1,4 +1,4 @@
-import type { KvRecord } from '../store/record.js';
+import type { KvRecord } from '../../store/record.js';
 import { SequenceDates } from './dates.js';
 import { queuesPrefix, sortable } from './layout.js';
 import { QueueIndex } from './queue-index.js';

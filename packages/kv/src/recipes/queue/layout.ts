@@ -1,5 +1,5 @@
 /**
- * All state of a queue is ordinary keys under `_coordination/queue/NAME/` in its namespace. A job's value is in one of four folders:
+ * All state of a queue is ordinary keys under its `queuePrefix`. A job's value is in one of four folders:
  *
  *     jobs/ID      waiting or active. Workers of application version 2 see only these, and claim them with plain transactions.
  *     grouped/ID   the same, for a job with a group
@@ -15,9 +15,10 @@
  *     window       the recent claims, while there is a rate limit
  *     failures     the number of failed attempts
  */
+import { kindPrefix, recipePrefix } from '../layout.js';
 import type { InNamespace } from './types.js';
 
-export const queuesPrefix = '_coordination/queue/';
+export const queuesPrefix = kindPrefix('queue');
 
 /** If hand-edited keys put a job into several, the first one counts. */
 export const valueFolders = ['jobs', 'grouped', 'delayed', 'dead'] as const;
@@ -25,9 +26,8 @@ export type ValueFolder = (typeof valueFolders)[number];
 
 export const removalMarker = 'removed';
 
-/** `/` is escaped, so that the keys of one name never lie under another's prefix. */
 export function queuePrefix({ queue, namespace = '' }: InNamespace & { readonly queue: string }): string {
-  return `${namespace}${queuesPrefix}${queue.replace(/[%/]/g, encodeURIComponent)}/`;
+  return namespace + recipePrefix('queue', queue);
 }
 
 export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { portableOf } from './value.js';
+import { portableOf } from '../store/value.js';
 
 /** CRC-32 of each byte, with zlib's polynomial. */
 const table = Int32Array.from({ length: 256 }, (_, byte) => {

@@ -1,9 +1,9 @@
 import { crc32 } from 'node:zlib';
-import { Meter } from '../engine/meter.js';
-import { type Moment, newLeaseId } from '../store/lease-times.js';
-import { leaseOf } from '../store/leases.js';
-import type { KvRecord } from '../store/record.js';
-import type { Store } from '../store/store.js';
+import { Meter } from '../../engine/meter.js';
+import { type Moment, newLeaseId } from '../../store/lease-times.js';
+import { leaseOf } from '../../store/leases.js';
+import type { KvRecord } from '../../store/record.js';
+import type { Store } from '../../store/store.js';
 import type { Job } from './job-index.js';
 import { type ValueFolder, valueFolders } from './layout.js';
 import type { QueueIndex } from './queue-index.js';

@@ -1,18 +1,19 @@
 /** Says what a command changes, for the audit log. It reads the keys and names in a command, and never a value or a hash. */
-import { commandProblem, withoutPayload } from '../checks/commands.js';
+
+import { byStart } from '../access/ranges.js';
+import { isRequestAs } from '../access/requests.js';
+import { tokenIdOf } from '../access/tokens.js';
+import type { AccessChange } from '../access/types.js';
+import { byteRangeText, keysText, quoted } from '../access/words.js';
 import type { Keys } from '../engine/operations.js';
 import { treeRangeOf } from '../engine/scan.js';
 import { keysOf } from '../etcd/keys.js';
 import type { EtcdOutcome, EtcdWrite } from '../etcd/types.js';
 import type { MapCommand, WireOperation } from '../protocol.js';
-import { queuePrefix } from '../queue/layout.js';
+import { queuePrefix } from '../recipes/queue/layout.js';
 import { type KeyRange, rangeOf } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
-import { byStart } from './ranges.js';
-import { isRequestAs } from './requests.js';
-import { tokenIdOf } from './tokens.js';
-import type { AccessChange } from './types.js';
-import { byteRangeText, keysText, quoted } from './words.js';
+import { commandProblem, withoutPayload } from './command-checks.js';
 
 /** A command with more changes of keys than this is summarized, in up to `partsPerVerb` ranges for each kind of change. */
 const maxListed = 32;

@@ -1,8 +1,8 @@
-import type { Guard } from '../access/guard.js';
-import { keyAfter } from '../store/key-range.js';
-import { recipeName } from '../store/recipe-keys.js';
-import type { KvRecord } from '../store/record.js';
-import type { ReadableStore } from '../store/store.js';
+import type { Guard } from '../../access/guard.js';
+import { keyAfter } from '../../store/key-range.js';
+import type { KvRecord } from '../../store/record.js';
+import type { ReadableStore } from '../../store/store.js';
+import { recipeName } from '../layout.js';
 import type { Job } from './job-index.js';
 import { queuePrefix, queuesPrefix } from './layout.js';
 import { QueueIndex } from './queue-index.js';

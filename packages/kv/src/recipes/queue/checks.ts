@@ -9,8 +9,8 @@ import {
   ttlProblem,
   unknownFieldProblem,
   wireValueProblem,
-} from '../checks/fields.js';
-import { namespaceProblem } from '../store/recipe-keys.js';
+} from '../../checks/fields.js';
+import { namespaceProblem } from '../layout.js';
 import { isJobId } from './layout.js';
 
 export const maxPriority = 1_000_000_000;

@@ -2,11 +2,11 @@
  * A sliding window has two kinds of keys. A key that continues its prefix with a digit is one call, and ends with its lease. The key
  * `batches` holds any number of calls in at most 65 batches, each as `[ms, cost]`: it leaves the window `ms` before that key's lease ends.
  */
-import { guardOf } from '../access/guard.js';
-import type { Write } from '../engine/operations.js';
-import { runCommand } from '../engine/writing.js';
-import type { Moment } from '../store/lease-times.js';
-import type { Store } from '../store/store.js';
+import { guardOf } from '../../access/guard.js';
+import type { Write } from '../../engine/operations.js';
+import { runCommand } from '../../engine/writing.js';
+import type { Moment } from '../../store/lease-times.js';
+import type { Store } from '../../store/store.js';
 import type { KvRateResult, RateCommand } from './command.js';
 
 /** Calls that leave the window together, at a cluster time. */

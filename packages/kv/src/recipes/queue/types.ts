@@ -1,5 +1,5 @@
 /** What `@raft/coordination` and the map exchange about queues. All of it is JSON, and needs application version 3. */
-import type { JsonValue } from '../json.js';
+import type { JsonValue } from '../../json.js';
 
 /** The delay before the next attempt: `delayMs` after the first failure, and `factor` times the previous delay after each other. */
 export interface KvBackoff {

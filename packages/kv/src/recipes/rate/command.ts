@@ -6,7 +6,7 @@ import {
   sequenceDigits,
   ttlProblem,
   unknownFieldProblem,
-} from '../checks/fields.js';
+} from '../../checks/fields.js';
 
 /**
  * Counts a call against a sliding window, for `rateLimit` of `@raft/coordination`. It needs application version 3.

@@ -1,10 +1,10 @@
 /** Reads the keys that `cron` of `@raft/coordination` keeps, for metrics. Anyone may write to them, so no shape is assumed. */
 import type { ScheduleFigures } from '@raft/core';
-import { qualifiedName } from './store/recipe-keys.js';
-import type { KvRecord } from './store/record.js';
-import type { TreeView } from './tree/view.js';
+import type { KvRecord } from '../store/record.js';
+import type { TreeView } from '../tree/view.js';
+import { kindPrefix, qualifiedName } from './layout.js';
 
-const allPrefix = '_coordination/cron/';
+const allPrefix = kindPrefix('cron');
 const maxValueLength = 8_192;
 
 /** The schedules of all namespaces. One that only earlier releases have run has no `state`, and so no figures. */

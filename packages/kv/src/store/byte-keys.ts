@@ -1,6 +1,6 @@
 /** etcd's keys are bytes. A *byte string* has one character per byte, so that such strings compare as the bytes do. */
 import { isUtf8 } from 'node:buffer';
-import { type KeyRange, prefixEnd } from '../store/key-range.js';
+import { type KeyRange, prefixEnd } from './key-range.js';
 
 const nonAscii = /[\u0080-\uffff]/;
 /** A byte that is not part of valid UTF-8 is stored as this lone surrogate plus the byte. */

@@ -1,7 +1,7 @@
 /** What the state machine does for queues by itself: after each command that changes their keys, and when their time has come. */
-import { maxOperations } from '../checks/fields.js';
-import { expireLeases, type Moment } from '../store/lease-times.js';
-import type { Store } from '../store/store.js';
+import { maxOperations } from '../../checks/fields.js';
+import { expireLeases, type Moment } from '../../store/lease-times.js';
+import type { Store } from '../../store/store.js';
 import { QueueEditor } from './editor.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Lapse } from './queues.js';

@@ -1,4 +1,4 @@
-import { Tree } from '../tree/tree.js';
+import { Tree } from '../../tree/tree.js';
 
 /** An ordered map that takes no memory until it is used: a queue has many, and most stay empty. */
 export class Sorted<V> {

@@ -1,4 +1,4 @@
-import type { KvRecord } from '../store/record.js';
+import type { KvRecord } from '../../store/record.js';
 import { maxPriority } from './checks.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import { type Meta, metaOf, noMeta } from './records.js';

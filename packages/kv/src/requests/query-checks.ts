@@ -1,5 +1,3 @@
-import { etcdReadProblem } from '../etcd/checks.js';
-import { queueQueryProblem } from '../queue/checks.js';
 import {
   isObject,
   keyProblem,
@@ -9,7 +7,9 @@ import {
   optionalTextProblem,
   type Problem,
   unknownFieldProblem,
-} from './fields.js';
+} from '../checks/fields.js';
+import { etcdReadProblem } from '../etcd/checks.js';
+import { queueQueryProblem } from '../recipes/queue/checks.js';
 
 export function queryProblem(query: unknown): Problem {
   if (!isObject(query)) return 'a query must be an object';

@@ -1,9 +1,4 @@
 import { accessChangesProblem } from '../access/checks.js';
-import { isJsonText } from '../etcd/bytes.js';
-import { etcdWriteProblem } from '../etcd/checks.js';
-import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../queue/checks.js';
-import { rateProblem } from '../rate/command.js';
-import { limitRanges } from '../store/limits.js';
 import {
   type Fields,
   integerProblem,
@@ -20,8 +15,13 @@ import {
   unknownFieldProblem,
   valueProblem,
   wireValueProblem,
-} from './fields.js';
-import { queryProblem } from './queries.js';
+} from '../checks/fields.js';
+import { isJsonText } from '../etcd/bytes.js';
+import { etcdWriteProblem } from '../etcd/checks.js';
+import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../recipes/queue/checks.js';
+import { rateProblem } from '../recipes/rate/command.js';
+import { limitRanges } from '../store/limits.js';
+import { queryProblem } from './query-checks.js';
 
 const comparisons: readonly unknown[] = [undefined, '=', '!=', '<', '<=', '>', '>='];
 

@@ -1,5 +1,5 @@
 /** The steps of a transaction that concern a queue. */
-import { base64Of, isBytes } from '../store/value.js';
+import { base64Of, isBytes } from '../../store/value.js';
 import { maxJobsPerStep } from './checks.js';
 import { backoffOf, type QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';

@@ -1,8 +1,8 @@
 import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/core';
 import type { KvPrincipal } from '../access/types.js';
-import { applyOnce, type KvNode, query } from '../client/node.js';
+import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from '../etcd/types.js';
 import { inProcess } from '../protocol.js';
-import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from './types.js';
+import { applyOnce, type KvNode, query } from './node.js';
 
 /** Applies a request once, also across a change of leader. */
 export function writeEtcd<W extends EtcdWrite>(

@@ -1,0 +1,19 @@
+/**
+ * The map's users and roles, for the servers and the CLI. Not for applications.
+ * @internal
+ * @module
+ */
+
+export { accessViewOf, changeAccess, readAccess } from '../client/users.js';
+export { bytePrefixRange } from './ranges.js';
+export { newUserToken } from './tokens.js';
+export type {
+  AccessChange,
+  AccessFailure,
+  AccessResult,
+  AccessUser,
+  AccessView,
+  KvPrincipal,
+  Permission,
+} from './types.js';
+export { byteRangeText } from './words.js';
