@@ -47,6 +47,10 @@ export async function builtCheckout(release, log) {
  */
 export const hasPackage = (checkout, name) => existsSync(join(checkout, 'packages', name, 'package.json'));
 
+/** @param {string} checkout */
+export const hasJoinCluster = async (checkout) =>
+  hasPackage(checkout, 'node') && 'joinCluster' in (await loaderOf(checkout)('node/index'));
+
 /**
  * The modules that the compatibility tooling imports, by their path in a package.
  * @typedef {{

@@ -35,6 +35,7 @@ export function plain(value) {
  */
 async function sampleMessages(load) {
   const { EntryBlock, EntryType } = await load('core/index');
+  const { decodeMessage, encodeMessage } = await load('wire/index');
   const data = Buffer.from('{"type":"set","key":"a","value":1}');
   const trace = `00-${'a1'.repeat(16)}-${'b2'.repeat(8)}-01`;
   const times = { clusterTime: 12_345, wallTime: 1_700_000_000_000 };
@@ -57,7 +58,19 @@ async function sampleMessages(load) {
   const content = { clusterTime: 12_345, size: 4_096, checksum: 0xfedcba98, created: times.wallTime };
   const snapshot = { index: 2 ** 40, term: 6, configuration, configurationIndex: 9, ...content };
   const [term, round, id] = [7, 300, 2 ** 33];
+  /** @type {import('@raft/core').Message} */
+  const commitOnly = {
+    type: 'appendRequest',
+    term,
+    prevIndex: 10,
+    prevTerm: 5,
+    commit: 9,
+    round,
+    blocks: [],
+    isCommitOnly: true,
+  };
   return [
+    ...('isCommitOnly' in Object(decodeMessage(encodeMessage(commitOnly))) ? [commitOnly] : []),
     { type: 'voteRequest', term, preVote: true, transfer: false, lastIndex: 2 ** 40, lastTerm: 6 },
     { type: 'voteRequest', term, preVote: false, transfer: true, lastIndex: 1, lastTerm: 6 },
     { type: 'voteResponse', term, preVote: true, granted: false },

@@ -5,20 +5,33 @@
  *   npm run pin -- DIR --name NAME     takes a built checkout
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import ts from 'typescript';
 import { runPostgresTool, startService } from '../services/index.mjs';
 import { readDeclarations } from './api/declarations.mjs';
-import { builtCheckout, hasPackage, loaderOf } from './checkout.mjs';
+import { builtCheckout, hasJoinCluster, hasPackage, loaderOf } from './checkout.mjs';
 import { writeClientFrames } from './client-frames.mjs';
 import { writeFrames } from './frames.mjs';
+import { writeLocalFrames } from './local-frames.mjs';
 import { publicNames } from './names.mjs';
 import { pack, releasesFolder } from './releases.mjs';
 import { storeKinds } from './stores.mjs';
-import { workloads } from './workloads/index.mjs';
+import { workloadsAt } from './workloads/index.mjs';
 
 const log = (/** @type {string} */ line) => void process.stdout.write(`${line}\n`);
 const scratch = mkdtempSync(join(tmpdir(), 'raft-pin-'));
@@ -40,7 +53,7 @@ async function pin() {
   }
   const target = join(releasesFolder, name);
   if (existsSync(target)) throw new Error(`${name} is pinned already. To write it again, move ${target} aside.`);
-  const checkout = await builtCheckout(release, log);
+  const checkout = unbundled(await builtCheckout(release, log), join(scratch, 'checkout'));
   const load = loaderOf(checkout);
   const draft = join(scratch, 'release');
   write(join(draft, 'names.json'), json(await publicNames(checkout, load)));
@@ -51,11 +64,39 @@ async function pin() {
   await pack(join(scratch, 'stores'), join(draft, 'stores.tar.gz'));
   if (hasPackage(checkout, 'client')) {
     write(join(draft, 'client-frames.json'), json(await writeClientFrames(checkout, load)));
-    writeWorkloads(checkout, join(scratch, 'workloads'));
+    await writeWorkloads(checkout, join(scratch, 'workloads'));
     await pack(join(scratch, 'workloads'), join(draft, 'workloads.tar.gz'));
+  }
+  if (await hasJoinCluster(checkout)) {
+    const dir = join(scratch, 'directory');
+    write(join(draft, 'local-frames.json'), json(await writeLocalFrames(load, dir, join(scratch, 'relay'))));
+    trim(dir);
+    await pack(dir, join(draft, 'directory.tar.gz'));
   }
   cpSync(draft, target, { recursive: true });
   log(`pinned ${name} in ${target}`);
+}
+
+/**
+ * Copies a checkout, with one module for each source file. The writers need internal modules, which a bundled package hides.
+ * @param {string} checkout
+ * @param {string} copy
+ */
+function unbundled(checkout, copy) {
+  cpSync(join(checkout, 'packages'), join(copy, 'packages'), { recursive: true, verbatimSymlinks: true });
+  symlinkSync(join(checkout, 'node_modules'), join(copy, 'node_modules'));
+  const options = { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext };
+  for (const name of ['admin-http', 'core', 'transport-grpc', 'transport-tcp']) {
+    const sources = join(copy, 'packages', name, 'src');
+    for (const path of readdirSync(sources, { recursive: true, encoding: 'utf8' })) {
+      if (!/(?<!\.d)\.ts$/.test(path)) continue;
+      write(
+        join(sources, '../dist', path.replace(/ts$/, 'js')),
+        ts.transpile(readFileSync(join(sources, path), 'utf8'), options),
+      );
+    }
+  }
+  return copy;
 }
 
 /**
@@ -89,9 +130,10 @@ async function writeStores(checkout, folder) {
  * @param {string} checkout
  * @param {string} folder
  */
-function writeWorkloads(checkout, folder) {
+async function writeWorkloads(checkout, folder) {
   const writer = fileURLToPath(new URL('./workloads/write.mjs', import.meta.url));
-  for (const name of Object.keys(workloads)) {
+  const { KvStateMachine } = await loaderOf(checkout)('kv/index');
+  for (const name of workloadsAt(new KvStateMachine().version)) {
     log(`writing the workload ${name}`);
     const args = [writer, checkout, name, join(folder, name)];
     const child = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 60_000 });

@@ -22,6 +22,8 @@ export function tagged(value) {
   if (value instanceof Date) return { $: 'Date', value: value.toISOString() };
   if (value instanceof Uint8Array) return { $: value.constructor.name, value: Buffer.from(value).toString('base64') };
   if (value instanceof Map || value instanceof Set) return { $: value.constructor.name, value: tagged([...value]) };
+  // The map decodes some commands lazily.
+  if ('toJSON' in value && typeof value.toJSON === 'function') return tagged(value.toJSON());
   if (Array.isArray(value)) return value.map(tagged);
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, tagged(field)]));
 }

@@ -1,10 +1,11 @@
+import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@raft/core';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
 import { loaderOf } from '../../compat/checkout.mjs';
-import { unpackPinned } from '../../compat/releases.mjs';
+import { releasesFolder, unpackPinned } from '../../compat/releases.mjs';
 import { goldenNode } from '../../compat/stores.mjs';
 import { workloadStorage, workloads } from '../../compat/workloads/index.mjs';
 import { recordCalls } from '../../compat/workloads/recording.mjs';
@@ -12,6 +13,12 @@ import type { ExpectedWorkload } from '../../compat/workloads/write.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 export const load = loaderOf(root, 'src');
+
+/** The names of the workloads that a release has run. */
+export function workloadsOf(release: string): string[] {
+  const paths = execFileSync('tar', ['-tzf', join(releasesFolder, release, 'workloads.tar.gz')], { encoding: 'utf8' });
+  return Object.keys(workloads).filter((name) => paths.includes(`${name}/expected.json`));
+}
 
 /** Unpacks a release's workloads for the tests of a `describe`. Each test gets a copy of its own. */
 export function goldenWorkloads(release: string) {
@@ -32,7 +39,13 @@ export function goldenWorkloads(release: string) {
   /** Starts today's code on the store. `skip` lets time pass at once. */
   async function start(name: string, { storage, expected } = copy(name)) {
     let skipped = 0;
-    const clock = { ...systemClock, now: () => systemClock.now() + skipped };
+    // The date continues from the last entry, so that the age of the archive does not count as downtime.
+    const ageMs = systemClock.wallNow() - expected.calls.at(-1)!.entry.wallTime;
+    const clock = {
+      ...systemClock,
+      now: () => systemClock.now() + skipped,
+      wallNow: () => systemClock.wallNow() - ageMs + skipped,
+    };
     const machine = await workloads[name]!.machine(load);
     const calls = recordCalls(machine.stateMachine);
     const patient = { diskStallTimeoutMs: 3_600_000, loopStallTimeoutMs: 3_600_000 };

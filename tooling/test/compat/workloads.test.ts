@@ -6,14 +6,12 @@ import { KvClient, KvStateMachine } from '@raft/kv';
 import { describe, expect, test } from 'vitest';
 import { releasesWith } from '../../compat/releases.mjs';
 import { bookOnce, defineBank } from '../../compat/workloads/bank.mjs';
-import { workloads } from '../../compat/workloads/index.mjs';
 import { recordCalls, tagged } from '../../compat/workloads/recording.mjs';
-import { goldenWorkloads, load } from './golden-workload.js';
-
-const names = Object.keys(workloads);
+import { goldenWorkloads, load, workloadsOf } from './golden-workload.js';
 
 describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {
   const { copy, start } = goldenWorkloads(release);
+  const names = workloadsOf(release);
 
   async function startRestored(name: string) {
     const golden = copy(name);
@@ -60,17 +58,20 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     }
   });
 
-  test('the map replays from the first entry with the same results and digests', () => {
-    const { expected } = copy('map');
-    const machine = new KvStateMachine();
-    const calls = recordCalls(machine);
-    for (const { method, entry, outcome } of expected.calls) {
-      const call = () => machine[method](structuredClone(entry) as never);
-      if ('rejected' in (outcome as object)) expect(call).toThrow();
-      else call();
-    }
-    expect(calls).toMatchObject(expected.calls);
-  });
+  test.each(names.filter((name) => name === 'map' || name === 'jobs'))(
+    '%s replays from the first entry with the same results and digests',
+    (name) => {
+      const { expected } = copy(name);
+      const machine = new KvStateMachine();
+      const calls = recordCalls(machine);
+      for (const { method, entry, outcome } of expected.calls) {
+        const call = () => machine[method](structuredClone(entry) as never);
+        if ('rejected' in (outcome as object)) expect(call).toThrow();
+        else call();
+      }
+      expect(calls).toMatchObject(expected.calls);
+    },
+  );
 
   test('a repeated session command gets its first response', async () => {
     const { node, expected } = await start('sessions');
