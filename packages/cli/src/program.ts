@@ -13,7 +13,8 @@ import { addDevCommand } from './commands/dev.js';
 import { addInitCommand } from './commands/init.js';
 import { addKvCommands } from './commands/kv.js';
 import { addLeaseCommands } from './commands/lease.js';
-import { addLockCommand, withCommandApart } from './commands/lock.js';
+import { addLockCommand } from './commands/lock.js';
+import { withCommandApart } from './commands/lock-arguments.js';
 import { addLogCommands } from './commands/log.js';
 import { addMemberCommands } from './commands/members.js';
 import { addQueueCommands } from './commands/queue.js';
@@ -99,7 +100,7 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
   const terminal = terminalOf(io);
   const program = makeProgram({ io: terminal, act });
   try {
-    await program.parseAsync(withCommandApart(args, program), { from: 'user' });
+    await program.parseAsync(withCommandApart(args, program, terminal), { from: 'user' });
     return code;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.healthy : ExitCode.error;

@@ -16,8 +16,9 @@ const graceMs = 250;
 export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown>(
   options: ConnectOptions<C>,
 ): Promise<RemoteNode<C, R, Q, A>> {
+  const isEncrypted = String(options?.endpoints).startsWith('https:');
   // biome-ignore lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signature.
-  rules.connect.check(options, arguments[1]);
+  rules.connect.check(options, arguments[1], isEncrypted ? { tls: true } : undefined);
   const settings = settingsOf(options);
   options.signal?.throwIfAborted();
   const dispatcher = new Dispatcher(settings, dial);

@@ -115,7 +115,7 @@ export class Client implements RemoteNode {
   read<T>(query: unknown, given?: ReadOptions, surplus?: unknown): Promise<ReadResult<T>> {
     return new Promise<ReadResult<unknown>>((resolve, reject) => {
       const dispatcher = this.#open();
-      const options = rules.read.check(given, surplus) ?? {};
+      const options = rules.read.check(given, surplus, query as object) ?? {};
       const { consistency, maxStalenessMs: staleness, minIndex } = options;
       checkIndex('minIndex', minIndex);
       // JSON has no Infinity.
@@ -138,7 +138,7 @@ export class Client implements RemoteNode {
     let watch: Watch;
     try {
       this.#open();
-      const options = rules.watch.check(given, surplus) ?? {};
+      const options = rules.watch.check(given, surplus, query as object) ?? {};
       const { from, progressIntervalMs = 1 } = options;
       checkIndex('from', from);
       if (!(progressIntervalMs > 0)) {

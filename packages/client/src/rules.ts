@@ -17,17 +17,9 @@ const tls = new OptionRules({
   call: 'tls',
   code,
   types: { ca: pem, cert: pem, key: pem, servername: 'string' },
-  requests: [
-    { option: 'ca', names: /^(ca(cert|file|path)\w*|root(ca|cert)\w*)$/ },
-    { option: 'cert', names: /^((client)?cert\w*|pfx)$/ },
-    { option: 'key', names: /^((client|private)?key(file|path)?|passphrase)$/ },
-    { option: 'servername', names: /^(sni|host(name)?)$/ },
-    {
-      names: /^(rejectunauthorized|insecure\w*|(skip)?verify|checkserveridentity)$/,
-      advice: 'certificates are always verified, by ca and servername',
-    },
-    { names: /^(crl|cipher|(min|max)version|secure(context|protocol|option))$/ },
-  ],
+  // Without one of these, a connection fails or is as safe as it was meant to be.
+  tuning: ['ca', 'cert', 'key', 'servername'],
+  lacks: { 'crl checkServerIdentity': 'certificates are verified by ca and servername alone' },
 });
 
 function checkTls(value: unknown): string | undefined {
@@ -41,7 +33,7 @@ function checkTls(value: unknown): string | undefined {
 }
 
 function duration(value: unknown): string | undefined {
-  return typeof value === 'number' && !Number.isNaN(value) ? undefined : 'a number';
+  return Number.isNaN(Number(value)) ? 'a number' : undefined;
 }
 
 const { apply, read, signal } = callRules;
@@ -57,7 +49,9 @@ export const rules = {
       token: 'unknown',
       codec: (value) => {
         const { encode, remote } = value as { readonly encode?: unknown; readonly remote?: unknown };
-        return typeof encode === 'function' || remote !== undefined ? undefined : 'a codec, with encode and decode';
+        return value === false || typeof encode === 'function' || remote !== undefined
+          ? undefined
+          : 'a codec, with encode and decode';
       },
       clusterId: 'string',
       followRestores: 'unknown',
@@ -69,33 +63,31 @@ export const rules = {
       maxPendingCalls: 'unknown',
       maxPendingBytes: 'unknown',
     },
-    requests: [
-      { option: 'endpoints', names: /^(url|host|port|server|node|peer|address(es)?)$/ },
-      { option: 'tls', names: /^(ssl|secure|https|ca|cert|key|servername|credential|rejectunauthorized|tls\w+)$/ },
-      { option: 'token', names: /^(auth\w*|password|bearer|apikey|secret|\w+token)$/ },
-      { option: 'clusterId', names: /^cluster(name)?$/ },
-      { option: 'connectTimeoutMs', names: /^((connection|dial)?timeout|deadline)$/ },
-      { option: 'applyTimeoutMs', names: /^(request|write|call|command)timeout$/ },
-      { option: 'maxPendingCalls', names: /^max(pending|inflight)$/ },
-      { option: 'signal', names: /^abort(signal|controller)$/ },
-      { names: /^(consistency|session|forward|(key)?prefix|namespace|(max)?(retry|retries)|reconnect|agent|proxy)$/ },
+    tuning: [
+      'token',
+      'signal',
+      'connectTimeoutMs',
+      'applyTimeoutMs',
+      'readTimeoutMs',
+      'pingTimeoutMs',
+      'maxPendingCalls',
+      'maxPendingBytes',
     ],
+    lacks: { 'prefix namespace': 'use the method namespace of KvClient' },
   }),
-  apply: apply.with({ call: 'apply' }),
+  apply: apply.with({ call: 'apply', lacks: { 'expect delayMs': 'it belongs in the command' } }),
   applyMany: apply.with({ call: 'applyMany' }),
-  read: read.with({ call: 'read' }),
+  read: read.with({ call: 'read', lacks: { revision: 'it belongs in the query' } }),
   watch: signal.with({
     call: 'watch',
     types: { from: 'number', progressIntervalMs: 'number' },
-    requests: [
-      { option: 'from', names: /^((start|from|since|after|min)?(rev|revision|index)|since|after|start)$/ },
-      { option: 'progressIntervalMs', names: /^(progress\w*|interval)$/ },
-      { names: /^(initial|key|end|consistency)$/, advice: 'the query says what is watched' },
-    ],
+    tuning: ['progressIntervalMs'],
+    lacks: { 'initial key prefix start end': 'the query says what is watched' },
   }),
   close: callRules.none.with({
     call: 'close',
     types: { timeoutMs: duration, releaseAfterMs: duration },
-    requests: [{ option: 'timeoutMs', names: /^(force|grace(ful)?|drain|immediate(ly)?)$/ }],
+    tuning: ['timeoutMs'],
+    isRequest: (argument) => typeof argument === 'function',
   }),
 };

@@ -9,17 +9,12 @@ const error = (code, message) => ({ code, message: expect.stringContaining(messa
 it('a wrong argument is rejected before anything is sent, and the client goes on', async () => {
   await using cluster = await Cluster.start(1);
   for (const [options, message] of [
-    [{ timeout: 1 }, "did you mean 'connectTimeoutMs'?"],
-    [{ applyTimeout: 1 }, "did you mean 'applyTimeoutMs'?"],
     [{ clusterID: 'a' }, "did you mean 'clusterId'?"],
     [{ ca: 'x' }, "did you mean 'tls'?"],
-    [{ password: 'x' }, "did you mean 'token'?"],
     [{ codec: 'json' }, 'must be a codec'],
     [{ signal: true }, 'must be an AbortSignal'],
     [{ tls: true }, 'must be an object'],
     [{ tls: { ca: 'ca.crt' } }, 'not a path'],
-    [{ tls: { serverName: 'a' } }, "did you mean 'servername'?"],
-    [{ tls: { rejectUnauthorized: false } }, 'always verified'],
   ]) {
     await expect(cluster.connect(options)).rejects.toMatchObject(error('RAFT_INVALID_CONFIG', message));
   }
@@ -28,10 +23,8 @@ it('a wrong argument is rejected before anything is sent, and the client goes on
   const remote = await cluster.connect();
   for (const [name, ...first] of [['apply', 1], ['applyMany', [1]], ['read', 1], ['watch', 1], ['close']]) {
     for (const [rest, message] of [
-      [[{ timeout: 1 }], `${name} has no option 'timeout'`],
-      [[{ ttlMs: 1 }], `${name} has no option 'ttlMs'`],
-      [[60], 'must be an object'],
-      [[{}, {}], 'too many'],
+      [[() => {}], 'must be an object'],
+      [[{}, () => {}], 'too many'],
     ]) {
       expect(await outcomeOf(() => remote[name](...first, ...rest))).toMatchObject(error('RAFT_VALIDATION', message));
     }
@@ -58,7 +51,17 @@ it('tls takes PEM text, rejects a setting that it would ignore, and only warns o
   const warnings = collectWarnings();
   // The options are checked first, and this endpoint is then rejected before it is dialled.
   const withTls = (tls) => connect({ endpoints: 'http://127.0.0.1', tls });
-  await expect(withTls({ ciphers: 'HIGH' })).rejects.toThrow("no option 'ciphers'");
+  await expect(withTls({ crl: 'x' })).rejects.toThrow("no option 'crl'");
   await expect(withTls({ ca: '-----BEGIN', crlOwner: 'ops' })).rejects.toThrow('no endpoint uses it');
   expect(warnings).toEqual(['tls has no option "crlOwner"']);
+});
+
+it('a setting that changes no result only gets a warning, and close works as a listener', async () => {
+  await using cluster = await Cluster.start(1);
+  const warnings = collectWarnings();
+  const remote = await cluster.connect({ timeout: 5_000, reconnect: true, ssl: false });
+  expect((await remote.apply('first', { retries: 3 })).value).toBe(1);
+  await remote.close('SIGTERM', 15);
+  await expect(remote.apply('second')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
+  expect(warnings).toHaveLength(5);
 });

@@ -15,7 +15,7 @@ export interface Counter {
 
 export function counter(kv: Kv, name: string): Counter {
   checkKv(kv);
-  rules.counter.check(undefined, arguments[2]);
+  rules.counter.check(arguments[2], arguments[3]);
   const key = `${prefixOf('counter', name)}value`;
   return {
     async add(by = 1, options = {}) {

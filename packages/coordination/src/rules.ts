@@ -5,33 +5,34 @@ const { none, signal, call, apply, read } = callRules;
 
 const holding = signal.with({
   types: { ttlMs: 'unknown' },
-  requests: [
-    { option: 'ttlMs', names: /^(duration|lease\w*|stale|hold\w*)$/ },
-    { option: 'permits', names: /^(permit|limit|max|count|size|slot|capacity|concurrency)$/ },
-    { option: 'value', names: /^(value|data|metadata|owner|identity|candidate)$/ },
-    {
-      names:
-        /^(reentrant|shared|mode|ifavailable|(non)?block(ing)?|nowait|try|steal|retry\w*|on(lost|elected|compromised))$/,
-    },
-  ],
+  lacks: {
+    'duration lease leaseDuration stale': 'give ttlMs',
+    permits: 'use semaphore',
+    'shared mode': 'use readWriteLock',
+    'ifAvailable attempts': 'use tryLock',
+    'onLost onCompromised': 'use the signal of the result',
+    'reentrant steal delayMs onElected': '',
+  },
 });
 const waiting = holding.with({ types: { timeoutMs: 'unknown' } });
+
+const ofCounters = { 'ttlMs min max initial': 'a counter starts at 0, and has no bounds and no expiry' };
 
 /** The rules for the options of each function and method. */
 export const rules = {
   lock: waiting.with({ call: 'lock' }),
   withLock: waiting.with({ call: 'withLock' }),
-  tryLock: holding.with({ call: 'tryLock', requests: [{ names: /^timeout$/, advice: 'it does not wait; use lock' }] }),
+  tryLock: holding.with({ call: 'tryLock', lacks: { timeoutMs: 'it does not wait; use lock' } }),
   readWriteLock: none.with({
     call: 'readWriteLock',
-    requests: [{ names: /^(ttl|timeout|signal|mode)$/, advice: 'call read or write, which take the options' }],
+    lacks: { 'ttlMs timeoutMs signal mode': 'call read or write, which take the options' },
   }),
   read: waiting.with({ call: 'read' }),
   write: waiting.with({ call: 'write' }),
-  tryRead: holding.with({ call: 'tryRead', requests: [{ names: /^timeout$/, advice: 'it does not wait; use read' }] }),
+  tryRead: holding.with({ call: 'tryRead', lacks: { timeoutMs: 'it does not wait; use read' } }),
   tryWrite: holding.with({
     call: 'tryWrite',
-    requests: [{ names: /^timeout$/, advice: 'it does not wait; use write' }],
+    lacks: { timeoutMs: 'it does not wait; use write' },
   }),
   listReadWriteLocks: none.with({ call: 'listReadWriteLocks' }),
   semaphore: waiting.with({ call: 'semaphore', types: { permits: 'unknown' } }),
@@ -39,34 +40,29 @@ export const rules = {
   campaign: holding.with({
     call: 'campaign',
     types: { value: 'unknown' },
-    requests: [{ names: /^timeout$/, advice: 'end the loop with a signal, or use elect' }],
+    lacks: { timeoutMs: 'end the loop with a signal, or use elect' },
   }),
-  release: none.with({ call: 'release' }),
+  release: none.with({ call: 'release', lacks: { delayMs: '' } }),
   leaderOf: read.with({ call: 'leaderOf' }),
-  watchLeader: signal.with({ call: 'watchLeader', requests: [{ names: /^(from|initial|consistency|minindex)$/ }] }),
+  watchLeader: signal.with({ call: 'watchLeader', lacks: { timeoutMs: 'end the loop with a signal', from: '' } }),
 
-  counter: none.with({ call: 'counter' }),
-  add: apply.with({ call: 'add', requests: [{ names: /^(by|min|max|initial)$/ }] }),
+  counter: none.with({ call: 'counter', lacks: ofCounters }),
+  add: apply.with({ call: 'add', lacks: { by: 'it is the first argument', ...ofCounters } }),
   get: read.with({ call: 'get' }),
   reset: apply.with({
     call: 'reset',
-    requests: [{ names: /^(to|value|initial)$/, advice: 'it sets the counter to 0' }],
+    isRequest: (argument) => typeof argument === 'number',
+    lacks: { 'to value initial': 'it sets the counter to 0' },
   }),
 
   rateLimit: call.with({
     call: 'rateLimit',
     types: { limit: 'unknown', windowMs: 'unknown', cost: 'unknown' },
-    requests: [
-      { option: 'limit', names: /^(max|point)$/ },
-      { option: 'windowMs', names: /^(interval|period|duration|per)$/ },
-      { option: 'cost', names: /^(weight|token|amount|count|n)$/ },
-      { names: /^reset$/, advice: 'call rateLimit.reset(kv, name)' },
-      { names: /^(burst|key|block\w*|session)$/ },
-    ],
+    lacks: { reset: 'call rateLimit.reset(kv, name)', 'burst key blockDuration session dryRun': '' },
   }),
   resetRateLimit: call.with({
     call: 'rateLimit.reset',
-    requests: [{ names: /^(limit|window|cost|session)$/, advice: 'it resets all limits of the name' }],
+    lacks: { 'limit windowMs cost': 'it resets all limits of the name' },
   }),
 
   cron: none.with({
@@ -79,29 +75,29 @@ export const rules = {
       timeoutMs: 'unknown',
       onError: 'function',
     },
-    requests: [
-      { option: 'timeZone', names: /^(tz|zone|utc(offset)?)$/ },
-      { option: 'missed', names: /^(catchup|misfire\w*|\w*missed\w*)$/ },
-      { option: 'onError', names: /^(catch|errorhandler)$/ },
-      { names: /^signal$/, advice: 'call stop() to end the job' },
-      {
-        names:
-          /^(immediate(ly)?|runon\w+|(start|stop|end)(at|date)?|scheduled|paused|(allow)?overlap|max(run|execution)|jitter|on(tick|complete))$/,
-      },
-    ],
+    lacks: {
+      signal: 'call stop() to end the job',
+      'immediate runOnInit': 'call runNow()',
+      'paused scheduled': 'call pause()',
+      'startAt startDate stopAt endDate maxRuns overlap jitter delayMs attempts onTick onComplete': '',
+    },
   }),
   cronSchedule: none.with({ call: 'cronSchedule' }),
   listSchedules: read.with({ call: 'listSchedules' }),
-  pauseSchedule: apply.with({ call: 'pause', requests: [{ names: /^(until|for|duration)$/ }] }),
-  resumeSchedule: apply.with({ call: 'resume', requests: [{ names: /^(catchup|missed|from)$/ }] }),
-  runNow: apply.with({ call: 'runNow', requests: [{ names: /^(wait|force|tick|at|delay)$/ }] }),
-  removeSchedule: apply.with({ call: 'remove', requests: [{ names: /^force$/ }] }),
+  pauseSchedule: apply.with({ call: 'pause', isRequest: () => true, lacks: { 'until for duration': 'call resume()' } }),
+  resumeSchedule: apply.with({ call: 'resume', lacks: { missed: 'the ticks of a pause are skipped' } }),
+  runNow: apply.with({ call: 'runNow', lacks: { 'tick at delayMs': '' } }),
+  removeSchedule: apply.with({ call: 'remove' }),
   scheduleStatus: read.with({ call: 'status' }),
   lastRun: read.with({ call: 'lastRun' }),
-  nextTick: new OptionRules({ call: 'nextTick' }),
-  stop: none.with({ call: 'stop', requests: [{ names: /^(force|graceful)$/ }] }),
+  nextTick: new OptionRules({
+    call: 'nextTick',
+    // It counts from now, and gives one tick.
+    isRequest: (argument) => Number(argument) > 1 && Math.abs(Number(argument) - Date.now()) > 1_000,
+  }),
+  stop: none.with({ call: 'stop' }),
 
-  nodeCronCoordinator: none.with({ call: 'nodeCronCoordinator' }),
+  nodeCronCoordinator: none.with({ call: 'nodeCronCoordinator', lacks: { prefix: 'use a namespace of the client' } }),
 };
 
 /**

@@ -13,6 +13,7 @@ const leading = {
   cron: ['x', ...yearly],
   nodeCronCoordinator: [],
   listQueues: [],
+  listSchedules: [],
   listReadWriteLocks: [],
 };
 
@@ -31,7 +32,7 @@ it('every function rejects a wrong client, option or surplus argument, and write
   for (const [name, recipe] of Object.entries(recipes)) {
     const first = leading[name] ?? ['x'];
     await expectRejected(kv, () => recipe(cluster.nodes.get('a'), ...first), 'must be a KvClient');
-    for (const rest of [[{ delay: 1 }], [60], [{}, {}]])
+    for (const rest of [[() => {}], [{}, () => {}]])
       await expectRejected(kv, () => recipe(kv, ...first, ...rest), name);
   }
 });
@@ -56,16 +57,14 @@ it('every method does, and what it belongs to goes on', async () => {
   for (const [object, name, ...first] of methods) {
     await expectRejected(
       kv,
-      () => object[name](...first, { timeout: 1 }),
-      `${name} has no option 'timeout': did you mean 'timeoutMs'?`,
+      () => object[name](...first, { timeoutMs: 'soon' }),
+      `${name} was given a string as timeoutMs`,
     );
-    await expectRejected(kv, () => object[name](...first, 60), 'must be an object');
-    await expectRejected(kv, () => object[name](...first, {}, 60), 'too many');
   }
   await expectRejected(kv, () => jobs.push(1, { delay: 1 }), "did you mean 'delayMs'?");
   await expectRejected(kv, () => jobs.push(1, { jobId: 'a' }), "did you mean 'dedupeKey'?");
   await expectRejected(kv, () => job.nack({ delay: 1 }), "did you mean 'delayMs'?");
-  await expectRejected(kv, () => job.extend({ ackWithinMs: 1 }), 'give ackWithinMs to queue()');
+  await expectRejected(kv, () => job.extend({ ttlMs: 1 }), 'give ackWithinMs to queue()');
   await expectRejected(kv, () => queue(kv, 'q', { visibilityTimeout: 1 }), "did you mean 'ackWithinMs'?");
   await expectRejected(kv, () => tryLock(kv, 'l', { timeoutMs: 1 }), 'it does not wait');
   await expectRejected(kv, () => lock(kv, 'l', { permits: 2 }), "no option 'permits'");
@@ -76,15 +75,18 @@ it('every method does, and what it belongs to goes on', async () => {
   await expectRejected(kv, () => rateLimit.reset(kv, 'r', { limit: 1 }), 'all limits of the name');
   await expectRejected(kv, () => jobs.size({ state: 'due' }), "no option 'state'");
   await expectRejected(kv, () => queue(kv, 'q', { deadLetterQueue: 'd' }), "no option 'deadLetterQueue'");
+  await expectRejected(kv, () => jobs.take({ timeout: 1 }), "did you mean 'timeoutMs'?");
+  await expectRejected(kv, () => lock(kv, 'l', { timeout: 1 }), "did you mean 'timeoutMs'?");
+  await expectRejected(kv, () => jobs.push(1, 5_000), 'must be an object');
+  await expectRejected(kv, () => job.nack(5_000), 'must be an object');
+  await expectRejected(kv, () => job.ack([jobs.pushStep(2)]), 'must be an object');
   expect(await job.ack()).toBe(true);
 
   await using held = await lock(kv, 'l');
   await expect(held.release({ delayMs: 1 })).rejects.toThrow("release has no option 'delayMs'");
   expect(held.signal.aborted).toBe(false);
   await using schedule = cron(kv, 'c', ...yearly);
-  await expect(schedule.stop({ timeoutMs: 1 })).rejects.toThrow("stop has no option 'timeoutMs'");
-  await expect(schedule.lastRun({ timeout: 1 })).rejects.toThrow("did you mean 'timeoutMs'?");
-  expect(() => schedule.nextTick(new Date())).toThrow('too many');
+  expect(() => schedule.nextTick(new Date('2000-01-01'))).toThrow('too many');
 });
 
 it('a queue rejects a wrong value for each option, and writes nothing', async () => {
@@ -116,7 +118,7 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
     [() => jobs.pushMany([1, 2], { dedupeKey: 'a' }), 'give each'],
     [() => jobs.work({ concurrency: 2 }, () => {}), 'takes the handler first'],
     [() => jobs.work(() => {}, { concurrency: 0 }), 'concurrency must be'],
-    [() => jobs.work(() => {}, { attempts: 2 }), 'give attempts to push()'],
+    [() => jobs.work(() => {}, { attempts: 2 }), 'give it to push()'],
     [() => jobs.get(5), 'the id of a job must be'],
     [() => jobs.list('failed'), 'one of waiting, delayed, active, dead'],
     [() => jobs.list('dead', { limit: 1_001 }), 'limit must be'],
@@ -155,4 +157,28 @@ it('jobs and candidates take plain data, and name what is not', async () => {
   expect((await queue(kv, 'q').take()).value).toStrictEqual({ to: 'ann' });
   await expect(queue(kv, 'q').push({ at: new Date() })).rejects.toThrow(': value.at is a Date');
   await expect(elect(kv, 'e', { value: { id: 1n } })).rejects.toThrow(': value.id is a BigInt');
+});
+
+it('methods work as callbacks, and with the options of a neighbouring call', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  const options = { ackWithinMs: 60_000 };
+  const jobs = queue(cluster.kv(), 'q', options);
+  const results = ['message-7', 7, true, [1], new Date(), { value: 1, count: 2, results: [], success: true }];
+  await Promise.all(results.map(String).map(jobs.push, jobs));
+  const failure = Object.assign(new Error('busy'), { retryAfter: 5 });
+  const { nack } = await jobs.take();
+  expect(await Promise.reject(failure).catch(nack)).toBe(true);
+  for (const result of results) {
+    const job = await jobs.take();
+    expect(await job.extend(options)).toBe(true);
+    expect(await Promise.resolve(result).then(job.ack)).toBe(true);
+  }
+  expect(await jobs.size(options)).toBe(0);
+
+  const lockOptions = { ttlMs: 5_000, timeoutMs: 5_000 };
+  await (await lock(cluster.kv(), 'l', lockOptions)).release(lockOptions);
+  await using held = await tryLock(cluster.kv(), 'l');
+  expect(held).not.toBeNull();
+  expect(await recipes.leaderOf(cluster.kv(), 'e', lockOptions)).toBeNull();
 });

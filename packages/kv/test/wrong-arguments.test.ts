@@ -57,12 +57,11 @@ describe('a wrong argument is rejected before anything is sent', () => {
       (...rest) =>
       (kv) =>
         kv[method](...leading[method], ...rest);
-    await expectRejected(calling({ singal: signal }), `${method} has no option 'singal': did you mean 'signal'?`);
-    await expectRejected(calling({ delayMs: 1 }), `${method} has no option 'delayMs'`);
     await expectRejected(calling({ signal: new AbortController() }), 'must be an AbortSignal');
-    await expectRejected(calling(60), `${method} was given 60, but options must be an object`);
-    await expectRejected(calling(signal), 'an AbortSignal, but options must be an object');
-    await expectRejected(calling({}, { timeoutMs: 1 }), 'an argument too many');
+    await expectRejected(
+      calling(() => {}),
+      `${method} was given a function, but options must be an object`,
+    );
   });
 
   it.each([
@@ -83,42 +82,39 @@ describe('a wrong argument is rejected before anything is sent', () => {
   );
 
   it.each([
-    [(kv) => kv.set('k', 1, { timeout: 1 }), "did you mean 'timeoutMs'?"],
     [(kv) => kv.set('k', 1, { leaseId: '1' }), "did you mean 'lease'?"],
     [(kv) => kv.set('k', 1, { id: '1', ttlMs: 5, keepAlive() {} }), 'set takes { lease: lease.id }'],
+    [(kv) => kv.set('k', 1, 60), 'was given 60, but options must be an object'],
+    [(kv) => kv.set('k', 1, { overwrite: false }), 'use cas'],
+    [(kv) => kv.set('k', 1, { version: 0 }), 'use cas'],
     [(kv) => kv.set('k', 1, { NX: true }), 'use cas'],
     [(kv) => kv.set('k', 1, { expect: { version: 0 } }), 'use cas'],
     [(kv) => kv.set('k', 1, 'EX', 60), 'an argument too many'],
     [(kv) => kv.set('k', 1, { forward: 'no' }), 'as forward, which must be a boolean'],
     [(kv) => kv.set('k', 1, { session: { id: 's', sequence: 1, inorder: true } }), "did you mean 'inOrder'?"],
-    [(kv) => kv.delete('k', { version: 3 }), "did you mean 'expect'?"],
+    [(kv) => kv.delete('k', { version: 3 }), 'give expect'],
     [(kv) => kv.delete('k', { recursive: true }), 'deleteRange'],
-    [(kv) => kv.delete('k', { ttlMs: 1 }), "delete has no option 'ttlMs'"],
-    [(kv) => kv.txn({ then: [] }, { ttlMs: 1 }), "txn has no option 'ttlMs'"],
-    [(kv) => kv.txn({ success: [] }), "did you mean 'then'?"],
+    [(kv) => kv.txn({ then: [{ type: 'set', key: 'k', value: 1 }] }, { ttlMs: 1 }), "txn has no option 'ttlMs'"],
+    [(kv) => kv.txn({ success: [] }), 'It takes { if, then, else'],
     [(kv) => kv.txn([]), 'an Array, but options must be an object'],
     [(kv) => kv.txn(), 'undefined, but options must be an object'],
     [(kv) => kv.get('k', { consistency: 'eventual' }), 'one of linearizable, lease, bounded, local'],
-    [(kv) => kv.get('k', { consistency: 'local', maxStalenessMs: 1 }), "with consistency 'bounded'"],
     [(kv) => kv.get('k', { rev: 1 }), "did you mean 'revision'?"],
     [(kv) => kv.get(['a', 'b']), 'a key must be a string'],
     [(kv) => kv.range('a/'), 'a string, but options must be an object'],
     [(kv) => kv.scan('a/'), 'a string, but options must be an object'],
     [(kv) => kv.range({ prefx: 'a/' }), "did you mean 'prefix'?"],
-    [(kv) => kv.scan({ limt: 1 }), "did you mean 'limit'?"],
+    [(kv) => kv.range({ limt: 1 }), "did you mean 'limit'?"],
     [(kv) => kv.range({ cursor: 'a' }), "did you mean 'after'?"],
-    [(kv) => kv.range({ consistency: 'local' }), 'it belongs in the second argument'],
     [(kv) => kv.range({}, { limit: 1 }), 'the first argument selects the keys'],
     [(kv) => kv.range({ revision: 1 }, { revision: 2 }), 'two revisions'],
-    [(kv) => kv.count({ prefix: 'a', after: 'b' }), "has no option 'after'"],
     [(kv) => kv.deleteRange({ prefix: 'a', except: 'b' }), "has no field 'except'"],
     [(kv) => kv.watch({ prefix: 'a', revision: 1 }), "did you mean 'from'?"],
-    [(kv) => kv.watch({ prefix: 'a', timeoutMs: 1 }), "did you mean 'signal'?"],
+    [(kv) => kv.watch({ prefix: 'a', timeoutMs: 1 }), 'with a signal'],
     [(kv) => kv.watch({ prefix: 'a', initial: 'false' }), 'must be a boolean'],
     [(kv) => kv.grant({ ttlMs: 1, keepAlive: true }), "did you mean 'renew'?"],
-    [(kv) => kv.keepAlive('1', { ttlMs: 1 }), "keepAlive has no option 'ttlMs'"],
     [(kv) => kv.limitHistory({ maxChange: 1 }), "did you mean 'maxChanges'?"],
-    [(kv) => kv.setLimits({ quota: null }), "did you mean 'quotaBytes'?"],
+    [(kv) => kv.setLimits({ quota: null }), 'It takes { quotaBytes'],
     [(kv) => kv.setMany({ k: 1 }), 'an array of { key, value }'],
     [(kv) => kv.setMany([['k', 1]]), 'an Array, but options must be an object'],
     [(kv) => kv.setMany([{ key: 'k', value: 1, ttlMs: 1 }]), 'one expiry for all entries'],
@@ -127,16 +123,13 @@ describe('a wrong argument is rejected before anything is sent', () => {
     [(kv) => kv.cas('k', { key: 'other', version: 2 }, 1), 'another key'],
     [(kv) => kv.cas('k', null, 1), 'null, but options must be an object'],
     [() => new KvClient(Promise.resolve()), 'await it first'],
-    [() => new KvClient(new LoneMap(), { timeoutMs: 1 }), 'no defaults'],
     [() => new KvClient(new LoneMap(), { prefix: 'app/' }), "has no option 'prefix'"],
   ])('in %s', expectRejected);
 
   it('by a lease, which goes on', async () => {
     await using cluster = await KvCluster.start(['a']);
     await using lease = await cluster.kv().grant({ ttlMs: 1_000, renew: true });
-    await expect(lease.keepAlive(5_000)).rejects.toThrow('must be an object');
-    await expect(lease.keepAlive({}, 5_000)).rejects.toThrow('too many');
-    await expect(lease.revoke({ timeout: 1 })).rejects.toThrow("did you mean 'timeoutMs'?");
+    await expect(lease.revoke({ timeoutMs: 'soon' })).rejects.toThrow('must be a number');
     expect(lease.signal.aborted).toBe(false);
   });
 });
@@ -156,7 +149,7 @@ describe('a harmless property', () => {
     const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
     for (let i = 0; i < 100; i++) await kv.revision({ [`field${i}`]: 1 });
     expect(warnings).toHaveLength(32);
-    await expect(kv.revision({ timeout: 1 })).rejects.toMatchObject({ details: { nearest: 'timeoutMs' } });
+    await expect(kv.revision({ minIdex: 1 })).rejects.toMatchObject({ details: { nearest: 'minIndex' } });
   });
 
   it('lets an entry that was read be copied, or expected', async () => {
@@ -177,6 +170,47 @@ describe('a harmless property', () => {
     const { kv } = new LoneMap();
     await kv.set('k', 1);
     expect(await kv.cas('k', { value: 1, op: '!=' }, 2)).toMatchObject({ ok: false });
+  });
+});
+
+describe('a call whose result is right without an argument', () => {
+  const options = { ttlMs: 60_000, timeoutMs: 9_000 };
+  const page = { prefix: 'k', limit: 1, reverse: true, timeoutMs: 9_000 };
+
+  it.each([
+    [(kv) => kv.get('k1', options), { value: 1 }],
+    [(kv) => kv.get('k1', { timeout: 500, retries: 3 }), { value: 1 }],
+    [(kv) => kv.get('k1', { consistency: 'local', maxStalenessMs: '100' }), { value: 1 }],
+    [(kv) => kv.get('k1', signal), { value: 1 }],
+    [(kv) => Promise.all(['k1', 'k2'].map(kv.get, kv)), [{ value: 1 }, { value: 2 }]],
+    [(kv) => kv.count(page), 2],
+    [(kv) => kv.range(page, page), { entries: [{ value: 2 }] }],
+    [(kv) => kv.range({ order: 'asc', offset: 0 }), { entries: [{ value: 1 }, { value: 2 }] }],
+    [(kv) => kv.range(''), { entries: [{ value: 1 }, { value: 2 }] }],
+    [(kv) => kv.delete('k1', options), { existed: true }],
+    [(kv) => kv.set('k1', 3, { nx: false, overwrite: true, forward: 1 }), { existed: true }],
+    [(kv) => kv.set('k1', 3, { ttl: 60, ttlMs: 60_000 }), { existed: true }],
+    [(kv) => kv.setMany([{ key: 'k1', value: 3, ttlMs: 60_000 }], options), [{ status: 'fulfilled' }]],
+    [(kv) => kv.txn({ then: [{ type: 'set', key: 'k1', value: 3, ttlMs: 60_000 }] }, options), { ok: true }],
+    [async (kv) => kv.cas('k1', await kv.set('k1', 3), 4), { ok: true }],
+    [async (kv) => kv.revoke((await kv.grant(options)).id, options), { existed: true }],
+  ])('gives that result, and does not warn twice: %s', async (call, result) => {
+    const warnings = collectWarnings();
+    for (const _ of [1, 2]) {
+      const { kv } = new LoneMap();
+      await kv.set('k1', 1);
+      await kv.set('k2', 2);
+      warnings.length = 0;
+      expect({ result: await call(kv) }).toMatchObject({ result });
+    }
+    expect(warnings).toEqual([]);
+  });
+
+  it('is still rejected when the same name asks for something', async () => {
+    collectWarnings();
+    const { kv } = new LoneMap();
+    await kv.set('k', 1, { ex: 0 });
+    await expect(kv.set('k', 1, { ex: 60 })).rejects.toThrow("did you mean 'ttlMs'?");
   });
 });
 

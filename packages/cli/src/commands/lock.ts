@@ -81,37 +81,6 @@ async function runWith(
   return signal.aborted ? ExitCode.error : (code as ExitCode);
 }
 
-/**
- * Puts `--` before the command of `raft lock`, so that the parser leaves its words alone. Throws if one of them is also an option of
- * the CLI: a guess would either run the command with other arguments, or ignore a `--dry-run`.
- */
-export function withCommandApart(args: readonly string[], program: Command): readonly string[] {
-  const options = [...program.options, ...program.commands.find((one) => one.name() === 'lock')!.options];
-  const takesValue = (word: string): boolean => {
-    if (word.startsWith('--')) return options.some(({ long, required }) => required && long === word);
-    // In a group of short options, the first that has a value takes the rest of the word, or else the next word.
-    const at = [...word].findIndex((letter) =>
-      options.some(({ short, required }) => required && short === `-${letter}`),
-    );
-    return at === word.length - 1;
-  };
-  const isOurs = (word: string): boolean =>
-    ['--', '--help', '-h'].includes(word) ||
-    options.some(({ long, short }) => long === word.split('=')[0] || short === word.slice(0, 2));
-  for (let at = 0, operands = 0; at < args.length && args[at] !== '--'; at++) {
-    const word = args[at]!;
-    if (/^-./.test(word)) at += Number(takesValue(word));
-    else if (++operands === 1 && word !== 'lock') break;
-    else if (operands === 3) {
-      const unclear = args.slice(at).find(isOurs);
-      if (unclear === undefined) return args.toSpliced(at, 0, '--');
-      const next = `Put the options of raft first, and then -- before the command: raft lock [options] NAME -- ${word} …`;
-      throw new RaftError('RAFT_VALIDATION', `nothing was run: ${unclear} may be for raft or for ${word}. ${next}`);
-    }
-  }
-  return args;
-}
-
 /** Runs a command on one machine at a time. */
 export function addLockCommand(program: Command, { io, act }: Shell): void {
   const duration = (flag: string, what: string): Option =>

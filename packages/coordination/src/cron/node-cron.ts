@@ -14,10 +14,10 @@ const minClaimMs = 3_600_000;
 /** For node-cron's `setRunCoordinator`: each tick of a `distributed` task runs on one instance. */
 export function nodeCronCoordinator(kv: Kv): NodeCronCoordinator {
   checkKv(kv);
-  rules.nodeCronCoordinator.check(undefined, arguments[1]);
+  rules.nodeCronCoordinator.check(arguments[1], arguments[2]);
   return {
     async shouldRun(key, ttlMs) {
-      if (typeof (ttlMs ?? 0) !== 'number') throw invalid('shouldRun takes a key and a number of milliseconds');
+      if (Number.isNaN(Number(ttlMs ?? 0))) throw invalid('shouldRun takes a key and a number of milliseconds');
       const options = { ttlMs: ttlMs > minClaimMs ? Math.ceil(ttlMs) : minClaimMs };
       return (await kv.cas(`${prefixOf('node-cron', key)}claim`, { version: 0 }, thisProcess(), options)).ok;
     },

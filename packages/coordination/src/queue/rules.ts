@@ -1,50 +1,39 @@
 /** What each call of a queue takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
 import { callRules, type OptionRules } from '@raft/core';
 
-const { none, call, apply, read } = callRules;
+const { none, signal, apply, read } = callRules;
 
-const misplaced = [
-  { option: 'ackWithinMs', names: /^(ack\w*|visibility\w*|lockduration)$/, advice: 'give ackWithinMs to queue()' },
-  {
-    option: 'keepResultsMs',
-    names: /^(keepresults?|removeoncomplete|retention)$/,
-    advice: 'give keepResultsMs to queue()',
-  },
-  {
-    option: 'concurrency',
-    names: /^(concurrency|parallel(ism)?|teamsize|prefetch)$/,
-    advice: 'give concurrency to work(), or to setLimits() for all workers together',
-  },
-  { names: /^(limiter|rate(limit)?)$/, advice: 'give rate to setLimits()' },
-  { option: 'dedupeKey', names: /^(jobid|dedup\w*|unique|singletonkey)$/, advice: 'give dedupeKey to push()' },
-  { option: 'group', names: /^(group(key|id)?|(partition|ordering)key)$/, advice: 'give group to push()' },
-  {
-    option: 'attempts',
-    names: /^((max)?(retry|retries|attempts|deliveries)|retrylimit)$/,
-    advice: 'give attempts to push()',
-  },
-  { option: 'backoff', names: /^(backoff|retry(delay|backoff))$/, advice: 'give backoff to push()' },
-  { names: /^repeat$/, advice: 'let cron() push the job' },
-  {
-    names:
-      /^(batch(size)?|count|autoack|autorun|[lf]ifo|parent|deadletter\w*|removeonfail|requeue|max(size|length)|defaultjoboptions)$/,
-  },
-];
+const ofQueue = { 'ackWithinMs keepResultsMs': 'give it to queue()' };
+const ofWorkers = {
+  concurrency: 'give concurrency to work(), or to setLimits() for all workers together',
+  rate: 'give rate to setLimits()',
+};
+const ofPush = { 'attempts backoff delayMs priority dedupeKey group': 'give it to push()' };
 
+/** The methods of a job are often callbacks, as in `send().then(job.ack)`. Only a number there looks like a time. */
+const isTime = (argument: unknown): boolean => typeof argument === 'number';
+
+const waiting = signal.with({ types: { timeoutMs: 'number' } });
+const taking = waiting.with({ lacks: { ...ofQueue, ...ofWorkers, 'group count batchSize autoAck ifAvailable': '' } });
 const retries = { attempts: 'unknown', backoff: 'unknown' } as const;
 const ofJob = {
   types: { ...retries, delayMs: 'unknown', priority: 'unknown', dedupeKey: 'unknown', group: 'unknown' },
-  requests: [{ option: 'delayMs', names: /^(delay|runat|at)$/ }, ...misplaced],
+  isRequest: (argument: unknown) => !(argument instanceof AbortSignal),
+  lacks: { repeat: 'let cron() push the job', at: 'give delayMs', 'expect ttlMs lifo parent': '' },
 } as const;
-const write = apply.with({ requests: misplaced });
-const counting = read.with({ requests: [{ names: /^(state|status)$/, advice: 'counts() gives every state' }] });
+const counting = read.with({ lacks: { 'state status': 'counts() gives every state' } });
 
 export const rules = {
   apply,
   queue: none.with({
     call: 'queue',
     types: { ackWithinMs: 'unknown', keepResultsMs: 'unknown', ...retries },
-    requests: [{ option: 'ackWithinMs', names: /^(timeout|ttl)$/ }, ...misplaced],
+    lacks: {
+      ...ofWorkers,
+      ...ofPush,
+      'timeoutMs ttlMs': 'give ackWithinMs',
+      'prefix deadLetterQueue maxSize maxLength lifo defaultJobOptions': '',
+    },
   }),
   listQueues: read.with({ call: 'listQueues' }),
   push: apply.with({ call: 'push', ...ofJob }),
@@ -54,57 +43,60 @@ export const rules = {
   work: none.with({
     call: 'work',
     types: { concurrency: 'unknown', onError: 'function' },
-    requests: [
-      { option: 'onError', names: /^(catch|errorhandler|onfail(ed|ure)?)$/ },
-      { names: /^signal$/, advice: 'call stop() to end the worker' },
-      ...misplaced,
-    ],
+    lacks: {
+      ...ofQueue,
+      ...ofWorkers,
+      ...ofPush,
+      signal: 'call stop() to end the worker',
+      'timeoutMs batchSize autorun': '',
+    },
   }),
-  stop: none.with({ call: 'stop', types: { timeoutMs: 'unknown' }, requests: [{ names: /^(force|graceful)$/ }] }),
-  take: call.with({ call: 'take', requests: [...misplaced, { names: /^((non)?block(ing)?|nowait)$/ }] }),
-  jobs: call.with({ call: 'jobs', requests: misplaced }),
-  finished: call.with({ call: 'finished' }),
+  stop: none.with({ call: 'stop', types: { timeoutMs: 'unknown' }, lacks: { force: 'give timeoutMs: 0' } }),
+  take: taking.with({ call: 'take' }),
+  jobs: taking.with({ call: 'jobs' }),
+  finished: waiting.with({ call: 'finished' }),
   size: counting.with({ call: 'size' }),
   counts: counting.with({ call: 'counts' }),
   status: counting.with({ call: 'status' }),
   list: read.with({
     call: 'list',
     types: { after: 'string', limit: 'unknown' },
-    requests: [
-      { option: 'after', names: /^(cursor|next|offset|skip|start|page)$/ },
-      { names: /^(reverse|order|group)$/ },
-    ],
+    lacks: { 'start reverse order group': '' },
   }),
   get: read.with({ call: 'get' }),
-  retry: write.with({ call: 'retry' }),
-  retryAll: write.with({ call: 'retryAll' }),
-  remove: write.with({ call: 'remove' }),
-  removeAll: write.with({ call: 'removeAll', requests: [{ names: /^(olderthan|before|grace|age)$/ }] }),
-  pause: write.with({ call: 'pause' }),
-  resume: write.with({ call: 'resume' }),
-  setLimits: write.with({ call: 'setLimits' }),
+  retry: apply.with({ call: 'retry', lacks: ofPush }),
+  retryAll: apply.with({ call: 'retryAll', lacks: { ...ofPush, 'limit count': '' } }),
+  remove: apply.with({ call: 'remove' }),
+  removeAll: apply.with({
+    call: 'removeAll',
+    isRequest: () => true,
+    lacks: { 'olderThan before grace age limit count group': 'it removes all jobs in the state' },
+  }),
+  pause: apply.with({ call: 'pause' }),
+  resume: apply.with({ call: 'resume' }),
+  setLimits: apply.with({ call: 'setLimits', lacks: { 'concurrency rate': 'it belongs in the first argument' } }),
   limits: none.with({
     call: 'the first argument of setLimits',
     isStrict: true,
     types: { concurrency: 'unknown', rate: 'unknown' },
-    requests: [{ option: 'rate', names: /^(limiter|ratelimit|limit|window)$/ }],
   }),
-  ack: write.with({
+  ack: apply.with({
     call: 'ack',
     types: { then: (steps) => (Array.isArray(steps) ? undefined : 'an array of steps'), result: 'unknown' },
-    requests: [
-      { option: 'then', names: /^(steps?|ops|operations|txn)$/ },
-      { option: 'result', names: /^(value|returnvalue|output)$/ },
-      { names: /^(if|else)$/, advice: 'the only condition is that the acknowledgement is valid' },
-    ],
+    tuning: ['result', 'session', 'term'],
+    isRequest: (argument) =>
+      Array.isArray(argument) && argument.some((step) => step?.type && (step.key ?? step.prefix ?? step.queue)),
+    lacks: { 'if else': 'the only condition is that the acknowledgement is valid' },
   }),
-  nack: write.with({
+  nack: apply.with({
     call: 'nack',
     types: { delayMs: 'unknown', error: 'label' },
-    requests: [{ option: 'delayMs', names: /^(after|retry(after|in)|backoff)$/ }, { names: /^then$/ }],
+    isRequest: isTime,
+    lacks: { 'backoff retryAfter retryIn': 'give delayMs', requeue: 'call ack() to drop the job', then: '' },
   }),
-  extend: write.with({
+  extend: apply.with({
     call: 'extend',
-    requests: [{ names: /^(by|ms|duration)$/, advice: 'give ackWithinMs to queue()' }],
+    isRequest: isTime,
+    lacks: { 'by ms duration ttlMs': 'give ackWithinMs to queue()' },
   }),
 } satisfies Record<string, OptionRules>;

@@ -1,50 +1,25 @@
 import { OptionRules } from './option-rules.js';
 
-/** What callers ask for by the names of a neighbouring call, or by those of Redis, etcd and common queues. */
-const requests = [
-  { option: 'ttlMs', names: /^(\w*t[tl]l|timetolive|[ep]x(at)?|exp|expir\w*|maxage|lifetime)$/ },
-  { option: 'timeoutMs', names: /^(\w*timeout|deadline|(max)?wait)$/ },
-  { option: 'signal', names: /^(signal|(abort|cancel|cancellation)(signal|controller|token)?)$/ },
-  { option: 'delayMs', names: /^(\w*delay|runat|notbefore|(start|run|visible)after|backoff)$/ },
-  {
-    option: 'renew',
-    names: /^((auto)?renew|keepalive)$/,
-    advice: 'grant renews a lease, and set takes { lease: lease.id }',
-  },
-  { option: 'lease', names: /^lease(id)?$/ },
-  {
-    option: 'expect',
-    names:
-      /^(expect\w*|[nx]x|cas|(only)?if|if(not|none)?(exists?|absent|match|version|value)|overwrite|prev(exist|value|index|version))$/,
-    advice: 'for a conditional write, use cas or txn',
-  },
-  { option: 'revision', names: /^((at|mod)?rev(ision)?|asof)$/ },
-  { option: 'limit', names: /^(limit|pagesize)$/ },
-  {
-    option: 'prefix',
-    names: /^((with|key)?prefix|recurs(e|ive))$/,
-    advice: 'range, scan, count, deleteRange and watch take { prefix } as their first argument',
-  },
-  { option: 'term', names: /^term$/ },
-  { option: 'forward', names: /^forward$/ },
-  { names: /^((max)?(retry|retries|attempts)|priority|dryrun|atomic|prevkv)$/ },
-];
-
 const consistencies: readonly unknown[] = ['linearizable', 'lease', 'bounded', 'local'];
 
-const none = new OptionRules({ requests });
+const none = new OptionRules({});
 
 const signal = none.with({
   types: { signal: (value) => (typeof (value as AbortSignal).aborted === 'boolean' ? undefined : 'an AbortSignal') },
 });
 
-const call = signal.with({ types: { timeoutMs: 'number' } });
+const call = signal.with({
+  types: { timeoutMs: 'number' },
+  tuning: ['timeoutMs', 'signal'],
+  // A callback would never be called.
+  isRequest: (argument) => typeof argument === 'function',
+});
 
 const sessionCommand = new OptionRules({
   call: 'session',
   code: 'RAFT_INVALID_COMMAND',
   types: { id: 'unknown', sequence: 'unknown', acknowledged: 'unknown', inOrder: 'boolean' },
-  requests: [{ option: 'acknowledged', names: /^ack(ed)?$/ }],
+  tuning: ['acknowledged'],
 });
 
 const apply = call.with({
@@ -60,23 +35,22 @@ const apply = call.with({
     trace: 'label',
     requestId: 'label',
   },
-  requests: [{ option: 'session', names: /^(sequence|idempotencykey)$/ }],
+  tuning: ['forward', 'urgent'],
+  lacks: { dryRun: 'it would write nevertheless' },
 });
 
-const read = call.with({
+const read: OptionRules = call.with({
   types: {
     consistency: (value) => (consistencies.includes(value) ? undefined : `one of ${consistencies.join(', ')}`),
     maxStalenessMs(value, { consistency }) {
-      if (consistency === 'local') return "used with consistency 'bounded': a local read has no bound";
-      return typeof value === 'number' ? undefined : 'a number';
+      if (consistency === 'local')
+        read.warn('local', "ignores maxStalenessMs, because a local read has no bound. Use consistency 'bounded'");
+      return Number.isNaN(Number(value)) ? 'a number' : undefined;
     },
     minIndex: 'number',
   },
-  requests: [
-    { option: 'consistency', names: /^(consistent|serializable|linearizable|local|(allow)?stale)$/ },
-    { option: 'maxStalenessMs', names: /^(staleness|maxstale)$/ },
-    { option: 'minIndex', names: /^(min(revision|version)|afterindex)$/ },
-  ],
+  // The default consistency is the strongest.
+  tuning: ['consistency', 'maxStalenessMs'],
 });
 
 /**

@@ -1,4 +1,5 @@
 import { RaftError, type RaftErrorCode } from '../contracts/errors.js';
+import { asksForNothing, isNameOf, standsFor } from './feature-names.js';
 import { isMisspelling, spellingsOf } from './spelling.js';
 
 type Options = Readonly<Record<string, unknown>>;
@@ -17,7 +18,7 @@ type OptionType =
   | ((value: unknown, options: Options) => string | undefined);
 
 /**
- * Names that ask for a behaviour, such as an expiry. `names` is matched in lower case, without separators, with and without a
+ * Further names that one call rejects. `names` is matched in lower case, without separators, with and without a
  * unit. The error suggests `option` if the call has it, and otherwise gives the `advice`.
  */
 export interface Request {
@@ -31,9 +32,25 @@ export interface OptionSpec {
   readonly call?: string;
   readonly code?: RaftErrorCode;
   readonly types?: Readonly<Record<string, OptionType>>;
+  /** Options without which the result is still right, such as a timeout. A misspelling of one only gets a warning. */
+  readonly tuning?: readonly string[];
+  /**
+   * Features that the call lacks, and without which its result would be wrong. Each key lists some, separated by spaces, and its
+   * value is the advice.
+   */
+  readonly lacks?: Readonly<Record<string, string>>;
+  /** Whether a value in place of the options, or after them, asks for something, as in `set(key, value, 60)`. Default: any does. */
+  readonly isRequest?: (argument: unknown) => boolean;
   readonly requests?: readonly Request[];
   /** Rejects every unknown name, also with the value `null`, for arguments in which none is harmless. */
   readonly isStrict?: boolean;
+}
+
+/** What an unknown name stands for: the `nearest` option, a `feature` that the call lacks, or neither. */
+interface Meaning {
+  readonly nearest?: string;
+  readonly feature?: string;
+  readonly advice?: string | undefined;
 }
 
 /** Each call warns about this many names, because they may come from a request. */
@@ -42,9 +59,19 @@ const maxNameLength = 64;
 /** Objects that are often passed in place of options, and have none of their content in properties. */
 const notOptions = /^(Array|Uint8Array|Map|Set|Date|RegExp|Promise|AbortSignal|AbortController|URL|URLSearchParams)$/;
 
+/** What configuration files and environment variables give for a boolean. */
+const booleans: ReadonlyMap<unknown, boolean> = new Map<unknown, boolean>([
+  [1, true],
+  ['1', true],
+  ['true', true],
+  [0, false],
+  ['', false],
+]);
+
 /**
- * Checks the options of one call. An unknown name is rejected if it is a misspelt option or a request that the call would not
- * fulfil. Any other is dropped with one process warning. A property that is `undefined` or `null` is not checked.
+ * Checks the options of one call. It throws only if ignoring an argument would make the result wrong, because programs share one
+ * object between calls and pass methods as callbacks. Anything else that is unknown is dropped with one process warning. A property
+ * that is `undefined` or `null` is not checked.
  *
  * @internal
  */
@@ -52,60 +79,59 @@ export class OptionRules {
   readonly #spec: Required<OptionSpec>;
   readonly #types: ReadonlyMap<string, OptionType>;
   readonly #warned = new Set<string>();
+  readonly #meanings = new Map<string, Meaning>();
 
   constructor({
     call = 'the call',
     code = 'RAFT_VALIDATION',
     types = {},
+    tuning = [],
+    lacks = {},
+    isRequest = () => true,
     requests = [],
     isStrict = false,
   }: OptionSpec) {
-    this.#spec = { call, code, types, requests, isStrict };
+    this.#spec = { call, code, types, tuning, lacks, isRequest, requests, isStrict };
     this.#types = new Map(Object.entries(types));
   }
 
   /** These rules with further options and requests. */
   with(more: OptionSpec): OptionRules {
-    const { types, requests } = this.#spec;
-    const merged = { types: { ...more.types, ...types }, requests: [...(more.requests ?? []), ...requests] };
+    const { types, tuning, lacks, requests } = this.#spec;
+    const merged = {
+      types: { ...more.types, ...types },
+      tuning: [...(more.tuning ?? []), ...tuning],
+      lacks: { ...lacks, ...more.lacks },
+      requests: [...(more.requests ?? []), ...requests],
+    };
     return new OptionRules({ ...this.#spec, ...more, ...merged });
   }
 
   /**
    * Returns the options without unknown properties, so that the calls below do not warn again. It allocates nothing if there are
-   * none. `surplus` is the argument that follows the options.
+   * none. `surplus` is the argument that follows the options. `elsewhere` has the features that other arguments provide.
    */
-  check<T extends object>(options: T | undefined, surplus?: unknown): T | undefined {
-    if (surplus !== undefined) throw this.error(`has an argument too many: ${kindOf(surplus)}. ${this.#usage()}`);
-    // `isBrief && { ttlMs }` gives false for no options.
-    if (options === undefined || options === null || (options as unknown) === false) return undefined;
+  check<T extends object>(options: T | undefined, surplus?: unknown, elsewhere?: object): T | undefined {
+    if (surplus) {
+      // `map` and `forEach` pass an index and the collection.
+      if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus)))
+        return undefined;
+      this.#checkStray(surplus, `has an argument too many: ${kindOf(surplus)}`);
+    }
+    // `ttlMs && { ttlMs }` gives 0 for no options.
+    if (!options) return undefined;
     if (typeof options !== 'object' || (options.constructor !== Object && notOptions.test(tagOf(options)))) {
-      throw this.error(`was given ${kindOf(options)}, but options must be an object. ${this.#usage()}`);
+      this.#checkStray(options, `was given ${kindOf(options)}, but options must be an object`);
+      return undefined;
     }
-    let hasUnknown = false;
-    for (const name in options) {
-      const value = options[name];
-      if (value === undefined) continue;
-      const type = this.#types.get(name);
-      if (type === undefined) hasUnknown = true;
-      if (
-        (value === null && (type !== undefined || !this.#spec.isStrict)) ||
-        type === 'unknown' ||
-        type === 'label' ||
-        type === typeof value
-      )
-        continue;
-      if (type !== undefined) this.#checkValue(name, type, options as Options);
-      else if (Object.hasOwn(options, name)) this.#checkUnknown(name.slice(0, maxNameLength));
-    }
-    return hasUnknown ? this.pick(options) : options;
+    return this.#checkProperties(options, elsewhere);
   }
 
   /** Like `check`, for an argument that cannot be left out. */
-  required<T extends object>(options: T, surplus?: unknown): T {
-    const checked = this.check(options, surplus);
+  required<T extends object>(options: T, surplus?: unknown, elsewhere?: object): T {
+    const checked = this.check(options, surplus, elsewhere);
     if (checked === undefined)
-      throw this.error(`was given ${options}, but options must be an object. ${this.#usage()}`);
+      throw this.error(`was given ${kindOf(options)}, but options must be an object. ${this.#usage()}`);
     return checked;
   }
 
@@ -124,32 +150,83 @@ export class OptionRules {
     return new RaftError(this.#spec.code, `${this.#spec.call} ${problem}`, { fatal: false, details });
   }
 
-  #checkValue(name: string, type: OptionType, options: Options): void {
-    const value = options[name];
-    const wanted = typeof type === 'function' ? type(value, options) : `a ${type}`;
-    if (wanted === undefined) return;
-    throw this.error(`was given ${kindOf(value)} as ${name}, which must be ${wanted}`, { option: name });
+  /** Emits one process warning per `subject`. `problem` is as for `error`. */
+  warn(subject: string, problem: string): void {
+    if (this.#warned.has(subject) || this.#warned.size === maxWarnings) return;
+    this.#warned.add(subject);
+    process.emitWarning(`${this.#spec.call} ${problem}`, { type: 'RaftOptionWarning' });
   }
 
-  #checkUnknown(name: string): void {
+  #checkProperties<T extends object>(options: T, elsewhere: object | undefined): T {
+    let copy: T | undefined;
+    for (const name in options) {
+      const value = options[name];
+      const type = this.#types.get(name);
+      if (value === undefined || type === 'unknown' || type === 'label' || type === typeof value) continue;
+      if (type === undefined) {
+        copy ??= this.pick(options);
+        // The fields of an error, as in `.catch(job.nack)`, are no options.
+        if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict))
+          this.#checkUnknown(name.slice(0, maxNameLength), options, elsewhere);
+      } else if (value !== null) {
+        const meant = this.#valueOf(name, type, options as Options);
+        if (meant !== value) copy = { ...(copy ?? this.pick(options)), [name]: meant };
+      }
+    }
+    return copy ?? options;
+  }
+
+  #checkStray(argument: unknown, problem: string): void {
+    if (this.#spec.isRequest(argument)) throw this.error(`${problem}. ${this.#usage()}`);
+    this.warn('', `${problem}, so it ignores that argument. ${this.#usage()}`);
+  }
+
+  #valueOf(name: string, type: OptionType, options: Options): unknown {
+    const value = options[name];
+    const wanted = typeof type === 'function' ? type(value, options) : `a ${type}`;
+    if (wanted === undefined) return value;
+    const problem = `was given ${kindOf(value)} as ${name}, which must be ${wanted}`;
+    const isClear = type === 'boolean' ? booleans.has(value) : type === 'function' && value === false;
+    if (!isClear || this.#spec.isStrict) throw this.error(problem, { option: name });
+    this.warn(name, problem);
+    return booleans.get(value);
+  }
+
+  #checkUnknown(name: string, options: object, elsewhere: object | undefined): void {
+    const { isStrict, tuning } = this.#spec;
+    const meaning = this.#meanings.get(name) ?? this.#meaningOf(name);
+    if (this.#meanings.size < maxWarnings) this.#meanings.set(name, meaning);
+    const { nearest, feature = nearest, advice } = meaning;
+    const changesResult =
+      feature !== undefined &&
+      !tuning.includes(feature) &&
+      !asksForNothing(name, (options as Options)[name]) &&
+      (nearest === undefined || ((options as Options)[nearest] ?? null) === null) &&
+      (elsewhere as Options | undefined)?.[feature] === undefined;
+    if (isStrict || changesResult) {
+      const problem = `has no ${isStrict ? 'field' : 'option'} '${name}'`;
+      if (nearest !== undefined) throw this.error(`${problem}: did you mean '${nearest}'?`, { option: name, nearest });
+      throw this.error(`${problem}${advice ? `: ${advice}` : ''}. ${this.#usage()}`, { option: name });
+    }
     if (this.#warned.has(name)) return;
-    const noun = this.#spec.isStrict ? 'field' : 'option';
-    const spellings = spellingsOf(name);
-    const requests = this.#spec.requests.filter(({ names }) => spellings.some((one) => names.test(one)));
+    const next = nearest === undefined ? this.#usage() : `Did you mean '${nearest}'?`;
+    this.warn(name, `has no option ${JSON.stringify(name)}, and ignores it. ${next}`);
+  }
+
+  #meaningOf(name: string): Meaning {
+    const request = this.#spec.requests.find(({ names }) => spellingsOf(name).some((one) => names.test(one)));
+    const known = [...this.#types.keys()].filter((option) => this.#types.get(option) !== 'label');
     const nearest =
-      requests.find(({ option = '' }) => this.#types.has(option))?.option ??
-      [...this.#types].find(([option, type]) => type !== 'label' && isMisspelling(name, option))?.[0];
-    if (nearest !== undefined) {
-      throw this.error(`has no ${noun} '${name}': did you mean '${nearest}'?`, { option: name, nearest });
+      known.find((option) => option === request?.option) ??
+      known.find((option) => isMisspelling(name, option)) ??
+      known.find((option) => standsFor(name, option));
+    if (nearest !== undefined) return { nearest };
+    if (request !== undefined) return { feature: name, advice: request.advice };
+    for (const [features, advice] of Object.entries(this.#spec.lacks)) {
+      const feature = features.split(' ').find((one) => isNameOf(name, one));
+      if (feature !== undefined) return { feature, advice };
     }
-    if (requests.length > 0 || this.#spec.isStrict) {
-      const advice = requests[0]?.advice === undefined ? '' : `: ${requests[0].advice}`;
-      throw this.error(`has no ${noun} '${name}'${advice}. ${this.#usage()}`, { option: name });
-    }
-    if (this.#warned.size === maxWarnings) return;
-    this.#warned.add(name);
-    const message = `${this.#spec.call} has no option ${JSON.stringify(name)}, and ignores it. ${this.#usage()}`;
-    process.emitWarning(message, { type: 'RaftOptionWarning' });
+    return {};
   }
 
   #usage(): string {
@@ -163,7 +240,8 @@ function tagOf(value: unknown): string {
 
 /** Strings are not shown, because one in the wrong place may be a secret. */
 function kindOf(value: unknown): string {
-  if (typeof value === 'number' || typeof value === 'boolean' || value === null) return String(value);
+  if (typeof value === 'number' || typeof value === 'boolean' || value === null || value === undefined)
+    return String(value);
   const kind = typeof value === 'object' && tagOf(value) !== 'Object' ? tagOf(value) : typeof value;
   return `${/^[aeio]/i.test(kind) ? 'an' : 'a'} ${kind}`;
 }

@@ -1,68 +1,58 @@
 /** What each call of the client takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
-import { callRules, OptionRules } from '@raft/core';
+import { type ApplyOptions, callRules, OptionRules } from '@raft/core';
 import { limitRanges } from '../store/limits.js';
+import type { KvExpiry, KvTxn } from '../txn-types.js';
 import type { KvExpectation } from '../types.js';
 import type { KvNode } from './node.js';
 import { plainValue } from './plain-value.js';
 
 const code = 'RAFT_INVALID_COMMAND';
 
-const write = callRules.apply.with({ code, requests: [{ names: /^guard$/, advice: 'use it as a condition of txn' }] });
+/** For calls to which other libraries give an expiry, a version or a limit by position. */
+const isRequest = (argument: unknown): boolean => !(argument instanceof AbortSignal);
+
+const write = callRules.apply.with({ code });
 const read = callRules.read.with({ code });
 const strict = callRules.none.with({ code, isStrict: true });
 
-const writeOfKey = write.with({
-  requests: [{ option: 'expect', names: /^version$/, advice: 'for a conditional write, use cas' }],
+const writeOfKeys = write.with({
+  isRequest,
+  lacks: { guard: 'use it as a condition of txn', delayMs: 'push a delayed job' },
 });
-const set = writeOfKey.with({ types: { ttlMs: 'number', lease: 'unknown' } });
-const readAtRevision = read.with({
-  types: { revision: 'number' },
-  requests: [{ option: 'revision', names: /^version$/ }],
+const cas = writeOfKeys.with({
+  types: { ttlMs: 'number', lease: 'unknown' },
+  lacks: { renew: 'grant renews a lease, and set takes { lease: lease.id }' },
 });
-const readOfKeys = readAtRevision.with({
-  requests: [{ names: /^(start|end|after|reverse|limit|prefix)$/, advice: 'the first argument selects the keys' }],
-});
+const set = cas.with({ lacks: { 'expect revision version': 'for a conditional write, use cas' } });
+const readAtRevision = read.with({ types: { revision: 'number' }, lacks: { version: 'give revision' } });
+const selecting = 'the first argument selects the keys';
+const readOfKeys = readAtRevision.with({ isRequest, lacks: { 'prefix start end': selecting } });
+const readOfPage = readOfKeys.with({ lacks: { 'after reverse': selecting } });
 
 const keys = { prefix: 'string', start: 'string', end: 'string' } as const;
-const otherSelectors = [
-  { option: 'prefix', names: /^(key|(starts|begins)with|match|pattern|glob|namespace)$/ },
-  { option: 'start', names: /^(from|gte|begin|min|(start|from)key)$/ },
-  { option: 'end', names: /^(to|lte?|until|stop|before|(end|to)key|rangeend)$/ },
-  { option: 'after', names: /^((start)?after|gt|cursor|next|offset|skip|page(token)?)$/ },
-  { option: 'reverse', names: /^(desc(ending)?|(sort)?order|sort|direction)$/ },
-  { option: 'limit', names: /^(count|max|size|take|first|top|perpage|max(key|result)s|batchsize)$/ },
-  { names: /^(filter|where|suffix|regexp?|(keys|count)only)$/ },
-];
 const selector = callRules.none.with({
   code,
   // A `KvRange` or `KvCount` has a `type`, and fits the parameter.
   types: { ...keys, revision: 'number', type: 'label' },
-  requests: [
-    { names: /^(signal|timeout|consistency|maxstaleness|minindex)$/, advice: 'it belongs in the second argument' },
-    ...otherSelectors,
-  ],
+  lacks: { 'key filter match pattern glob startsWith beginsWith namespace': 'select keys by prefix, start and end' },
 });
-const page = selector.with({
-  types: { after: 'string', limit: 'number', reverse: 'boolean' },
-});
+const page = selector.with({ types: { after: 'string', limit: 'number', reverse: 'boolean' } });
 
 const watch = callRules.signal.with({
   code,
   types: { key: 'string', ...keys, from: 'number', initial: 'boolean' },
-  requests: [
-    { option: 'from', names: /^((start|from|since|after|min)?(rev|revision|index|version)|since|after)$/ },
-    { option: 'initial', names: /^((include|with|send)?(initial\w*|existing|current|snapshot))$/ },
-    { option: 'signal', names: /^timeout$/ },
-    { names: /^(progress\w*|type|event|no(put|delete)|on(change|event|error))$/ },
-    ...otherSelectors,
-  ],
+  lacks: {
+    timeoutMs: 'end the watch with a signal',
+    'recursive match pattern glob namespace': 'give a prefix',
+    'filter type noPut noDelete onChange': 'handle the events in a loop',
+  },
 });
 
 const entry = callRules.none.with({
   call: 'an entry of setMany',
   code,
   types: { key: 'unknown', value: 'unknown' },
-  requests: [{ names: /^(ttl|lease)$/, advice: 'give one expiry for all entries in the second argument, or use txn' }],
+  lacks: { 'ttlMs lease': 'give one expiry for all entries in the second argument, or use txn', expect: 'use txn' },
 });
 
 const formerLease = new OptionRules({ call: 'an entry of setMany', types: { key: 'unknown', value: 'unknown' } });
@@ -72,7 +62,7 @@ const expectation = callRules.none.with({
   code,
   // `exists` and `op` have the meaning that they have in a condition of a transaction.
   types: { version: 'unknown', value: 'unknown', key: 'unknown', exists: 'unknown', op: 'unknown' },
-  requests: [{ option: 'version', names: /^((mod)?rev(ision)?|index)$/ }],
+  lacks: { revision: 'give it as version' },
 });
 
 /** The rules for the options of each method, and for its other arguments that are objects. */
@@ -83,73 +73,83 @@ export const rules = {
   client: callRules.none.with({
     call: 'new KvClient',
     code,
-    requests: [
-      { names: /^namespace$/, advice: 'use its method namespace' },
-      { names: /^(timeout|consistency|session|codec)$/, advice: 'the client has no defaults for its calls' },
-    ],
+    lacks: { 'prefix namespace': 'use its method namespace', session: 'the client has no defaults for its calls' },
+    isRequest: (argument) => typeof argument === 'string',
     types: { clock: (value) => (typeof (value as { now?: unknown }).now === 'function' ? undefined : 'a Clock') },
   }),
   namespace: strict.with({ call: 'namespace' }),
-  get: readAtRevision.with({ call: 'get', requests: [{ names: /^(default(value)?|fallback|encoding)$/ }] }),
+  get: readAtRevision.with({
+    call: 'get',
+    isRequest: (argument) => ['number', 'function'].includes(typeof argument),
+    lacks: {
+      'default defaultValue fallback': 'it gives null for an absent key',
+      'recursive prefix': 'use range, or a namespace',
+    },
+  }),
   set: set.with({ call: 'set' }),
-  setMany: set.with({ call: 'setMany' }),
-  cas: set.with({ call: 'cas' }),
-  delete: writeOfKey.with({
+  setMany: set.with({ call: 'setMany', lacks: { atomic: 'use txn' } }),
+  cas: cas.with({ call: 'cas' }),
+  delete: writeOfKeys.with({
     call: 'delete',
     types: { expect: 'unknown' },
-    requests: [{ option: 'expect', names: /^value$/ }],
+    lacks: { 'revision version value': 'give expect: { version } or { value }', 'recursive prefix': 'use deleteRange' },
   }),
-  deleteRange: write.with({ call: 'deleteRange', requests: [{ names: /^(start|end|after)$/ }] }),
+  deleteRange: writeOfKeys.with({
+    call: 'deleteRange',
+    lacks: { 'prefix start end after limit': selecting, expect: 'use txn' },
+  }),
   deletedKeys: strict.with({
     call: 'the range of deleteRange',
     types: { ...keys, type: 'label' },
-    requests: otherSelectors,
   }),
-  txn: write.with({
+  txn: writeOfKeys.with({
     call: 'txn',
-    requests: [{ names: /^(if|then|else)$/, advice: 'it belongs in the first argument' }],
+    lacks: { 'expect then else': 'it belongs in the first argument', 'ttlMs lease': 'give it to each step' },
   }),
   transaction: new OptionRules({
     call: 'a transaction',
     code,
     isStrict: true,
     types: { if: 'unknown', then: 'unknown', else: 'unknown', type: 'label' },
-    requests: [
-      { option: 'if', names: /^(compare|condition|when)$/ },
-      { option: 'then', names: /^(success|op|operation|step)$/ },
-      { option: 'else', names: /^(failure|otherwise)$/ },
-    ],
   }),
-  range: readOfKeys.with({ call: 'range' }),
-  rangeKeys: page.with({ call: 'the first argument of range' }),
-  scan: readOfKeys.with({ call: 'scan' }),
-  scanKeys: page.with({ call: 'the first argument of scan' }),
+  range: readOfPage.with({ call: 'range', lacks: { limit: selecting } }),
+  rangeKeys: page.with({
+    call: 'the first argument of range',
+    lacks: { 'count max size take first top perPage maxKeys maxResults': 'give limit' },
+  }),
+  scan: readOfPage.with({ call: 'scan' }),
+  scanKeys: page.with({ call: 'the first argument of scan', tuning: ['limit'] }),
   count: readOfKeys.with({ call: 'count' }),
   countKeys: selector.with({ call: 'the first argument of count' }),
   revision: read.with({ call: 'revision' }),
   watch: watch.with({ call: 'watch' }),
   watchBatches: watch.with({ call: 'watchBatches' }),
-  grant: write.with({ call: 'grant', types: { ttlMs: 'number', renew: 'boolean' } }),
+  grant: write.with({
+    call: 'grant',
+    isRequest: (argument) => typeof argument === 'function' || argument === true || Object(argument).renew === true,
+    types: { ttlMs: 'number', renew: 'boolean' },
+  }),
   keepAlive: write.with({ call: 'keepAlive' }),
   revoke: write.with({ call: 'revoke' }),
   timeToLive: write.with({ call: 'timeToLive' }),
-  leases: read.with({ call: 'leases', requests: [{ names: /^after$/ }] }),
-  history: read.with({ call: 'history', requests: [{ names: /^(key|max(change|byte))$/ }] }),
-  limitHistory: write.with({ call: 'limitHistory', requests: [{ names: /^max(change|byte)$/ }] }),
+  leases: read.with({ call: 'leases', lacks: { after: 'it lists all leases' } }),
+  history: read.with({ call: 'history', lacks: { key: 'watch the key from a revision' } }),
+  limitHistory: write.with({
+    call: 'limitHistory',
+    lacks: { 'maxChanges maxBytes': 'it belongs in the first argument' },
+  }),
   historyLimits: strict.with({
     call: 'the first argument of limitHistory',
     types: { maxChanges: 'number', maxBytes: 'number' },
   }),
   usage: read.with({ call: 'usage' }),
-  setLimits: write.with({ call: 'setLimits', requests: [{ names: /^(quota|history|max(keys|bytes))/ }] }),
+  setLimits: write.with({
+    call: 'setLimits',
+    lacks: { [Object.keys(limitRanges).join(' ')]: 'it belongs in the first argument' },
+  }),
   limits: strict.with({
     call: 'the first argument of setLimits',
     types: Object.fromEntries(Object.keys(limitRanges).map((name) => [name, 'number' as const])),
-    requests: [
-      { option: 'quotaBytes', names: /^quota$/ },
-      { option: 'historyMaxChanges', names: /^maxchanges$/ },
-      { option: 'historyMaxAgeMs', names: /^maxage$/ },
-    ],
   }),
   compact: write.with({ call: 'compact' }),
 };
@@ -164,22 +164,49 @@ export function checkNode(node: KvNode): void {
 
 export function entriesOf<V>(
   entries: readonly { readonly key: string; readonly value: V }[],
+  expiry?: KvExpiry,
 ): { key: string; value: V }[] {
   if (!Array.isArray(entries)) throw rules.setMany.error('takes an array of { key, value }');
   return Array.from(entries, (given, i) => {
     // The lease of an entry that was read describes its past, and asks for nothing. It only gets a warning.
     const wasRead = given?.version !== undefined && given.lease !== undefined;
     if (wasRead) formerLease.check({ lease: given.lease });
-    const { key, value } = entry.required(wasRead ? { ...given, lease: undefined } : given);
+    const { key, value } = entry.required(
+      wasRead ? { ...given, lease: undefined } : given,
+      undefined,
+      sameExpiry(given, expiry),
+    );
     return { key, value: plainValue(value, `entries[${i}].value`) };
   });
+}
+
+/** The parts of the call's expiry that an entry only repeats. */
+function sameExpiry(given: object, expiry: KvExpiry | undefined): KvExpiry | undefined {
+  const { ttlMs = expiry?.ttlMs, lease = expiry?.lease }: KvExpiry = given ?? {};
+  return ttlMs === expiry?.ttlMs && lease === expiry?.lease ? expiry : undefined;
+}
+
+/** An expiry in the options is harmless unless a step would make a permanent key. */
+export function txnOptionsOf<V>(
+  txn: KvTxn<V>,
+  options: ApplyOptions | undefined,
+  surplus: unknown,
+): ApplyOptions | undefined {
+  const isPermanent = (step: ({ readonly type: string } & KvExpiry) | undefined): boolean =>
+    ['set', 'append', 'increment'].includes(step?.type ?? '') && (step?.ttlMs ?? step?.lease) === undefined;
+  const isHarmless = options !== undefined && ![txn.then, txn.else].flat().some(isPermanent);
+  return rules.txn.check(options, surplus, isHarmless ? { ttlMs: true, lease: true } : undefined);
 }
 
 /** An entry that was read stands for its version. */
 export function expectationOf<V>(key: string, given: KvExpectation<V>): KvExpectation<V> {
   const all: Partial<Record<'key' | 'version' | 'value' | 'lease', unknown>> = given ?? {};
   const isEntry = all.key !== undefined && all.version !== undefined && all.value !== undefined;
-  const checked: typeof all = expectation.required(isEntry ? { ...all, value: undefined, lease: undefined } : given);
+  const checked: typeof all = expectation.required(
+    isEntry ? { ...all, value: undefined, lease: undefined } : given,
+    undefined,
+    { revision: all.version },
+  );
   if (all.key !== undefined && all.key !== key) {
     throw expectation.error('names another key than the one that is written: use it as a condition of txn');
   }

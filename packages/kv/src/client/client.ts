@@ -25,7 +25,7 @@ import type {
   KvRange,
   KvResult,
 } from '../types.js';
-import { checkNode, entriesOf, expectationOf, rules } from './arguments.js';
+import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
 import { namespaced } from './namespace.js';
@@ -158,7 +158,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     options?: KvSetOptions,
   ): Promise<PromiseSettledResult<KvDone>[]> {
     const call = rules.setMany.check(options, arguments[2]);
-    const list = entriesOf(entries);
+    const list = entriesOf(entries, call);
     if (list.every(({ value }) => isPlain(value, call))) {
       const commands = list.map(({ key, value }) =>
         checked<KvCommand>({ type: 'set', key, value: value as JsonValue }),
@@ -207,7 +207,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     keys: KvKeys,
     options?: ApplyOptions,
   ): Promise<{ readonly deleted: number; readonly index: number }> {
-    const call = rules.deleteRange.check(options, arguments[2]);
+    const call = rules.deleteRange.check(options, arguments[2], keys);
     const step = { ...rules.deletedKeys.check(keys), type: 'deleteRange' } as const;
     const { results, index } = await this.txn({ then: [step] }, call);
     return { deleted: results[0].deleted, index };
@@ -223,28 +223,28 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const Else extends readonly KvOperation<KvStepInput<V>>[] = readonly [],
   >(txn: KvTxn<KvStepInput<V>, Then, Else>, options?: ApplyOptions): Promise<KvTxnResult<V, Then, Else>>;
   async txn(given: object, options?: ApplyOptions): Promise<unknown> {
-    const call = rules.txn.check(options, arguments[2]);
     const txn = plainTxn<V>(rules.transaction.required(given));
+    const call = txnOptionsOf(txn, options, arguments[2]);
     const { value, index } = await applyOnce(this.#node, txnToWire(txn), call);
     return { ok: value.ok, results: resultsFromWire(value.results, value.ok ? txn.then : txn.else), index };
   }
 
   /** One page of the keys with a prefix, or in a range. */
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
-    const call = rules.range.check(options, arguments[2]);
+    const call = rules.range.check(options, arguments[2], range);
     return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
   }
 
   /** Counts the keys with a prefix, or in a range. */
   async count(keys: string | KvKeys = '', options?: KvReadOptions): Promise<number> {
-    const call = rules.count.check(options, arguments[2]);
+    const call = rules.count.check(options, arguments[2], typeof keys === 'string' ? { prefix: keys } : keys);
     const range = typeof keys === 'string' ? { prefix: keys } : rules.countKeys.required(keys);
     return this.#readAt<number>({ ...range, type: 'count' }, call);
   }
 
   /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
-    const call = rules.scan.check(options, arguments[2]);
+    const call = rules.scan.check(options, arguments[2], range);
     for (let keys = rules.scanKeys.check(range); ; ) {
       const page = await this.range(keys, call);
       yield* page.entries;
@@ -344,7 +344,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     limits: Partial<Pick<KvHistory, 'maxChanges' | 'maxBytes'>>,
     options?: ApplyOptions,
   ): Promise<void> {
-    const call = rules.limitHistory.check(options, arguments[2]);
+    const call = rules.limitHistory.check(options, arguments[2], limits);
     await applyOnce(this.#node, { ...rules.historyLimits.required(limits), type: 'limitHistory' }, call);
   }
 
