@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type CallOptions, OptionRules, RaftError } from '@raft/core';
-import type { JsonValue, KvClient } from '@raft/kv';
+import { type JsonValue, type KvClient, maxKeyBytes } from '@raft/kv';
 
 /** A `KvClient` with any type of values. */
 export type Kv = KvClient<JsonValue | object>;
@@ -14,9 +14,7 @@ export interface StoreOptions {
 
 /** Begins the name of a key that the map cannot hold as it is. */
 const hashMark = '\u0001';
-const maxKeyBytes = 4_096;
 const longestTtlMs = 1e13;
-const keysPerDelete = 1_000;
 
 export const positive = (value: unknown): string | undefined =>
   Number.isSafeInteger(value) && (value as number) > 0 ? undefined : 'a whole number of milliseconds above 0';
@@ -96,22 +94,8 @@ export class Folder {
     for await (const entry of this.kv.scan({ prefix: this.prefix }, this.call)) yield this.#unwrap(entry);
   }
 
-  /** In parts if there are more keys than one command may delete. */
   async clear(): Promise<void> {
-    const { kv, prefix, call } = this;
-    try {
-      await kv.deleteRange({ prefix }, call);
-    } catch (error) {
-      const { code, details } = RaftError.from(error);
-      if (code !== 'RAFT_LIMIT_EXCEEDED') throw error;
-      const limit = Math.min(keysPerDelete, Math.ceil(Number(details.max) / 10));
-      for (let start: string | null = prefix; start !== null; ) {
-        const { next }: { readonly next: string | null } = await kv.range({ prefix, start, limit }, call);
-        const end: string | null = next === null ? null : `${next}\0`;
-        await kv.deleteRange({ prefix, start, ...(end !== null && { end }) }, call);
-        start = end;
-      }
-    }
+    await this.kv.deleteAll({ prefix: this.prefix }, this.call);
   }
 
   #isHashed(key: string): boolean {

@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import { inWaves } from '@raft/kv/internal';
 import { Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 
 const rules = storeRules.with({
@@ -35,7 +36,7 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
-    return Promise.all(keys.map((key) => this.get<Value>(key)));
+    return each(keys, (key) => this.get<Value>(key));
   }
 
   async has(key: string): Promise<boolean> {
@@ -43,7 +44,7 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async hasMany(keys: string[]): Promise<boolean[]> {
-    return Promise.all(keys.map((key) => this.has(key)));
+    return each(keys, (key) => this.has(key));
   }
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
@@ -53,7 +54,7 @@ export class KeyvRaft extends EventEmitter {
 
   /** Keyv 5 declares no result, but passes this one on to its caller: whether each entry was stored. */
   async setMany(entries: { key: string; value: unknown; ttl?: number | undefined }[]): Promise<never> {
-    return (await Promise.all(entries.map(({ key, value, ttl }) => this.set(key, value, ttl)))) as never;
+    return (await each(entries, ({ key, value, ttl }) => this.set(key, value, ttl))) as never;
   }
 
   async delete(key: string): Promise<boolean> {
@@ -62,7 +63,7 @@ export class KeyvRaft extends EventEmitter {
 
   /** Returns whether all of them existed. */
   async deleteMany(keys: string[]): Promise<boolean> {
-    return (await Promise.all(keys.map((key) => this.delete(key)))).every(Boolean);
+    return (await each(keys, (key) => this.delete(key))).every(Boolean);
   }
 
   /** Deletes the keys of this namespace only. */
@@ -73,4 +74,8 @@ export class KeyvRaft extends EventEmitter {
   iterator<Value>(namespace: string | undefined = this.namespace): AsyncGenerator<[string, Awaited<Value>], void> {
     return this.#all.inner(namespace ?? '').entries() as AsyncGenerator<[string, Awaited<Value>], void>;
   }
+}
+
+function each<T, R>(items: readonly T[], call: (item: T) => Promise<R>): Promise<R[]> {
+  return inWaves(items, (wave) => Promise.all(wave.map(call)));
 }

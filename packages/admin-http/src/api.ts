@@ -1,4 +1,5 @@
-import { jsonTextOf, Pacer, RaftError } from '@raft/core';
+import { jsonTextOf, RaftError } from '@raft/core';
+import { Pacer } from '@raft/core/internal';
 import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';

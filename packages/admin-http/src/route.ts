@@ -1,4 +1,4 @@
-import type { Pacer } from '@raft/core';
+import type { Pacer } from '@raft/core/internal';
 import type { Role } from '@raft/security';
 import type { z } from 'zod';
 import type { Identities } from './access/identify.js';

@@ -1,7 +1,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import { type AddressInfo, isIP } from 'node:net';
-import { ByteBudget, boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
+import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
+import { ByteBudget } from '@raft/core/internal';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
 import { adminApi, reworded } from './api.js';
 import { ClientGateway } from './clients/gateway.js';

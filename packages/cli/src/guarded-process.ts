@@ -1,6 +1,8 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Terminal } from './output/terminal.js';
+import { isGroupAlive } from './process-group.js';
 
 export interface Guard {
   /** Variables for the command, in addition to those of this process. */
@@ -8,23 +10,35 @@ export interface Guard {
   /** Ends the command with SIGTERM, and after `killAfterMs` with SIGKILL. */
   readonly signal: AbortSignal;
   readonly killAfterMs: number;
+  /** How long to wait for the children of an interrupted command, once the command itself has exited. */
+  readonly drainMs: number;
 }
 
+export interface Exit {
+  /** As a shell reports it. */
+  readonly code: number;
+  /** The command was interrupted, and processes that it started are still running. */
+  readonly hasSurvivors: boolean;
+}
+
+const pollMs = 50;
 const hasGroups = process.platform !== 'win32';
 const forwarded: readonly NodeJS.Signals[] = hasGroups
   ? ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH']
   : ['SIGINT', 'SIGTERM'];
 
 /**
- * Runs a command on this process's standard streams, and resolves with its exit code as a shell reports it. It gets a
+ * Runs a command on this process's standard streams, and resolves when it has ended. It gets a
  * process group of its own, so that signals also reach the processes that it starts.
  */
-export function runGuarded([file = '', ...args]: readonly string[], io: Terminal, guard: Guard): Promise<number> {
+export function runGuarded([file = '', ...args]: readonly string[], io: Terminal, guard: Guard): Promise<Exit> {
   const child = spawn(file, args, { stdio: 'inherit', detached: hasGroups, env: { ...io.env, ...guard.env } });
   let isSignalled = false;
+  let isInterrupted = false;
   let timer: NodeJS.Timeout | undefined;
   const send = (signal: NodeJS.Signals): void => {
     isSignalled ||= signal === 'SIGINT' || signal === 'SIGTERM';
+    isInterrupted ||= isSignalled || signal === 'SIGHUP' || signal === 'SIGQUIT';
     try {
       if (child.pid !== undefined) process.kill(hasGroups ? -child.pid : child.pid, signal);
     } catch {
@@ -39,6 +53,14 @@ export function runGuarded([file = '', ...args]: readonly string[], io: Terminal
   const interrupt = (): void => void setImmediate(() => isSignalled || send('SIGTERM'));
   // Ctrl-Z would stop the renewals, but not the command.
   const ignore = (): void => {};
+  // A shell or `npm run` exits at a signal at once, while the program that it started is still finishing its step.
+  const drain = async (code: number): Promise<Exit> => {
+    const hasSurvivors = (): boolean =>
+      isInterrupted && !guard.signal.aborted && hasGroups && child.pid !== undefined && isGroupAlive(child.pid);
+    const deadline = performance.now() + guard.drainMs;
+    while (hasSurvivors() && performance.now() < deadline) await delay(pollMs);
+    return { code, hasSurvivors: hasSurvivors() };
+  };
   for (const name of forwarded) process.on(name, send);
   if (hasGroups) process.on('SIGTSTP', ignore);
   guard.signal.addEventListener('abort', end);
@@ -49,12 +71,14 @@ export function runGuarded([file = '', ...args]: readonly string[], io: Terminal
       io.noteLine(`cannot run '${file}': ${code === 'ENOENT' ? 'there is no such command' : message}`);
       resolve(code === 'ENOENT' ? 127 : 126);
     });
-  }).finally(() => {
-    if (guard.signal.aborted) send('SIGKILL');
-    clearTimeout(timer);
-    for (const name of forwarded) process.off(name, send);
-    process.off('SIGTSTP', ignore);
-    guard.signal.removeEventListener('abort', end);
-    io.signal.removeEventListener('abort', interrupt);
-  });
+  })
+    .then(drain)
+    .finally(() => {
+      if (guard.signal.aborted) send('SIGKILL');
+      clearTimeout(timer);
+      for (const name of forwarded) process.off(name, send);
+      process.off('SIGTSTP', ignore);
+      guard.signal.removeEventListener('abort', end);
+      io.signal.removeEventListener('abort', interrupt);
+    });
 }

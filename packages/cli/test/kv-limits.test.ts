@@ -1,4 +1,9 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { connect } from '@raft/client';
+import { KvClient } from '@raft/kv';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Cluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
@@ -38,6 +43,21 @@ it('sets every limit, and returns it to its default', async () => {
     notes: expect.stringContaining('such as 64MiB'),
   });
   expect(await data(`kv limits ${flags.replace(/ \d\w*/g, ' default')}`)).toEqual(before);
+});
+
+it('imports, exports and deletes more keys than one command may visit', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'raft-parts-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, 'export');
+  await using remote = await connect({ endpoints: cluster.leader.server.url });
+  const entries = Array.from({ length: 300 }, (_, i) => ({ key: `many/${i}`, value: 'x'.repeat(500) }));
+  await new KvClient(remote).setMany(entries);
+  await run('kv limits --max-keys-visited 100 --max-bytes-touched 65536');
+  writeFileSync(file, (await run('kv export many/')).out);
+  expect(await data('kv del many/ --prefix --yes')).toMatchObject({ deleted: 300 });
+  expect(await data(`kv import ${file}`)).toEqual({ copied: 300 });
+  expect(await data('kv del many/ --prefix --yes')).toMatchObject({ deleted: 300 });
+  await run('kv limits --max-keys-visited default --max-bytes-touched default');
 });
 
 it('a full map shows in status and health, and its node stays ready', async () => {

@@ -143,3 +143,14 @@ it('kills the command and its children when the lock is lost, even if they ignor
   // The pipe ends only when its last writer has.
   expect(await pipe.readFile('utf8')).toBe('up\n');
 });
+
+it('keeps the lock after an interruption until the children of the command have finished', async () => {
+  const stop = new AbortController();
+  const script = `(trap '' TERM; echo began > $OUT; sleep 0.5; echo ended >> $OUT) & wait`;
+  const running = locked('children', ['--ttl', '5s'], script, stop.signal);
+  await until(() => expect(outputOf('children')).toContain('began'));
+  stop.abort();
+  await using _next = await lock(kv, 'children');
+  expect(outputOf('children')).toBe('began\nended\n');
+  await running;
+});

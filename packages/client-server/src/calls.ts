@@ -1,11 +1,5 @@
-import {
-  type ApplyResult,
-  type ByteAccount,
-  type Codec,
-  RaftError,
-  type ReadOptions,
-  type ReadResult,
-} from '@raft/core';
+import { type ApplyResult, type Codec, RaftError, type ReadOptions, type ReadResult } from '@raft/core';
+import type { ByteAccount } from '@raft/core/internal';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
 import type { StateCalls } from './contracts.js';
 

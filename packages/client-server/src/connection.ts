@@ -1,12 +1,5 @@
-import {
-  type ByteAccount,
-  type ByteBudget,
-  type Codec,
-  heapSizeOf,
-  type Pacer,
-  RaftError,
-  type WatchBatch,
-} from '@raft/core';
+import { type Codec, heapSizeOf, RaftError, type WatchBatch } from '@raft/core';
+import type { ByteAccount, ByteBudget, Pacer } from '@raft/core/internal';
 import { type ClientMessage, clientWindows, decodeValue, encodeValue, type NodeStatus } from '@raft/wire/client';
 import { apply, type CallContext, type Message, type Result, read, resultDropped, resultText } from './calls.js';
 import type { AnyNode, Carrier, Permit } from './contracts.js';

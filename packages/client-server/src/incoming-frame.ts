@@ -1,4 +1,4 @@
-import type { ByteAccount } from '@raft/core';
+import type { ByteAccount } from '@raft/core/internal';
 
 /** A frame up to this size needs no room of its own. Its carrier reads that much at once. */
 const freeBytes = 64 * 1024;

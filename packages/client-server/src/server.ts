@@ -1,4 +1,5 @@
-import { ByteBudget, heapBytes, Pacer, RaftError } from '@raft/core';
+import { heapBytes, RaftError } from '@raft/core';
+import { ByteBudget, Pacer } from '@raft/core/internal';
 import { Connection, type Host, notRunning } from './connection.js';
 import type { AnyNode, Carrier, ClientConnection, ConnectionOptions, Permit } from './contracts.js';
 import { statusOf } from './status.js';

@@ -1,11 +1,7 @@
 import { RaftError } from '@raft/core';
+import { birthOf } from '@raft/core/internal';
 import type { NodeStatus } from '@raft/wire/client';
 import type { Settings } from './options.js';
-
-/** A cluster UUID ends with the time at which its first ancestor was bootstrapped; the first release wrote none. */
-function birthOf(clusterUuid: string): string {
-  return /@(\d+)$/.exec(clusterUuid)?.[1] ?? '0';
-}
 
 /** The cluster that a client belongs to: the first one that responds. */
 export class ClusterIdentity {

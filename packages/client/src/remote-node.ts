@@ -2,7 +2,6 @@ import {
   type ApplyOptions,
   type ApplyResult,
   type Codec,
-  Holdings,
   RaftError,
   type ReadOptions,
   type ReadResult,
@@ -10,6 +9,7 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
+import { Holdings } from '@raft/core/internal';
 import { encodeBytes, encodeValue } from '@raft/wire/client';
 import type { Dispatcher } from './dispatcher.js';
 import { checkIndex, closedError, invalid } from './errors.js';
@@ -39,16 +39,19 @@ export interface RemoteNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   /** Like `RaftNode.watch`. It continues on another node, without a gap or a repeat. */
   watch<E>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>>;
   /**
-   * Hands over the locks, leases and jobs of this connection. Then it rejects new calls, waits for the pending ones, and
+   * Waits for the holders of its locks, leases and jobs. Then it rejects new calls, waits for the pending ones, and
    * disconnects. Watches and the remaining calls end with `RAFT_STOPPED`. Idempotent.
    */
   close(options?: CloseOptions): Promise<void>;
 }
 
 export interface CloseOptions {
-  /** The longest wait for handlers of locks, jobs and cron, and then for pending calls. Default 5,000. */
+  /** The longest wait for the holders of locks, leases and jobs, and then for pending calls. Default 5,000. */
   readonly timeoutMs?: number;
-  /** How long the holder of a lock, lease or job has to give it back, once its signal has aborted. Default 500. */
+  /**
+   * Releases what `lock`, `take`, `grant` and the like have returned after this many milliseconds, even if its holder
+   * still uses it. Default: never. Whatever its holder has not released within `timeoutMs` then expires.
+   */
   readonly releaseAfterMs?: number;
 }
 

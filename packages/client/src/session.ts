@@ -1,14 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { openingNumbers } from '@raft/core/internal';
 
 /** For how many further commands the caller can still retry one whose outcome is unknown. */
 const retriableNumbers = 1_000;
-/** The cluster opens a session with a command of a number up to this, and takes a higher one for that of an expired session. */
-export const openingNumbers = 128;
-
-/** Whether a client or a `ClientSession` has made this id, and so acknowledges the results in that session itself. */
-export function isGeneratedId(id: string): boolean {
-  return /^~[\w-]{16,22}$/.test(id);
-}
 
 /** Numbers the commands of a client. The cluster opens the session with the first of them. */
 export class Session {

@@ -1,6 +1,7 @@
 import { type ApplyOptions, type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
+import { isGeneratedId, openingNumbers } from '@raft/core/internal';
 import { Call } from './pending.js';
-import { isGeneratedId, openingNumbers, Session } from './session.js';
+import { Session } from './session.js';
 
 /** One `apply`, through all of its attempts. */
 export class WriteCall extends Call<ApplyResult<unknown>> {

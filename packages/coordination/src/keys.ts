@@ -1,30 +1,19 @@
 import { hostname } from 'node:os';
 import type { JsonValue, KvClient } from '@raft/kv';
+import { type RecipeKind, recipePrefix } from '@raft/kv/internal';
 import { invalid } from './options.js';
 
 /** A `KvClient` with any type of values. */
 export type Kv = KvClient<JsonValue | object>;
 
-type Kind =
-  | 'lock'
-  | 'read-write-lock'
-  | 'semaphore'
-  | 'semaphore-permits'
-  | 'election'
-  | 'counter'
-  | 'rate'
-  | 'queue'
-  | 'cron'
-  | 'node-cron';
-
 const maxNameLength = 1_000;
 
-/** The prefix of a recipe's keys. `/` is escaped, so that the keys of one name never lie under another's prefix. */
-export function prefixOf(kind: Kind, name: string): string {
+/** The prefix of a recipe's keys. Throws for an invalid name. */
+export function prefixOf(kind: RecipeKind, name: string): string {
   if (typeof name !== 'string' || name === '' || name.length > maxNameLength) {
     throw invalid(`the name of a ${kind} must be a string of 1 to ${maxNameLength} characters`);
   }
-  return `_coordination/${kind}/${name.replace(/[%/]/g, encodeURIComponent)}/`;
+  return recipePrefix(kind, name);
 }
 
 /** The sequence number of an appended key. */

@@ -134,7 +134,7 @@ it('the timeoutMs of a rate limit is for all its writes together', async () => {
   await using cluster = await alone();
   const [kv, slow, timeouts] = [cluster.kv(), cluster.kv(), []];
   await rateLimit(kv, 'it', { limit: 5, windowMs: 9_000 });
-  slow.forQueues.read = async () => ({ value: 2 });
+  slow.commands.version = async () => 2;
   slow.txn = (txn, options) => after(timeouts.push(options.timeoutMs) && 100).then(() => kv.txn(txn, options));
   const { allowed } = await rateLimit(slow, 'it', { limit: 1, windowMs: 9_000, timeoutMs: 1_000 });
   expect([allowed, timeouts]).toEqual([true, [1_000, 900]]);

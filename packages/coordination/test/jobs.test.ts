@@ -234,7 +234,7 @@ describe('work', () => {
     const errors = [];
     old.work(handler, { concurrency: 2, onError: (error) => errors.push(error) });
     await after(100);
-    await cluster.nodes.get(cluster.followers[0]).stop();
+    await cluster.nodes.get(cluster.followers[0]).stop({ releaseAfterMs: 500 });
     expect([await next.finished(ids[1]), errors]).toEqual(['finishes', []]);
     expect(await next.status()).toMatchObject({ waiting: 3, active: 0, dead: 0, failures: 0, idleWorkers: 0 });
   });

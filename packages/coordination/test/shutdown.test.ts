@@ -2,7 +2,18 @@ import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, timersThatKeepAlive, until, whileTimeStands } from '../../../tooling/vitest/virtual-clock.ts';
-import { campaign, cron, elect, lock, queue, semaphore, tryLock, watchLeader, withLock } from '../src/index.ts';
+import {
+  campaign,
+  cron,
+  elect,
+  lock,
+  queue,
+  readWriteLock,
+  semaphore,
+  tryLock,
+  watchLeader,
+  withLock,
+} from '../src/index.ts';
 
 /** A cluster in which one member is going to stop, and another takes over. */
 async function deploy(role = 'follower') {
@@ -25,25 +36,73 @@ async function timed(promise) {
 
 const aborted = (signal) => (signal.aborted ? undefined : once(signal, 'abort'));
 
-describe('a graceful stop', () => {
-  it.each(['leader', 'follower'])('of a %s aborts the signals first, and then releases everything', async (role) => {
-    await using cluster = await deploy(role);
-    const kinds = [lock, elect, (kv, name) => semaphore(kv, name, { permits: 1 })];
-    const held = await Promise.all(kinds.map((acquire) => acquire(cluster.old, 'x')));
-    const lease = await cluster.old.grant({ ttlMs: 60_000, renew: true });
-    await cluster.old.set('instances/old', 1, { lease: lease.id });
-    await cluster.old.set('cache', 1, { ttlMs: 60_000 });
-    const successors = kinds.map((acquire, i) => acquire(cluster.next, 'x').then(() => held[i].signal.aborted));
-    await after(100);
+/** Each waits for something that only one process can have, and that lasts 10 s without a renewal. */
+const holders = {
+  lock: (kv) => lock(kv, 'x'),
+  permit: (kv) => semaphore(kv, 'x', { permits: 1 }),
+  leadership: (kv) => elect(kv, 'x'),
+  'write lock': (kv) => readWriteLock(kv, 'x').write(),
+  async job(kv) {
+    const jobs = queue(kv, 'q', { ackWithinMs: 10_000 });
+    await jobs.push(1, { dedupeKey: 'x' });
+    return { release: (await jobs.take()).nack };
+  },
+  async lease(kv) {
+    const lease = await kv.grant({ ttlMs: 10_000, renew: true });
+    while (!(await kv.cas('x', { version: 0 }, 1, { lease: lease.id })).ok) await after(200);
+    return { release: lease.revoke };
+  },
+};
+
+describe.each(Object.entries(holders))('a %s that is in use at a stop', (_, acquire) => {
+  it('passes on when its holder releases it, and not before', async () => {
+    await using cluster = await deploy();
+    const held = await acquire(cluster.old);
+    const next = acquire(cluster.next);
     const stopped = cluster.stop();
-    expect(await Promise.race([...successors, after(400)])).toBeUndefined();
-    expect([...held, lease].map((one) => one.isHeld())).toEqual([false, false, false, false]);
-    expect(await timed(Promise.all(successors))).toBeLessThan(500);
-    expect(await Promise.all(successors)).toEqual([true, true, true]);
-    await stopped;
-    expect([await cluster.next.get('instances/old'), (await cluster.next.get('cache')).value]).toEqual([null, 1]);
-    await Promise.all([held[0].release(), lease.revoke()]);
+    expect(await Promise.race([next, after(3_000)])).toBeUndefined();
+    await held.release();
+    expect(await timed(Promise.all([next, stopped]))).toBeLessThan(500);
   });
+
+  it('is left to expire after timeoutMs', async () => {
+    await using cluster = await deploy();
+    await acquire(cluster.old);
+    const next = timed(acquire(cluster.next));
+    expect(await timed(cluster.stop({ timeoutMs: 1_000 }))).toBeLessThan(1_500);
+    expect(await next).toBeGreaterThan(9_500);
+  });
+});
+
+describe('a graceful stop', () => {
+  it('does not wait for a job whose claim has expired', async () => {
+    await using cluster = await deploy();
+    await holders.job(cluster.old);
+    await after(10_000);
+    expect(await timed(cluster.stop())).toBeLessThan(500);
+  });
+
+  it.each(['leader', 'follower'])(
+    'of a %s aborts the signals first, and releases after releaseAfterMs',
+    async (role) => {
+      await using cluster = await deploy(role);
+      const kinds = [lock, elect, (kv, name) => semaphore(kv, name, { permits: 1 })];
+      const held = await Promise.all(kinds.map((acquire) => acquire(cluster.old, 'x')));
+      const lease = await cluster.old.grant({ ttlMs: 60_000, renew: true });
+      await cluster.old.set('instances/old', 1, { lease: lease.id });
+      await cluster.old.set('cache', 1, { ttlMs: 60_000 });
+      const successors = kinds.map((acquire, i) => acquire(cluster.next, 'x').then(() => held[i].signal.aborted));
+      await after(100);
+      const stopped = cluster.stop({ releaseAfterMs: 500 });
+      expect(await Promise.race([...successors, after(400)])).toBeUndefined();
+      expect([...held, lease].map((one) => one.isHeld())).toEqual([false, false, false, false]);
+      expect(await timed(Promise.all(successors))).toBeLessThan(500);
+      expect(await Promise.all(successors)).toEqual([true, true, true]);
+      await stopped;
+      expect([await cluster.next.get('instances/old'), (await cluster.next.get('cache')).value]).toEqual([null, 1]);
+      await Promise.all([held[0].release(), lease.revoke()]);
+    },
+  );
 
   it('does not wait for holders that have released, and gives the others releaseAfterMs', async () => {
     await using cluster = await deploy();
@@ -60,11 +119,12 @@ describe('a graceful stop', () => {
     await using cluster = await deploy();
     await using _held = await lock(cluster.next, 'x');
     const waiting = [lock(cluster.old, 'x'), queue(cluster.old, 'q').take()].map((one) => one.catch((error) => error));
-    await lock(cluster.old, 'y');
+    const own = await lock(cluster.old, 'y');
     const stopped = cluster.stop();
     await after(1);
     const late = [lock, tryLock, elect].map((acquire) => acquire(cluster.old, 'z').catch((error) => error));
     for (const error of await Promise.all([...waiting, ...late])) expect(error.code).toBe('RAFT_STOPPED');
+    await own.release();
     await stopped;
     expect(await cluster.next.count('_coordination/')).toBe(1);
   });
@@ -94,7 +154,7 @@ describe('a graceful stop', () => {
   });
 
   it.each(Object.keys(handlers))(
-    'leaves the lease of a %s that hangs to expire, and releases the rest',
+    'leaves the lease of a %s that hangs to expire, even with releaseAfterMs',
     async (kind) => {
       await using cluster = await deploy();
       const log = [];
@@ -102,7 +162,7 @@ describe('a graceful stop', () => {
       await until(() => log.length > 0);
       await lock(cluster.old, 'other');
       handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
-      expect(await timed(cluster.stop({ timeoutMs: 1_000 }))).toBeLessThan(1_500);
+      expect(await timed(cluster.stop({ timeoutMs: 1_000, releaseAfterMs: 0 }))).toBeLessThan(1_500);
       expect(await tryLock(cluster.next, 'other')).not.toBeNull();
       await after(1_000);
       expect(log).toEqual(['started']);
@@ -120,12 +180,12 @@ describe('a graceful stop', () => {
       isRunning = false;
     });
     await until(() => isRunning);
-    void cluster.stop();
+    void cluster.stop({ releaseAfterMs: 0 });
     await lock(cluster.next, 'inner');
     expect(isRunning).toBe(false);
   });
 
-  it('gives a job back, but lets the body of a loop finish its own', async () => {
+  it('with releaseAfterMs requeues a job, but lets the body of a loop finish its own', async () => {
     await using cluster = await deploy();
     const [old, next] = [queue(cluster.old, 'q'), queue(cluster.next, 'q')];
     for (const value of ['taken', 'in the loop', 'waiting']) await old.push(value);
@@ -139,7 +199,7 @@ describe('a graceful stop', () => {
       }
     })();
     await until(() => log.length > 0);
-    await Promise.all([cluster.stop(), loop]);
+    await Promise.all([cluster.stop({ releaseAfterMs: 500 }), loop]);
     const rest = [await next.take({ timeoutMs: 500 }), await next.take({ timeoutMs: 500 })];
     expect([log, rest.map((job) => job.value)]).toEqual([
       ['in the loop', true],
@@ -170,11 +230,14 @@ describe('a graceful stop', () => {
     await expect(async () => cluster.old.watch({ prefix: '' }).next()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   });
 
-  it('is bounded when the member is cut off', async () => {
+  it.each([
+    [{}, 5_500],
+    [{ releaseAfterMs: 500 }, 3_000],
+  ])('with %o is bounded when the member is cut off', async (options, mostMs) => {
     await using cluster = await deploy();
     await lock(cluster.old, 'x', { ttlMs: 600_000 });
     cluster.network.isolate(cluster.id);
-    expect(await timed(cluster.stop())).toBeLessThan(3_000);
+    expect(await timed(cluster.stop(options))).toBeLessThan(mostMs);
   });
 });
 

@@ -10,6 +10,7 @@ export {
   type KvSetOptions,
   type KvWritten,
 } from './client/client.js';
+export type { KvDeleteAllOptions, KvDeleted } from './client/delete-all.js';
 export type { KvLease, KvRenewedLease } from './client/lease.js';
 export type { KvNode } from './client/node.js';
 export { plainValue } from './client/plain-value.js';

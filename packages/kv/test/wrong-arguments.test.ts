@@ -26,6 +26,7 @@ const leading = {
   cas: ['k', { version: 0 }, 1],
   delete: ['k'],
   deleteRange: [{ prefix: 'k' }],
+  deleteAll: [{ prefix: 'k' }],
   txn: [{ then: [] }],
   range: [{}],
   count: [''],

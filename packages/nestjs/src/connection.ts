@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { RaftError, type StopOptions } from '@raft/core';
 import type { JsonValue, KvClient } from '@raft/kv';
 import { type JoinOptions, joinCluster } from '@raft/node';
 
@@ -6,7 +6,7 @@ import { type JoinOptions, joinCluster } from '@raft/node';
 export type Kv = KvClient<JsonValue | object>;
 
 /** The options of `joinCluster`; or a `kv` that you stop yourself, such as that of `createTestCluster`. */
-export type RaftModuleOptions = (JoinOptions | { readonly kv: Kv }) & {
+export type RaftModuleOptions = ((JoinOptions & Pick<StopOptions, 'releaseAfterMs'>) | { readonly kv: Kv }) & {
   /** At shutdown, running jobs get this many milliseconds to finish before their signals abort. Default 10,000. */
   readonly drainMs?: number | undefined;
 };
@@ -24,13 +24,17 @@ export class Connection {
   static async open(options: RaftModuleOptions): Promise<Connection> {
     const invalid = (message: string): RaftError => new RaftError('RAFT_INVALID_CONFIG', `RaftModule ${message}`);
     const { drainMs = 10_000, ...rest } = options ?? {};
-    if (!(Number.isInteger(drainMs) && drainMs >= 0 && drainMs < 2 ** 31)) {
-      throw invalid('needs a whole number of milliseconds as drainMs');
-    }
+    const checkDuration = (name: string, ms: number): void => {
+      if (Number.isInteger(ms) && ms >= 0 && ms < 2 ** 31) return;
+      throw invalid(`needs a whole number of milliseconds as ${name}`);
+    };
+    checkDuration('drainMs', drainMs);
     if ('stateMachine' in rest) throw invalid('runs the map. For a state machine of your own, call joinCluster');
     if (!('kv' in rest)) {
-      const { kv, stop } = await joinCluster<JsonValue | object>(rest);
-      return new Connection(kv, drainMs, stop);
+      const { releaseAfterMs, ...join } = rest;
+      checkDuration('releaseAfterMs', releaseAfterMs ?? 0);
+      const { kv, stop } = await joinCluster<JsonValue | object>(join);
+      return new Connection(kv, drainMs, () => stop(releaseAfterMs === undefined ? {} : { releaseAfterMs }));
     }
     if (typeof rest.kv?.txn !== 'function' || Object.keys(rest).length > 1) {
       throw invalid('takes either a KvClient as kv, or the options of joinCluster');

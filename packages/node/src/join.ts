@@ -7,8 +7,9 @@ import { checkJoinOptions, type JoinOptions, stopRules, type WithStateMachine } 
 
 interface Joined extends AsyncDisposable {
   /**
-   * Takes no new locks or jobs, aborts the signals of those that this process has, waits briefly for their holders, and releases
-   * them. Then the member, if this process runs it, passes to another process of its folder or transfers leadership. Idempotent.
+   * Takes no new locks or jobs, aborts the signals of those that this process has, and waits up to `timeoutMs` for
+   * their holders to release them. The rest expires, unless `releaseAfterMs` is given.
+   * Then the member, if this process runs it, passes to another process of its folder or transfers leadership. Idempotent.
    */
   stop(options?: StopOptions): Promise<void>;
   /** Resolves after `stop`, and rejects if the member fails. A rejection that nobody handles ends the process. */

@@ -17,7 +17,7 @@ export interface StartedNode extends AsyncDisposable {
   /** The map. For typed values, use `new KvClient<V>(node)`. */
   readonly kv: KvClient<JsonValue>;
   readonly node: ConfiguredNode<KvCommand, KvResult, KvQuery, KvAnswer>;
-  /** Hands over locks, jobs and leadership, and closes. Call it when the service shuts down. */
+  /** Waits for the holders of locks and jobs, transfers leadership, and closes. Call it at shutdown. */
   stop(options?: StopOptions): Promise<void>;
 }
 

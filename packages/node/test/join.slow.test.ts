@@ -42,11 +42,11 @@ describe.each(forms)('as a %s', (form) => {
     await until('the lock is free', () => tryLock(cluster.kv, 'stall'), { timeoutMs: 5_000 });
   });
 
-  it('ends its loops at SIGTERM, hands everything over, and lets the process exit with 0', async () => {
+  it('ends its loops at SIGTERM, releases everything with releaseAfterMs, and lets the process exit with 0', async () => {
     await using service = program(
       options,
       `const { kv, stop } = await raft.joinCluster(options);
-      process.once('SIGTERM', stop);
+      process.once('SIGTERM', () => stop({ releaseAfterMs: 500 }));
       const ttlMs = 3_600_000;
       await recipes.lock(kv, 'bare', { ttlMs });
       await kv.grant({ ttlMs, renew: true });

@@ -24,6 +24,7 @@ it('shares the member of a folder, however long its path, and passes it on with 
   const load = (async () => {
     for (; !isStopped; written++) await second.kv.txn({ then: [count] });
   })();
+  own.signal.addEventListener('abort', () => own.release());
   await first.stop('SIGTERM', 15);
   isStopped = true;
   await Promise.all([load, first.closed]);

@@ -140,10 +140,18 @@ describe.each([0, hour])('a process that has held a lock for %d ms', (heldMs) =>
     expect([test.held.isHeld(), test.next.state]).toEqual([true, 'pending']);
   });
 
-  it('hands it over within a second when it stops', async () => {
+  it('leaves it to expire when it stops', async () => {
+    await using test = await contended();
+    await test.other.stop();
+    expect(test.next.state).toBe('pending');
+    await test.cluster.advance(10_100);
+    expect(test.next.state).toBe('resolved');
+  });
+
+  it('hands it over within a second when it stops with releaseAfterMs', async () => {
     await using test = await contended();
     const start = test.cluster.now().getTime();
-    await test.other.stop();
+    await test.other.stop({ releaseAfterMs: 500 });
     expect([test.held.signal.aborted, test.next.state]).toEqual([true, 'resolved']);
     expect(test.cluster.now().getTime() - start).toBeLessThan(1_000);
     await expect(test.other.kv.get('a')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });

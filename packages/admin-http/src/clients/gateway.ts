@@ -1,7 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
-import { type ByteBudget, RaftError } from '@raft/core';
+import { RaftError } from '@raft/core';
+import type { ByteBudget } from '@raft/core/internal';
 import { clientProtocol } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';

@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
 import { byteKey, writeEtcd } from '@raft/kv/etcd';
+import { writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { keys, type MapUse, withMap } from '../map.js';
@@ -15,7 +16,7 @@ async function exportKeys({ kv, call, invocation: { io } }: MapUse, prefix: stri
   const revision = at ?? (await kv.revision(call));
   let [exported, leased] = [0, 0];
   await io.outBytes(Buffer.from(firstLine(prefix, revision)));
-  for await (const page of kv.forText.scan({ prefix, revision, limit: 1_000, values: 'text' }, call)) {
+  for await (const page of kv.commands.scanText({ prefix, revision, limit: 1_000, values: 'text' }, call)) {
     // Without its lease, a copy of a lock or a session would never end.
     const permanent = page.filter(({ lease }) => lease === undefined);
     await io.outBytes(Buffer.from(permanent.map(pairLine).join('')));
@@ -46,7 +47,7 @@ function* batchesOf(pairs: readonly Pair[]): Generator<readonly Pair[], void> {
 
 async function write({ kv, node, call }: MapUse, batch: readonly Pair[]): Promise<unknown> {
   const { key, value, encoding } = batch[0]!;
-  if (!isEtcdKey(key)) return kv.forText.txn({ then: batch.map((pair) => ({ ...pair, type: 'set' })) }, call);
+  if (!isEtcdKey(key)) return kv.commands.textTxn({ then: batch.map((pair) => ({ ...pair, type: 'set' })) }, call);
   const text = encoding === undefined ? JSON.stringify(value) : `${encoding === 'base64' ? '#' : ''}${value}`;
   const result = await writeEtcd(
     node,
@@ -74,8 +75,10 @@ export async function importPairs(use: MapUse, pairs: readonly Pair[], source: s
   let copied = 0;
   try {
     for (const batch of batchesOf(pairs)) {
-      await write(use, batch);
-      copied += batch.length;
+      await writeInParts(batch, async (part) => {
+        await write(use, part);
+        copied += part.length;
+      });
       invocation.io.progress(`${barOf(copied / pairs.length)}  ${copied} of ${keys(pairs.length)}`);
     }
   } catch (error) {

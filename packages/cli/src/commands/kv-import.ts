@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
 import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
+import { writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';
 import type { IKeyValue } from 'etcd3';
 import { EtcdSource, type SourceFlags } from '../etcd-source.js';
@@ -45,11 +46,10 @@ class Copy {
 
   async flush(): Promise<void> {
     this.#length = 0;
-    await this.#write(this.#batch.splice(0));
+    await writeInParts(this.#batch.splice(0), (part) => this.#write(part));
   }
 
   async #write(success: readonly EtcdPut[]): Promise<void> {
-    if (success.length === 0) return;
     const { node, call } = this.use;
     const result = await writeEtcd(node, { op: 'txn', compare: [], success, failure: [] }, call).catch((error) => {
       if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_TOO_LARGE') throw error;
@@ -76,8 +76,13 @@ class Copy {
 
 const isFailed = (result: object): result is EtcdFailed => 'failure' in result;
 
+const failureCodes: Partial<Record<EtcdFailed['failure'], RaftError['code']>> = {
+  permissionDenied: 'RAFT_FORBIDDEN',
+  limitExceeded: 'RAFT_LIMIT_EXCEEDED',
+};
+
 function refusal({ failure }: EtcdFailed, key: string): RaftError {
-  const code = failure === 'permissionDenied' ? 'RAFT_FORBIDDEN' : 'RAFT_COMMAND_REJECTED';
+  const code = failureCodes[failure] ?? 'RAFT_COMMAND_REJECTED';
   return new RaftError(code, `the map has rejected the keys from '${key}' on: ${failure}`);
 }
 

@@ -1,9 +1,10 @@
 import { RaftError } from '@raft/core';
-import type { KvEntry, KvWritten } from '@raft/kv';
+import type { KvDeleted, KvEntry, KvWritten } from '@raft/kv';
 import type { WireEntry, WireValue } from '@raft/kv/etcd';
 import { type Command, Option } from 'commander';
 import { numberFromZero, wholeMilliseconds, wholeNumber } from '../arguments.js';
 import { checkLease, keys, type MapUse, untilInterrupted, type Value, withMap } from '../map.js';
+import { barOf } from '../output/progress.js';
 import { printable, printableLines } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 import { givenValue, type ValueFlags } from '../values/given.js';
@@ -59,7 +60,7 @@ async function checkKey({ kv, call }: MapUse, key: string, version: number | und
 
 async function get({ kv, call, invocation }: MapUse, key: string, { revision, raw }: GetFlags): Promise<undefined> {
   const { io, print } = invocation;
-  const entry = await kv.forText.get(key, revision, call);
+  const entry = await kv.commands.getText(key, revision, call);
   if (entry === null) throw new RaftError('RAFT_VALIDATION', `there is no key '${key}'`);
   if (raw) return void (await io.outBytes(bytesOf(entry)));
   if (print.data('entry', parsed(entry))) return;
@@ -81,7 +82,7 @@ async function writeText(
   const step = { type: 'set', key, value: text, encoding: 'json', ...expiryOf(flags) } as const;
   const guard = version !== undefined && ({ if: [{ key, version }], else: [{ type: 'get', key }] } as const);
   try {
-    const { ok, results, index } = await kv.forText.txn({ ...guard, then: [step] }, call);
+    const { ok, results, index } = await kv.commands.textTxn({ ...guard, then: [step] }, call);
     return (ok ? { ok, ...Object(results[0]), index } : { ok, current: results[0], index }) as KvWritten<Value>;
   } catch (error) {
     if (RaftError.from(error).code !== 'RAFT_UNSUPPORTED_VERSION') throw error;
@@ -114,14 +115,33 @@ async function put(use: MapUse, key: string, value: WireValue, flags: PutFlags):
   invocation.print.one('written', { key, version, existed }, `${existed ? 'updated' : 'created'}, version ${version}`);
 }
 
+async function deletePrefix(
+  { kv, call, invocation: { io } }: MapUse,
+  prefix: string,
+  total: number,
+): Promise<KvDeleted> {
+  let done = 0;
+  const onProgress = ({ deleted }: KvDeleted): void => {
+    done = deleted;
+    if (done < total) io.progress(`${barOf(done / total)}  ${done} of ${keys(total)}`);
+  };
+  try {
+    return await kv.deleteAll({ prefix }, { ...call, onProgress }).finally(() => io.progress(''));
+  } catch (error) {
+    if (done > 0) io.noteLine(`at least ${done} of ${keys(total)} were deleted; repeat the command for the rest`);
+    throw error;
+  }
+}
+
 async function del(use: MapUse, key: string, { prefix, ifVersion }: DeleteFlags): Promise<undefined> {
   const { kv, call, invocation } = use;
   const report = (deleted: number, index: number): undefined =>
     void invocation.print.one('deleted', { deleted, index }, `deleted ${keys(deleted)}`);
   if (prefix) {
-    const what = `delete all keys that begin with '${key}' (${keys(await kv.count(key, call))})`;
+    const total = await kv.count(key, call);
+    const what = `delete all keys that begin with '${key}' (${keys(total)})`;
     if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;
-    const { deleted, index } = await kv.deleteRange({ prefix: key }, call);
+    const { deleted, index } = await deletePrefix(use, key, total);
     return report(deleted, index);
   }
   if (await use.isDryWrite(`delete '${key}'`, () => checkKey(use, key, ifVersion))) return;
@@ -135,7 +155,7 @@ async function list({ kv, call, invocation }: MapUse, prefix: string, flags: Lis
   const { limit = Number.POSITIVE_INFINITY, revision = await kv.revision(call), keysOnly } = flags;
   const range = { prefix, revision, limit: Math.min(limit, 10_000), values: keysOnly ? 'none' : 'text' } as const;
   const entries: WireEntry[] = [];
-  for await (const page of kv.forText.scan(range, call)) {
+  for await (const page of kv.commands.scanText(range, call)) {
     if (entries.push(...page.slice(0, limit - entries.length)) === limit) break;
   }
   if (keysOnly) {

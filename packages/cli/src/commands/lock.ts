@@ -4,7 +4,7 @@ import { RaftError } from '@raft/core';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
-import { runGuarded } from '../guarded-process.js';
+import { type Exit, runGuarded } from '../guarded-process.js';
 import { type MapUse, withMap } from '../map.js';
 import type { Terminal } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
@@ -52,15 +52,23 @@ async function runLocked(use: MapUse, name: string, words: readonly string[], fl
   const { io } = use.invocation;
   if (await use.isDryWrite(`take the lock '${name}', and run ${words.join(' ')}`)) return ExitCode.healthy;
   const held = await acquire(use, name, flags);
+  let exit: Exit | undefined;
   try {
-    return await runWith(held, io, name, words, flags);
+    exit = await runWith(held, io, name, words, flags);
+    // The command's exit code is passed on, although it is none of the CLI's own.
+    return held.signal.aborted ? ExitCode.error : (exit.code as ExitCode);
   } finally {
-    // The lock ends by itself after its TTL, so a longer wait for the cluster gains nothing.
-    const patience = delay(held.signal.aborted ? 0 : Math.min(flags.ttl, 2 ** 31 - 1), undefined, { ref: false });
-    await Promise.race([held.release(), patience]).catch((error: unknown) => {
-      io.noteLine(`the lock '${name}' was not released, and ends by itself: ${RaftError.from(error).message}`);
-    });
+    if (exit?.hasSurvivors) io.noteLine(`processes of the command still run, so the lock '${name}' is left to expire`);
+    else await release(held, io, name, flags);
   }
+}
+
+async function release(held: Held, io: Terminal, name: string, { ttl }: LockFlags): Promise<void> {
+  // The lock ends by itself after its TTL, so a longer wait for the cluster gains nothing.
+  const patience = delay(held.signal.aborted ? 0 : Math.min(ttl, 2 ** 31 - 1), undefined, { ref: false });
+  await Promise.race([held.release(), patience]).catch((error: unknown) => {
+    io.noteLine(`the lock '${name}' was not released, and ends by itself: ${RaftError.from(error).message}`);
+  });
 }
 
 async function runWith(
@@ -69,16 +77,15 @@ async function runWith(
   name: string,
   words: readonly string[],
   flags: LockFlags,
-): Promise<ExitCode> {
+): Promise<Exit> {
   signal.throwIfAborted();
   io.signal.throwIfAborted();
   const onLost = (): void => io.noteLine(`the lock '${name}' is lost; ending the command`);
   signal.addEventListener('abort', onLost);
   const env = { RAFT_LOCK_NAME: name, RAFT_LOCK_TOKEN: String(token) };
-  const code = await runGuarded(words, io, { env, signal, killAfterMs: flags.killAfter });
+  const exit = await runGuarded(words, io, { env, signal, killAfterMs: flags.killAfter, drainMs: flags.ttl });
   signal.removeEventListener('abort', onLost);
-  // The command's exit code is passed on, although it is none of the CLI's own.
-  return signal.aborted ? ExitCode.error : (code as ExitCode);
+  return exit;
 }
 
 /** Runs a command on one machine at a time. */

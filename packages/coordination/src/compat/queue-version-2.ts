@@ -1,39 +1,72 @@
 /** The queue of a cluster at application version 2, as during an upgrade: workers look for jobs, and claim them with plain transactions. */
-import type { ReadOptions } from '@raft/core';
-import type { KvEntry, KvOperation } from '@raft/kv';
+
+import type { ApplyOptions, ReadOptions } from '@raft/core';
+import type { KvCondition, KvEntry, KvOperation } from '@raft/kv';
+import type { QueueTxn } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';
-import type { Channel, QueueTxn } from '../queue/channel.js';
-import type { Claim, Ending } from '../queue/delivery.js';
+import type { QueueApi } from '../queue/api.js';
+import type { Claim, Consumer, Ending, Finish, FinishResult } from '../queue/consumer.js';
 import { nextEvent } from '../waiting.js';
 
 /** The value of a claim that only delays the next delivery. */
 const delayed = false;
 
-export class Version2Claims {
-  /** The claims that this process is sending, so that its concurrent takers try different jobs. */
-  readonly #claiming = new Map<string, Promise<unknown>>();
+/** The claims that are being sent for each queue, by job, so that its concurrent consumers try different jobs. */
+const claimsInFlight = new WeakMap<QueueApi, Map<string, Promise<unknown>>>();
 
-  constructor(
-    private readonly channel: Channel,
-    private readonly ttlMs: number,
-  ) {}
+export class Version2Consumer implements Consumer {
+  readonly maxEndings = 0;
+  readonly #api: QueueApi;
+  readonly #ttlMs: number;
+  readonly #claiming: Map<string, Promise<unknown>>;
+  /** The revision at which no job was free; undefined once there may be one. */
+  #emptyAt: number | undefined;
 
-  /** Gives a claim, or waits until there may be a job and gives null. */
-  async next(signal: AbortSignal): Promise<Claim | null> {
-    const { kv, prefix } = this.channel;
-    const revision = await kv.revision({ signal });
-    // The version may have risen before this revision, with jobs that only the state machine hands out.
-    if (!(await this.channel.isVersion2(signal))) return null;
-    const claim = await this.#claimOldest({ signal, consistency: 'local', minIndex: revision });
-    if (claim !== null) return claim;
-    await nextEvent(kv, { prefix, from: revision + 1, signal }, ({ type, key }) =>
-      (type === 'put' ? /^(jobs|grouped)\// : /^claims\//).test(key.slice(prefix.length)),
-    );
-    return null;
+  constructor(api: QueueApi, ttlMs: number) {
+    this.#api = api;
+    this.#ttlMs = ttlMs;
+    this.#claiming = claimsInFlight.get(api) ?? new Map();
+    claimsInFlight.set(api, this.#claiming);
   }
 
+  get isAsleep(): boolean {
+    return this.#emptyAt !== undefined;
+  }
+
+  /** Claims one job at a time. */
+  async claim(_count: number, signal: AbortSignal): Promise<Claim | null> {
+    const revision = await this.#api.kv.revision({ signal });
+    // The version may have risen before this revision, with jobs that only the state machine hands out.
+    if (!(await this.#api.isVersion2(signal))) return null;
+    const claim = await this.#claimOldest({ signal, consistency: 'local', minIndex: revision });
+    if (claim === null) this.#emptyAt = revision;
+    return claim;
+  }
+
+  async finish({ ending, attempt, steps }: Finish, options?: ApplyOptions): Promise<FinishResult> {
+    const { kv, prefix } = this.#api;
+    const txn = version2Txn(prefix, ending, attempt);
+    const { ok } = await kv.commands.queueTxn({ ...txn, then: [...txn.then, ...steps] }, options);
+    return { isValid: ok, isInLine: false };
+  }
+
+  async wait(signal: AbortSignal): Promise<void> {
+    if (this.#emptyAt === undefined) return;
+    const { kv, prefix } = this.#api;
+    try {
+      await nextEvent(kv, { prefix, from: this.#emptyAt + 1, signal }, ({ type, key }) =>
+        (type === 'put' ? /^(jobs|grouped)\// : /^claims\//).test(key.slice(prefix.length)),
+      );
+    } finally {
+      this.#emptyAt = undefined;
+    }
+  }
+
+  /** Version 2 has no line: every idle consumer watches the whole queue. */
+  async leave(): Promise<void> {}
+
   async #claimOldest(read: ReadOptions): Promise<Claim | null> {
-    const { kv, prefix } = this.channel;
+    const { kv, prefix } = this.#api;
     const idOf = (key: string): string => key.slice(key.indexOf('/', prefix.length) + 1);
     const claimed = new Set<string>();
     for await (const { key } of kv.scan({ prefix: `${prefix}claims/`, limit: 1_000 }, read)) claimed.add(idOf(key));
@@ -60,7 +93,7 @@ export class Version2Claims {
   /** A claim that was sent is not aborted: its job would be hidden until the claim ends. */
   async #claim(id: string, { key, value }: KvEntry<unknown>, signal: AbortSignal | undefined): Promise<Claim | null> {
     signal?.throwIfAborted();
-    const { kv, prefix } = this.channel;
+    const { kv, prefix } = this.#api;
     const [claim, sentAt] = [`${prefix}claims/${id}`, kv.clock.now()];
     const sent = kv.txn({
       if: [
@@ -69,7 +102,7 @@ export class Version2Claims {
       ],
       then: [
         { type: 'increment', key: `${prefix}attempts/${id}` },
-        { type: 'set', key: claim, value: thisProcess(), ttlMs: this.ttlMs },
+        { type: 'set', key: claim, value: thisProcess(), ttlMs: this.#ttlMs },
         { type: 'get', key: claim },
       ],
     });
@@ -82,10 +115,11 @@ export class Version2Claims {
 }
 
 /** What ends or extends a delivery. It knows no results and no dead letters, and a failed job is delayed by the default backoff. */
-export function version2Txn(prefix: string, step: Ending, attempt: number): QueueTxn {
-  const [job, claim, attempts] = ['jobs', 'claims', 'attempts'].map((folder) => `${prefix}${folder}/${step.id}`);
-  const remove = (key: string | undefined): KvOperation => ({ type: 'delete', key: key! });
-  const isCurrent = [
+function version2Txn(prefix: string, step: Ending, attempt: number): QueueTxn {
+  const keyIn = (folder: string): string => `${prefix}${folder}/${step.id}`;
+  const [job, claim, attempts] = [keyIn('jobs'), keyIn('claims'), keyIn('attempts')];
+  const remove = (key: string): KvOperation => ({ type: 'delete', key });
+  const isCurrent: KvCondition[] = [
     { key: attempts, version: step.token },
     { key: claim, exists: true },
     { key: claim, op: '!=', value: delayed },

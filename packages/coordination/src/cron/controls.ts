@@ -1,6 +1,8 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
 import type { ApplyOptions, ReadOptions } from '@raft/core';
 import type { KvCondition, KvEntry } from '@raft/kv';
+import { kindPrefix, recipeName } from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';
 import { checkKv, invalid } from '../options.js';
 import { rules } from '../rules.js';
@@ -8,7 +10,7 @@ import { statusOf } from './status.js';
 import { type Step, Stored } from './stored.js';
 import type { CronControls, CronSchedule, CronStatus } from './types.js';
 
-const allPrefix = '_coordination/cron/';
+const allPrefix = kindPrefix('cron');
 
 /** With `mustExist`, a name that no instance has used is rejected, because it is most likely mistyped. */
 export function controlsOf(kv: Kv, name: string, mustExist: boolean): CronControls {
@@ -79,7 +81,7 @@ export async function listSchedules(kv: Kv, options?: ReadOptions): Promise<Cron
     named.get(escaped)!.push(entry);
   }
   return [...named].flatMap(([escaped, entries]) => {
-    const name = escaped.replace(/%2[5F]/g, decodeURIComponent);
-    return statusOf(name, new Stored(`${allPrefix}${escaped}/`, entries), kv.clock.wallNow()) ?? [];
+    const prefix = `${allPrefix}${escaped}/`;
+    return statusOf(recipeName(prefix), new Stored(prefix, entries), kv.clock.wallNow()) ?? [];
   });
 }

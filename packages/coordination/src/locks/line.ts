@@ -2,8 +2,10 @@
  * The waiting line behind locks, semaphores and elections. Each contender appends a key with its own lease, and the first
  * `permits` keys hold. A key never gains a predecessor, so a stale read can delay a contender but never admit one too many.
  */
+
 import { RaftError } from '@raft/core';
 import type { JsonValue, KvCondition, KvEntry, KvKeys, KvRenewedLease } from '@raft/kv';
+import { lockGuard } from '@raft/kv/internal';
 import type { Kv } from '../keys.js';
 import { checkCallback, rules } from '../rules.js';
 import { isTransient, nextEvent, Scope, withSignal } from '../waiting.js';
@@ -17,7 +19,7 @@ export interface Held extends AsyncDisposable {
   readonly signal: AbortSignal;
   /** Whether it is still held. A process that was paused sees `signal` abort late, but this is right at once. */
   isHeld(): boolean;
-  /** A condition for `kv.txn` that is true only while it is held. */
+  /** A condition for `kv.txn` that is true only while it is held, for a client of this cluster in any namespace. */
   readonly guard: KvCondition<never>;
   /** Can be called again. If the cluster cannot be reached, it resolves by the time that the lease ends by itself. */
   release(): Promise<void>;
@@ -75,7 +77,7 @@ export async function contend(
     const turn = await awaitTurn(lease.id, scope.signal);
     if (turn === null) return null;
     scope.signal.throwIfAborted();
-    held = hold(kv, lease, { key: turn.key, version: turn.version }, turn.sequence, turn.index);
+    held = hold(kv, lease, turn);
     return held;
   } finally {
     if (held === null) await lease.revoke({ timeoutMs: leaveWithinMs }).catch(() => {});
@@ -134,18 +136,12 @@ export function nextChange(kv: Kv, keys: KvKeys, revision: number, signal: Abort
   });
 }
 
-function hold(
-  kv: Kv,
-  lease: KvRenewedLease,
-  guard: { key: string; version: number },
-  token: number,
-  index: number,
-): Held {
+function hold(kv: Kv, lease: KvRenewedLease, { key, version, sequence: token, index }: Turn): Held {
   const lost = new Scope(lease.signal);
   const { signal } = lost;
   const watch = (): void => {
-    nextEvent(kv, { key: guard.key, from: index + 1, signal }).then(
-      () => lost.abort(removed(guard.key)),
+    nextEvent(kv, { key, from: index + 1, signal }).then(
+      () => lost.abort(removed(key)),
       // Renewals still notice the end of the lease.
       () => {},
     );
@@ -159,6 +155,7 @@ function hold(
   };
   signal.addEventListener('abort', () => timer.cancel());
   const isHeld = (): boolean => lease.isHeld() && !signal.aborted;
+  const guard = lockGuard(kv.prefix, key, version);
   return { token, signal, guard, isHeld, inUse: lease.inUse, release, [Symbol.asyncDispose]: release };
 }
 

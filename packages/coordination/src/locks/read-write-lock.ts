@@ -3,6 +3,7 @@
  * Readers and writers append their keys under two prefixes. The map numbers all appended keys from one sequence, so together they are
  * one line, in which a contender finds the nearest one of either kind without reading those in between.
  */
+import { kindPrefix, recipeName } from '@raft/kv/internal';
 import { type Kv, prefixOf, sequenceOf } from '../keys.js';
 import { checkKv } from '../options.js';
 import { rules } from '../rules.js';
@@ -97,12 +98,12 @@ async function awaitTurn(
 export async function listReadWriteLocks(kv: Kv): Promise<ReadWriteContender[]> {
   checkKv(kv);
   rules.listReadWriteLocks.check(arguments[1], arguments[2]);
-  const all = prefixOf('read-write-lock', '*').slice(0, -2);
+  const all = kindPrefix('read-write-lock');
   const lines = new Map<string, (Omit<ReadWriteContender, 'isHolder'> & { readonly sequence: number })[]>();
   for await (const { key, value } of kv.scan({ prefix: all, limit: 1_000, revision: await kv.revision() })) {
     const [escaped = '', mode] = key.slice(all.length).split('/');
     if (mode !== 'read' && mode !== 'write') continue;
-    const name = escaped.replace(/%2[5F]/g, decodeURIComponent);
+    const name = recipeName(`${all}${escaped}/`);
     const line = lines.get(name) ?? [];
     line.push({ name, mode, instance: String(Object(value).value), sequence: sequenceOf(key) });
     lines.set(name, line);

@@ -1,24 +1,12 @@
 import { inspect } from 'node:util';
 import type { ApplyOptions } from '@raft/core';
-import { fromWire, type KvClaimedJob, type KvQueueAction, type KvQueueResult, type KvTxn, plainValue } from '@raft/kv';
-import { version2Txn } from '../compat/queue-version-2.js';
+import { type KvClaimedJob, plainValue } from '@raft/kv';
+import type { QueueTxnStep } from '@raft/kv/internal';
 import { checkInteger, invalid } from '../options.js';
-import type { Channel, Sent } from './channel.js';
+import type { Consumer, Ending } from './consumer.js';
 import { perWrite, sizeOf } from './push.js';
 import { rules } from './rules.js';
 import type { AckOptions, Job, NackOptions } from './types.js';
-import type { Waiter } from './waiter.js';
-
-/** The jobs of one claim. `token` identifies their deliveries, and `sentAt` is a time before the lease began. */
-export interface Claim {
-  readonly jobs: readonly KvClaimedJob[];
-  readonly token: number;
-  readonly lease: string;
-  readonly sentAt: number;
-}
-
-/** A step that ends or extends a delivery. */
-export type Ending = Extract<KvQueueAction, { readonly token: number }>;
 
 export interface DeliverySettings {
   readonly ackWithinMs: number;
@@ -29,19 +17,15 @@ export interface DeliverySettings {
 
 /** Whoever has taken the job. */
 export interface Holder {
-  /** The waiter, and its number of jobs, that is to take its place in the line together with the end of the delivery. */
-  nextWait(): readonly [Waiter, number] | undefined;
-  /** The delivery is over. `waiter` is now in the line. */
-  ended(waiter: Waiter | undefined): void;
+  /** For how many jobs the consumer is to wait once the delivery has ended. */
+  wants(): number;
+  /** The delivery is over. `isInLine` says whether the consumer now waits. */
+  ended(isInLine: boolean): void;
   extended(): void;
 }
 
 export const maxResultBytes = 256 * 1024;
 const maxErrorLength = 2_000;
-
-export function claimOf({ jobs = [], lease = '' }: KvQueueResult, token: number, sentAt: number): Claim {
-  return { jobs: jobs.map(fromWire), token, lease, sentAt };
-}
 
 /** Never throws, whatever was thrown. */
 export function errorText(error: unknown): string {
@@ -58,7 +42,7 @@ export class Delivery<T> {
   readonly #ids: { readonly id: string; readonly token: number };
 
   constructor(
-    private readonly channel: Channel,
+    private readonly consumer: Consumer,
     claimed: KvClaimedJob,
     token: number,
     private readonly settings: DeliverySettings,
@@ -84,7 +68,7 @@ export class Delivery<T> {
     throw invalid(`a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`);
   }
 
-  giveBackStep(action: 'fail' | 'nack' | 'release', error?: unknown, delayMs?: number): Ending {
+  requeueStep(action: 'fail' | 'nack' | 'release', error?: unknown, delayMs?: number): Ending {
     const hasError = error !== undefined || action === 'fail';
     return {
       action,
@@ -95,27 +79,12 @@ export class Delivery<T> {
   }
 
   /** Sends one step by itself, with the steps that depend on it. Returns whether the delivery was valid. */
-  async send(step: Ending, options?: ApplyOptions, then: readonly object[] = []): Promise<boolean> {
-    const { channel, holder } = this;
+  async send(step: Ending, options?: ApplyOptions, steps: readonly QueueTxnStep[] = []): Promise<boolean> {
     const isEnd = step.action !== 'extend';
-    const [waiter, count = 0] = (isEnd && channel.isUpgraded && holder.nextWait()) || [];
-    const wait = waiter?.wait(count);
-    const last = wait === undefined ? [] : [wait];
-    let sent: Sent;
-    if (!channel.isUpgraded && !('value' in step)) {
-      const txn = version2Txn(channel.prefix, step, this.job.attempt);
-      sent = (await channel.kv.txn({ ...txn, then: [...txn.then, ...then] } as KvTxn<never>, options)) as Sent;
-    } else {
-      const guard = then.length > 0 && { if: [{ queue: channel.name, ...this.#ids }], else: last };
-      sent = await channel.send(
-        'the result of a job',
-        { ...guard, then: [channel.step(step), ...then, ...last] },
-        options,
-      );
-    }
-    if (wait !== undefined) waiter!.answered(sent.results.at(-1)!, sent.index, true);
-    if (isEnd) holder.ended(wait && waiter);
-    return sent.ok && sent.results[0]!.ok !== false;
+    const finish = { ending: step, attempt: this.job.attempt, steps, wants: isEnd ? this.holder.wants() : 0 };
+    const { isValid, isInLine } = await this.consumer.finish(finish, options);
+    if (isEnd) this.holder.ended(isInLine);
+    return isValid;
   }
 
   #ack({ then, result, ...options }: AckOptions): Promise<boolean> {
@@ -126,7 +95,7 @@ export class Delivery<T> {
 
   #nack({ delayMs, error, ...options }: NackOptions): Promise<boolean> {
     if (delayMs !== undefined) checkInteger('delayMs', delayMs, 0);
-    return this.send(this.giveBackStep('nack', error ?? undefined, delayMs), options);
+    return this.send(this.requeueStep('nack', error ?? undefined, delayMs), options);
   }
 
   async #extend(options: ApplyOptions | undefined): Promise<boolean> {

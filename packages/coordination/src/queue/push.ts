@@ -1,8 +1,9 @@
 import { isUint8Array } from 'node:util/types';
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raft/kv';
+import { writeInParts } from '@raft/kv/internal';
 import { invalid } from '../options.js';
-import type { Channel } from './channel.js';
+import type { QueueApi } from './api.js';
 import { rules } from './rules.js';
 import type { JobOptions, PushManyOptions } from './types.js';
 
@@ -29,7 +30,7 @@ export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): St
   return options;
 }
 
-export function stepOf({ name }: Channel, value: unknown, options: StepOptions, path = 'value'): Step {
+export function stepOf({ name }: QueueApi, value: unknown, options: StepOptions, path = 'value'): Step {
   if (value === undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the job was not pushed: ${path} is missing`);
   return { type: 'push', queue: name, value: plainValue(value, path), ...options };
 }
@@ -40,19 +41,19 @@ export function sizeOf(value: unknown): number {
 }
 
 /** Jobs without options are appended as application version 2 does it, so that pushing them works during an upgrade. */
-export async function pushSteps(channel: Channel, steps: readonly Step[], call?: ApplyOptions): Promise<string[]> {
+export async function pushSteps(api: QueueApi, steps: readonly Step[], call?: ApplyOptions): Promise<string[]> {
   if (steps.some((step) => Object.keys(step).length > 3)) {
-    const { results } = await channel.send('a job with options', { then: steps }, call);
+    const { results } = await api.send('a job with options', { then: steps }, call);
     return (results as readonly { readonly id: string }[]).map(({ id }) => id);
   }
-  const prefix = `${channel.prefix}jobs/`;
+  const prefix = `${api.prefix}jobs/`;
   const then = steps.map(({ value }) => ({ type: 'append', prefix, value }));
-  const { results } = await channel.kv.txn({ then } as KvTxn<never>, call);
+  const { results } = await api.kv.txn({ then } as KvTxn<never>, call);
   return (results as readonly { readonly key: string }[]).map(({ key }) => key.slice(prefix.length));
 }
 
 export async function pushMany(
-  channel: Channel,
+  api: QueueApi,
   values: readonly unknown[],
   defaults: JobOptions,
   options: (PushManyOptions<unknown> & JobOptions) | undefined,
@@ -66,7 +67,7 @@ export async function pushMany(
   const writes = split(
     Array.from(values, (value, i) => {
       const own = each === undefined ? shared : jobOptionsOf(shared, rules.each.check(each(value, i)));
-      return stepOf(channel, value, own, `values[${i}]`);
+      return stepOf(api, value, own, `values[${i}]`);
     }),
   );
   const call = rules.apply.pick<ApplyOptions>(options);
@@ -75,7 +76,9 @@ export async function pushMany(
   }
   const ids: string[] = [];
   try {
-    for (const steps of writes) ids.push(...(await pushSteps(channel, steps, call)));
+    const push = async (steps: Step[]): Promise<number> => ids.push(...(await pushSteps(api, steps, call)));
+    // Jobs that fit one write are promised to be added atomically, so that write is never split.
+    for (const steps of writes) await (writes.length === 1 ? push(steps) : writeInParts(steps, push));
     return ids;
   } catch (cause) {
     if (ids.length === 0) throw cause;

@@ -1,4 +1,5 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
 import type { ApplyOptions, ReadOptions, ReadResult } from '@raft/core';
 import {
   fromWire,
@@ -8,10 +9,13 @@ import {
   type KvQueueQuery,
   queueSettingsProblem,
 } from '@raft/kv';
+import { isJobId, mayBeTooOld } from '@raft/kv/internal';
+import { UpgradingConsumer } from '../compat/queue-upgrade.js';
 import type { Kv } from '../keys.js';
 import { checkInteger, checkKv, invalid } from '../options.js';
 import { persist, type WaitOptions } from '../waiting.js';
-import { Channel, mayBeTooOld, readQueue } from './channel.js';
+import { QueueApi, readQueue } from './api.js';
+import type { Consumer } from './consumer.js';
 import type { DeliverySettings } from './delivery.js';
 import { jobOptionsOf, pushMany, pushSteps, stepOf } from './push.js';
 import { resultOf } from './results.js';
@@ -49,7 +53,7 @@ export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions
   checkInteger('ackWithinMs', ackWithinMs, 1);
   checkInteger('keepResultsMs', keepResultsMs ?? 0, 0, 1e12);
   const settings = { ackWithinMs, keepResultsMs: keepResultsMs ?? 3_600_000, recordsAll: keepResultsMs !== undefined };
-  return new JobQueue(new Channel(kv, name), settings, jobOptionsOf(defaults));
+  return new JobQueue(new QueueApi(kv, name), settings, jobOptionsOf(defaults));
 }
 
 /** All queues that have a job, a worker that waits, a result, a setting or a failure, by name. */
@@ -67,33 +71,33 @@ export async function listQueues(kv: Kv, options?: ReadOptions): Promise<QueueSt
 }
 
 class JobQueue<T> implements Queue<T> {
-  readonly #channel: Channel;
+  readonly #api: QueueApi;
   readonly #settings: DeliverySettings;
   readonly #defaults: JobOptions;
   readonly #taker: Taker<T>;
 
-  constructor(channel: Channel, settings: DeliverySettings, defaults: JobOptions) {
-    this.#channel = channel;
+  constructor(api: QueueApi, settings: DeliverySettings, defaults: JobOptions) {
+    this.#api = api;
     this.#settings = settings;
     this.#defaults = defaults;
-    this.#taker = new Taker(channel, settings);
+    this.#taker = new Taker(api, settings, () => this.#newConsumer());
   }
 
   async push(value: unknown, options?: JobOptions & ApplyOptions): Promise<string> {
     const call = rules.push.check(options, arguments[2]);
-    const step = stepOf(this.#channel, value, jobOptionsOf(this.#defaults, call));
-    return (await pushSteps(this.#channel, [step], call && rules.apply.pick<ApplyOptions>(call)))[0]!;
+    const step = stepOf(this.#api, value, jobOptionsOf(this.#defaults, call));
+    return (await pushSteps(this.#api, [step], call && rules.apply.pick<ApplyOptions>(call)))[0]!;
   }
 
   async pushMany(values: readonly unknown[], options?: PushManyOptions<never>): Promise<string[]> {
     const call = rules.pushMany.check(options as PushManyOptions<unknown> | undefined, arguments[2]);
-    return pushMany(this.#channel, values, this.#defaults, call);
+    return pushMany(this.#api, values, this.#defaults, call);
   }
 
   pushStep(value: unknown, options?: JobOptions): KvPushStep<never> {
     const given = jobOptionsOf(this.#defaults, rules.pushStep.check(options, arguments[2]));
     // The value has the queue's type, so the step must fit a transaction of a client with any type of values.
-    return { ...stepOf(this.#channel, value, given), namespace: this.#channel.kv.prefix } as KvPushStep<never>;
+    return { ...stepOf(this.#api, value, given), namespace: this.#api.kv.prefix } as KvPushStep<never>;
   }
 
   work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker {
@@ -101,7 +105,7 @@ class JobQueue<T> implements Queue<T> {
     const { concurrency = 1, onError } = rules.work.check(options, arguments[2]) ?? {};
     checkInteger('concurrency', concurrency, 1);
     const settings = { ...this.#settings, recordsAll: true };
-    const worker = new Worker(this.#channel, settings, handler, concurrency, onError ?? undefined);
+    const worker = new Worker(this.#api, this.#newConsumer(), settings, handler, concurrency, onError ?? undefined);
     // As a listener, it gets the arguments of the event.
     const stop = async (given?: { readonly timeoutMs?: number }): Promise<void> => {
       const { timeoutMs = 30_000 } = (given?.constructor === Object && rules.stop.check(given)) || {};
@@ -121,15 +125,15 @@ class JobQueue<T> implements Queue<T> {
 
   async finished<R>(id: string, options?: WaitOptions): Promise<R> {
     const call = rules.finished.check(options, arguments[2]) ?? {};
-    const channel = this.#channel;
+    const api = this.#api;
     checkId(id);
-    const attempt = (signal: AbortSignal) => resultOf(channel, id, this.#settings.keepResultsMs, signal);
-    return (await persist(channel.kv, call, `job ${id} of the queue '${channel.name}' did not finish`, attempt)) as R;
+    const attempt = (signal: AbortSignal) => resultOf(api, id, this.#settings.keepResultsMs, signal);
+    return (await persist(api.kv, call, `job ${id} of the queue '${api.name}' did not finish`, attempt)) as R;
   }
 
   async size(options?: ReadOptions): Promise<number> {
     const call = rules.size.check(options, arguments[1]);
-    const { kv, prefix } = this.#channel;
+    const { kv, prefix } = this.#api;
     try {
       const { waiting, delayed, active } = await this.#status('size', call);
       return waiting + delayed + active;
@@ -150,7 +154,7 @@ class JobQueue<T> implements Queue<T> {
 
   async list(state: JobState, options?: ListOptions): Promise<{ jobs: JobInfo<T>[]; next: string | null }> {
     const { after, limit = 100, ...call } = rules.list.check(options, arguments[2]) ?? {};
-    const { kv, name } = this.#channel;
+    const { kv, name } = this.#api;
     checkInteger('limit', limit, 1, 1_000);
     const query = { read: 'jobs', queue: name, state: checkState(state), limit, after: after ?? '' } as const;
     const { jobs, next } = (await readQueue<{ jobs: JobInfo<T>[]; next: string | null }>(kv, 'list', query, call))
@@ -160,14 +164,14 @@ class JobQueue<T> implements Queue<T> {
 
   async get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null> {
     const call = rules.get.check(options, arguments[2]);
-    const { kv, name } = this.#channel;
+    const { kv, name } = this.#api;
     const query = { read: 'job', queue: name, id: checkId(id) } as const;
     return fromWire((await readQueue<JobInfo<T> | null>(kv, 'get', query, call)).value);
   }
 
   async retry(id: string, options?: ApplyOptions): Promise<boolean> {
     const call = rules.retry.check(options, arguments[2]);
-    return (await this.#channel.run('retry', { action: 'retry', id: checkId(id) }, call)).ok!;
+    return (await this.#api.run('retry', { action: 'retry', id: checkId(id) }, call)).ok!;
   }
 
   async retryAll(options?: ApplyOptions): Promise<number> {
@@ -176,7 +180,7 @@ class JobQueue<T> implements Queue<T> {
 
   async remove(id: string, options?: ApplyOptions): Promise<boolean> {
     const call = rules.remove.check(options, arguments[2]);
-    return (await this.#channel.run('remove', { action: 'remove', id: checkId(id) }, call)).ok!;
+    return (await this.#api.run('remove', { action: 'remove', id: checkId(id) }, call)).ok!;
   }
 
   async removeAll(state: JobState, options?: ApplyOptions): Promise<number> {
@@ -185,15 +189,11 @@ class JobQueue<T> implements Queue<T> {
   }
 
   async pause(options?: ApplyOptions): Promise<void> {
-    await this.#channel.run('pause', { action: 'configure', paused: true }, rules.pause.check(options, arguments[1]));
+    await this.#api.run('pause', { action: 'configure', paused: true }, rules.pause.check(options, arguments[1]));
   }
 
   async resume(options?: ApplyOptions): Promise<void> {
-    await this.#channel.run(
-      'resume',
-      { action: 'configure', paused: false },
-      rules.resume.check(options, arguments[1]),
-    );
+    await this.#api.run('resume', { action: 'configure', paused: false }, rules.resume.check(options, arguments[1]));
   }
 
   async setLimits(limits: Partial<QueueLimits>, options?: ApplyOptions): Promise<void> {
@@ -201,11 +201,15 @@ class JobQueue<T> implements Queue<T> {
     const given = rules.limits.pick(rules.limits.required(limits));
     const problem = queueSettingsProblem(given);
     if (problem !== undefined) throw invalid(problem);
-    await this.#channel.run('setLimits', { action: 'configure', ...given }, call);
+    await this.#api.run('setLimits', { action: 'configure', ...given }, call);
+  }
+
+  #newConsumer(): Consumer {
+    return new UpgradingConsumer(this.#api, this.#settings.ackWithinMs);
   }
 
   async #status(what: string, options: ReadOptions | undefined): Promise<QueueStatus> {
-    const { kv, name } = this.#channel;
+    const { kv, name } = this.#api;
     const query = { read: 'status', queue: name, now: kv.clock.wallNow() } as const;
     return (await readQueue<QueueStatus>(kv, what, query, options)).value;
   }
@@ -216,7 +220,7 @@ class JobQueue<T> implements Queue<T> {
       throw invalid(`${action.action} can need several writes, and so takes no sequence number`);
     }
     for (let done = 0, most: number | undefined; ; ) {
-      const { count = 0, left = 0 } = await this.#channel.run(action.action, action, options);
+      const { count = 0, left = 0 } = await this.#api.run(action.action, action, options);
       done += count;
       most ??= count + left;
       if (left === 0 || done >= most) return done;
@@ -225,7 +229,7 @@ class JobQueue<T> implements Queue<T> {
 }
 
 function checkId(id: string): string {
-  if (typeof id === 'string' && /^\d{16}$/.test(id)) return id;
+  if (isJobId(id)) return id;
   throw invalid('the id of a job must be the string of 16 digits that push has returned');
 }
 

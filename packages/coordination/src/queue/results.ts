@@ -1,10 +1,8 @@
 import { RaftError } from '@raft/core';
 import type { KvJobTrace } from '@raft/kv';
+import { removalKeptMs, removalMarker } from '@raft/kv/internal';
 import { nextEvent } from '../waiting.js';
-import { type Channel, readQueue } from './channel.js';
-
-/** For how long the state machine keeps the mark of a removal. */
-const removalKeptMs = 60_000;
+import { type QueueApi, readQueue } from './api.js';
 
 interface StoredResult {
   readonly value?: unknown;
@@ -13,8 +11,8 @@ interface StoredResult {
 }
 
 /** One attempt of `finished`. It follows the job's value from key to key, and decides at the revision at which that is gone. */
-export async function resultOf(channel: Channel, id: string, keepMs: number, signal: AbortSignal): Promise<unknown> {
-  const { kv, prefix, name } = channel;
+export async function resultOf(api: QueueApi, id: string, keepMs: number, signal: AbortSignal): Promise<unknown> {
+  const { kv, prefix, name } = api;
   const failed = (reason: string, text: string, error?: string): RaftError =>
     new RaftError('RAFT_JOB_FAILED', `job ${id} of the queue '${name}' ${text}`, {
       details: { id, reason, ...(error !== undefined && { error }) },
@@ -46,7 +44,8 @@ export async function resultOf(channel: Channel, id: string, keepMs: number, sig
     if (found === 0) throw dead(((await kv.get(`${prefix}meta/${id}`, at()))?.value as KvJobTrace | undefined)?.error);
     key = keys[found];
     if (key !== undefined) continue;
-    if ((await kv.get(`${prefix}results/removed`, at()))?.version === revision) throw failed('removed', 'was removed');
+    if ((await kv.get(`${prefix}results/${removalMarker}`, at()))?.version === revision)
+      throw failed('removed', 'was removed');
     return undefined;
   }
   // A result, or the mark of a removal, would still be there. So a worker has acknowledged the job without one.

@@ -1,15 +1,12 @@
-import type { Holding } from '@raft/core';
-import { Version2Claims } from '../compat/queue-version-2.js';
+import type { Holding } from '@raft/core/internal';
 import { persist, Scope, unlessStopped, type WaitOptions } from '../waiting.js';
-import { type Channel, mayBeTooOld } from './channel.js';
-import { type Claim, claimOf, Delivery, type DeliverySettings, type Holder } from './delivery.js';
+import type { QueueApi } from './api.js';
+import { type Claim, type Consumer, leastClaimTimeoutMs, leaveWithinMs } from './consumer.js';
+import { Delivery, type DeliverySettings, type Holder } from './delivery.js';
 import type { Job } from './types.js';
-import { leaveWithinMs, Waiter } from './waiter.js';
 
-/** For how long a place in the line is kept for the next `take`. It is less than the time that a woken waiter has to answer. */
+/** For how long a place in the line is kept for the next `take`. It is less than the time that a woken consumer has to answer. */
 const keepPlaceMs = 250;
-/** A claim is sent again for at least this long, since giving up on one that was applied would cost its job an attempt. */
-export const leastClaimTimeoutMs = 30_000;
 
 interface Taken<T> {
   readonly job: Job<T>;
@@ -21,50 +18,48 @@ interface Taken<T> {
  * makes three log entries per job: the push, the claim and the acknowledgement.
  */
 export class Taker<T> {
-  readonly #version2: Version2Claims;
-  /** The waiters that are in the line for a `take` to come, with the function that hands each over. */
-  readonly #parked = new Map<Waiter, () => void>();
-  /** The deliveries that a stop gives back: the function that forgets each, and when its claim ends. Earliest first. */
+  /** The consumers that are in the line for a `take` to come, with the function that hands each over. */
+  readonly #parked = new Map<Consumer, () => void>();
+  /** The deliveries that a stop waits for: the function that forgets each, and when its claim ends. Earliest first. */
   readonly #held = new Map<() => void, number>();
   #hasWaited = false;
 
   constructor(
-    private readonly channel: Channel,
+    private readonly api: QueueApi,
     private readonly settings: DeliverySettings,
-  ) {
-    this.#version2 = new Version2Claims(channel, settings.ackWithinMs);
-  }
+    private readonly newConsumer: () => Consumer,
+  ) {}
 
   async take(options: WaitOptions): Promise<Job<T>> {
-    using _taking = this.channel.kv.holdings.task();
-    const [waiter = new Waiter(this.channel)] = this.#parked.keys();
-    this.#parked.get(waiter)?.();
+    using _taking = this.api.kv.holdings.task();
+    const [consumer = this.newConsumer()] = this.#parked.keys();
+    this.#parked.get(consumer)?.();
     try {
       return (
         await this.#next(
-          waiter,
+          consumer,
           options,
           () => true,
           (placed) => this.#park(placed),
         )
       ).job;
     } catch (error) {
-      await waiter.leave();
+      await consumer.leave();
       throw error;
     }
   }
 
   async *jobs(options: WaitOptions): AsyncGenerator<Job<T>, void> {
-    const { kv } = this.channel;
+    const { kv } = this.api;
     using _looping = kv.holdings.task();
-    const waiter = new Waiter(this.channel);
+    const consumer = this.newConsumer();
     let [isOpen, isInBody] = [true, false];
     const waitsAgain = (): boolean => isInBody && options.signal?.aborted !== true;
     try {
       for (;;) {
         const taken = await unlessStopped(
           kv,
-          this.#next(waiter, options, waitsAgain, () => isOpen || waiter.leave()),
+          this.#next(consumer, options, waitsAgain, () => isOpen || consumer.leave()),
         );
         if (taken === null) return;
         using _running = kv.holdings.task(taken.holding);
@@ -74,81 +69,64 @@ export class Taker<T> {
       }
     } finally {
       [isOpen, isInBody] = [false, false];
-      await waiter.leave();
+      await consumer.leave();
     }
   }
 
   #next(
-    waiter: Waiter,
+    consumer: Consumer,
     options: WaitOptions,
     waitsAgain: () => boolean,
-    placed: (waiter: Waiter) => unknown,
+    placed: (consumer: Consumer) => unknown,
   ): Promise<Taken<T>> {
-    const { kv, name } = this.channel;
+    const { kv, name } = this.api;
     const deliver = (claim: Claim): Taken<T> => {
       let isFirstEnd = true;
-      const nextWait: Holder['nextWait'] = () => {
+      const wants: Holder['wants'] = () => {
         const waits = isFirstEnd && this.#hasWaited && waitsAgain() && !kv.holdings.stopping.aborted;
         isFirstEnd = false;
-        return waits ? [waiter, 1] : undefined;
+        return waits ? 1 : 0;
       };
-      return this.#deliver(claim, nextWait, placed);
+      return this.#deliver(consumer, claim, wants, placed);
     };
     return persist(kv, options, `no job came from the queue '${name}'`, async (signal) => {
       for (;;) {
-        const isVersion2 = await this.channel.isVersion2(signal);
-        const claim = await (isVersion2 ? this.#version2.next(signal) : this.#claim(waiter, signal));
+        const claim = await this.#claim(consumer, signal);
+        this.#hasWaited ||= claim === null;
         if (claim !== null) return deliver(claim);
         signal.throwIfAborted();
       }
     });
   }
 
-  async #claim(waiter: Waiter, signal: AbortSignal): Promise<Claim | null> {
-    const { channel, settings } = this;
-    const { clock } = channel.kv;
-    await waiter.woken(signal);
+  async #claim(consumer: Consumer, signal: AbortSignal): Promise<Claim | null> {
+    const { clock } = this.api.kv;
+    await consumer.wait(signal);
     signal.throwIfAborted();
-    const [sentAt, timeoutMs] = [clock.now(), leastClaimTimeoutMs];
-    const sent = channel.send('take', { then: [waiter.claim(1, settings.ackWithinMs)] }, { timeoutMs }).then(
-      ({ results: [result], index }) => {
-        const claim = claimOf(result!, index, sentAt);
-        const isEmpty = claim.jobs.length === 0;
-        waiter.answered(result!, index, isEmpty);
-        this.#hasWaited ||= isEmpty;
-        return isEmpty ? null : claim;
-      },
-      async (error: unknown) => {
-        if (mayBeTooOld(error) && (await channel.isVersion2(signal))) return null;
-        throw error;
-      },
-    );
+    const sent = consumer.claim(1, signal);
     // A claim that was sent is not aborted, because its job would be hidden. If it takes long, its job is given back instead.
     using scope = new Scope(signal);
     const { promise: gaveUp, cancel } = afterAbort(scope.signal, (fire) => clock.setTimer(fire, leaveWithinMs));
     const claim = await Promise.race([sent, gaveUp]).finally(cancel);
     if (claim !== undefined) return claim;
     const undo = (late: Claim | null): Promise<unknown> =>
-      late === null ? waiter.leave() : this.#deliver(late).holding.release(timeoutMs);
+      late === null ? consumer.leave() : this.#deliver(consumer, late).holding.release(leastClaimTimeoutMs);
     sent.then(undo).catch(() => {});
     throw signal.reason;
   }
 
   #deliver(
+    consumer: Consumer,
     claim: Claim,
-    nextWait: Holder['nextWait'] = () => undefined,
-    placed?: (waiter: Waiter) => unknown,
+    wants: Holder['wants'] = () => 0,
+    placed?: (consumer: Consumer) => unknown,
   ): Taken<T> {
-    const { holdings, clock } = this.channel.kv;
+    const { holdings, clock } = this.api.kv;
     const held = this.#held;
-    // Jobs that were left to time out must not pile up.
-    for (const [forget, until] of held) {
-      if (until > clock.now()) break;
-      forget();
-    }
+    this.#forgetExpired();
     const holding: Holding = {
-      interrupt() {},
-      release: (timeoutMs) => delivery.send(delivery.giveBackStep('release'), { timeoutMs }),
+      interrupt: () => this.#forgetExpired(),
+      release: (timeoutMs) => delivery.send(delivery.requeueStep('release'), { timeoutMs }),
       abandon() {},
     };
     const remove = holdings.add(holding);
@@ -160,32 +138,40 @@ export class Taker<T> {
       held.delete(forget);
       held.set(forget, clock.now() + this.settings.ackWithinMs);
     };
-    const ended = (waiter: Waiter | undefined): void => {
+    const ended = (isInLine: boolean): void => {
       forget();
-      if (waiter !== undefined) placed?.(waiter);
+      if (isInLine) placed?.(consumer);
     };
     extended();
-    const delivery = new Delivery<T>(this.channel, claim.jobs[0]!, claim.token, this.settings, {
-      nextWait,
+    const delivery = new Delivery<T>(consumer, claim.jobs[0]!, claim.token, this.settings, {
+      wants,
       ended,
       extended,
     });
     return { job: delivery.job, holding };
   }
 
-  #park(waiter: Waiter): void {
-    const { holdings, clock } = this.channel.kv;
+  /** Jobs that were left to time out must neither pile up nor delay a stop. */
+  #forgetExpired(): void {
+    for (const [forget, until] of this.#held) {
+      if (until > this.api.kv.clock.now()) break;
+      forget();
+    }
+  }
+
+  #park(consumer: Consumer): void {
+    const { holdings, clock } = this.api.kv;
     let forget = (): void => {};
     const unpark = (): void => {
       timer.cancel();
-      this.#parked.delete(waiter);
+      this.#parked.delete(consumer);
     };
     const leave = (): void => {
       unpark();
-      void waiter.leave().then(() => forget());
+      void consumer.leave().then(() => forget());
     };
     const timer = clock.setTimer(leave, keepPlaceMs);
-    this.#parked.set(waiter, () => {
+    this.#parked.set(consumer, () => {
       unpark();
       forget();
     });

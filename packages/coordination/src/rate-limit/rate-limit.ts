@@ -1,10 +1,11 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import { type CallOptions, RaftError } from '@raft/core';
-import { maxRangeLimit } from '@raft/kv';
+
+import type { CallOptions } from '@raft/core';
 import { countWithKeys, maxCostInKeys } from '../compat/rate-limit-version-2.js';
 import { type Kv, prefixOf } from '../keys.js';
 import { checkInteger, checkKv } from '../options.js';
 import { rules } from '../rules.js';
+import { withSignal } from '../waiting.js';
 
 export interface RateLimitOptions extends CallOptions {
   /** The most calls that are allowed within any `windowMs`. A call counts as its `cost`. */
@@ -48,7 +49,7 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
     const result = await countWithKeys(kv, counted, remainder);
     if (result !== null) return result;
   }
-  const result = await kv.forRates.count(counted, remainder());
+  const result = await kv.commands.countRate(counted, remainder());
   upgraded.add(kv);
   return result;
 }
@@ -57,19 +58,8 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
 rateLimit.reset = async function reset(kv: Kv, name: string, options?: CallOptions): Promise<void> {
   checkKv(kv);
   const prefix = prefixOf('rate', name);
-  const remainder = budgetOf(kv, rules.resetRateLimit.check(options, arguments[3]) ?? {});
-  try {
-    await kv.deleteRange({ prefix }, remainder());
-  } catch (error) {
-    const { code, details } = RaftError.from(error);
-    if (code !== 'RAFT_LIMIT_EXCEEDED') throw error;
-    // With a key per call, there can be more than one command may delete. Deleting one with a lease counts as several visits.
-    const limit = Math.min(maxRangeLimit, Math.ceil(Number(details.max) / 10));
-    for (let end: string | null = ''; end !== null; ) {
-      end = (await kv.range({ prefix, limit }, remainder())).next;
-      await kv.deleteRange(end === null ? { prefix } : { prefix, end }, remainder());
-    }
-  }
+  const { signal, timeoutMs } = rules.resetRateLimit.check(options, arguments[3]) ?? {};
+  await kv.deleteAll({ prefix }, { ...withSignal(signal), timeoutMs: timeoutMs ?? defaultTimeoutMs });
 };
 
 /** Gives the options for each request of one call, which share its time. */
@@ -83,12 +73,6 @@ function budgetOf({ clock }: Kv, call: CallOptions): () => CallOptions {
   });
 }
 
-/** It asks instead of trying the command, which would hold up the node's other writes while a member is down for its upgrade. */
 async function isUpgraded(kv: Kv, call: CallOptions): Promise<boolean> {
-  try {
-    return (await kv.forQueues.read<number>({ read: 'version' }, { ...call, consistency: 'local' })).value >= 3;
-  } catch (error) {
-    if (RaftError.from(error).code === 'RAFT_INVALID_COMMAND') return false;
-    throw error;
-  }
+  return (await kv.commands.version({ ...call, consistency: 'local' })) >= 3;
 }

@@ -119,17 +119,20 @@ export interface BackupOptions extends CallOptions {
 
 export interface StopOptions {
   /**
-   * Before closing, hands over the locks, leases and jobs of this node's clients, waits for leader tasks, transfers leadership
+   * Before closing, waits for the holders of locks, leases and jobs and for leader tasks, transfers leadership
    * and waits for pending requests. Default true.
    */
   readonly graceful?: boolean;
   /**
    * Maximum wait for leader tasks and pending requests together, in milliseconds. Default 5 000. The leadership
    * transfer may add as much, but at most `electionTimeoutMaxMs`. Closing the storage is not included: if that takes
-   * more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Handlers of locks, jobs and cron get as much time before all that.
+   * more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Holders of locks, leases and jobs get as much time before all that.
    */
   readonly timeoutMs?: number;
-  /** How long the holder of a lock, lease or job has to give it back, once its signal has aborted. Default 500. */
+  /**
+   * Releases what `lock`, `take`, `grant` and the like have returned after this many milliseconds, even if its holder
+   * still uses it. Default: never. Whatever its holder has not released within `timeoutMs` then expires.
+   */
   readonly releaseAfterMs?: number;
 }
 

@@ -8,7 +8,9 @@ import type { RaftError } from '../contracts/errors.js';
 export interface Holding {
   /** Tells the holder to finish. The holding stays valid meanwhile. */
   interrupt(reason: RaftError): void;
-  /** Gives it back to the cluster, within the time. */
+  /** Whether the holder is known to have finished, so that a stop may release the holding. Default: not known. */
+  isUnused?(): boolean;
+  /** Releases the holding, within the time. */
   release(timeoutMs: number): Promise<unknown>;
   /** The cluster can no longer be reached through this node: cancels all timers, and leaves the holding to expire. */
   abandon(reason: RaftError): void;
@@ -17,15 +19,15 @@ export interface Holding {
 /** @internal */
 export interface WindDownOptions {
   readonly timeoutMs: number;
+  /** Opts in to releasing what may still be in use: see `StopOptions`. */
   readonly releaseAfterMs?: number | undefined;
 }
 
-const defaultReleaseAfterMs = 500;
 /** Long enough for an election, and short enough for a process that is cut off to end soon. */
 const releaseTimeoutMs = 2_000;
 
 /**
- * What a process holds and runs through one node or connection, so that a graceful stop can hand all of it over.
+ * What a process holds and runs through one node or connection, so that a graceful stop can wait for it.
  * @internal
  */
 export class Holdings {
@@ -72,8 +74,9 @@ export class Holdings {
   }
 
   /**
-   * Interrupts the holders, waits for them, and releases what is left. Returns nothing if there is nothing to wait for. The node
-   * must take calls until it has resolved. Call it once, and `end` afterwards.
+   * Interrupts the holders and waits for them. A holding that may still be in use afterwards is left to expire, because
+   * its holder may be in a step that cannot be interrupted. Returns nothing if there is nothing to wait for. The node
+   * must take calls until the result has resolved. Call it once, and `end` afterwards.
    */
   windDown(reason: RaftError, clock: Clock, options: WindDownOptions): Promise<void> | undefined {
     if (this.stopping.aborted) return undefined;
@@ -101,11 +104,13 @@ export class Holdings {
 
   async #handOver(clock: Clock, { timeoutMs, releaseAfterMs }: WindDownOptions): Promise<void> {
     const deadline = clock.now() + timeoutMs;
-    await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? Math.min(defaultReleaseAfterMs, timeoutMs));
+    await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? timeoutMs);
     // A handler may use a lock that it took itself, so nothing is released while one runs and has time left.
     await this.#until(() => this.#tasks.size === 0, clock, deadline - clock.now());
     const inUse = new Set([...this.#tasks].map(({ holding }) => holding));
-    const unused = [...this.#holdings].filter((holding) => !inUse.has(holding));
+    const mayRelease = (holding: Holding): boolean =>
+      holding.isUnused?.() === true || (typeof releaseAfterMs === 'number' && !inUse.has(holding));
+    const unused = [...this.#holdings].filter(mayRelease);
     let isReleased = false;
     void Promise.allSettled(unused.map((holding) => holding.release(releaseTimeoutMs))).then(() => {
       isReleased = true;
@@ -119,7 +124,9 @@ export class Holdings {
   }
 
   #until(isDone: () => boolean, clock: Clock, limitMs: number): Promise<void> {
-    if (isDone() || limitMs <= 0) return Promise.resolve();
+    if (isDone()) return Promise.resolve();
+    // Even without time, holders get one iteration of the event loop to react to their signals.
+    if (limitMs <= 0) return new Promise((resolve) => clock.defer(resolve));
     return new Promise((resolve) => {
       const finish = (): void => {
         timer.cancel();

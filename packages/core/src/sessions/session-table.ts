@@ -24,6 +24,11 @@ export type DeduplicationResult =
 /** A caller that assigns sequence numbers itself opens a session implicitly, with a number up to this. */
 export const openingNumbers = 128;
 
+/** `ClientSession` and `@raft/client` make ids of this shape, so that any node can tell them from a caller's own. */
+export function isGeneratedId(id: string): boolean {
+  return /^~[\w-]{16,22}$/.test(id);
+}
+
 /**
  * Memory limit for sessions, without cached responses. It affects how the log is applied, so it must be the same on
  * every node.

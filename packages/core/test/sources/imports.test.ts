@@ -34,12 +34,16 @@ const layers = [
   ['.'],
 ];
 
+function filesOf(name) {
+  return readdirSync(join(root, 'packages', name, 'src'), { recursive: true })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => file.endsWith('.ts'));
+}
+
 /** The relative imports of each source file of a package, types included. */
 function importsOf(name) {
   const source = join(root, 'packages', name, 'src');
-  const files = readdirSync(source, { recursive: true })
-    .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => file.endsWith('.ts'));
+  const files = filesOf(name);
   const importedBy = (file) =>
     ts
       .preProcessFile(readFileSync(join(source, file), 'utf8'))
@@ -49,10 +53,9 @@ function importsOf(name) {
   return new Map(files.map((file) => [file, importedBy(file)]));
 }
 
-it('the folders of core import only from lower layers', () => {
-  const folderOf = (file) => posix.dirname(file).replace('node/health/checks', 'node/health');
-  const layerOf = (file) => layers.findIndex((row) => row.includes(folderOf(file)));
-  const imports = importsOf('core');
+function expectLayers(name, rows, folderOf) {
+  const layerOf = (file) => rows.findIndex((row) => row.includes(folderOf(file)));
+  const imports = importsOf(name);
   expect([...imports.keys()].filter((file) => layerOf(file) < 0)).toEqual([]);
   const upwards = [...imports].flatMap(([file, targets]) =>
     targets
@@ -60,4 +63,50 @@ it('the folders of core import only from lower layers', () => {
       .map((target) => `${file} → ${target}`),
   );
   expect(upwards).toEqual([]);
+}
+
+it('the folders of core import only from lower layers', () => {
+  expectLayers('core', layers, (file) => posix.dirname(file).replace('node/health/checks', 'node/health'));
+});
+
+it('the recipes of coordination import only from lower layers', () => {
+  const rows = [['.'], ['locks', 'queue', 'rate-limit'], ['cron'], ['index.ts']];
+  // A file of compat/ is named for its recipe, and is in that recipe's layer.
+  const partOf = (file) =>
+    file === 'index.ts' ? file : (/^compat\/(queue|rate-limit|cron)-/.exec(file)?.[1] ?? posix.dirname(file));
+  expectLayers('coordination', rows, partOf);
+});
+
+it('each recipe of coordination reaches compat/ from one file', () => {
+  const isCompat = (file) => file.startsWith('compat/');
+  const importers = [...importsOf('coordination')].filter(([file, all]) => !isCompat(file) && all.some(isCompat));
+  expect(importers.map(([file]) => file).sort()).toEqual([
+    'cron/planner.ts',
+    'queue/queue.ts',
+    'rate-limit/rate-limit.ts',
+  ]);
+});
+
+it.each(readdirSync(join(root, 'packages')).filter((name) => name !== 'kv'))(
+  'the files of %s form no import cycle',
+  (name) => {
+    const imports = importsOf(name);
+    const visited = new Set();
+    const cyclesFrom = (file, path) => {
+      if (path.includes(file)) return [[...path.slice(path.indexOf(file)), file].join(' → ')];
+      if (visited.has(file)) return [];
+      visited.add(file);
+      return imports.get(file).flatMap((target) => cyclesFrom(target, [...path, file]));
+    };
+    expect([...imports.keys()].flatMap((file) => cyclesFrom(file, []))).toEqual([]);
+  },
+);
+
+it("only the map's layout spells the prefix of the recipes' keys", () => {
+  const files = readdirSync(join(root, 'packages')).flatMap((name) =>
+    filesOf(name).map((file) => `${name}/src/${file}`),
+  );
+  const spellsIt = (file) =>
+    /^(?! *(\/?\*|\/\/)).*_coordination\\?\//m.test(readFileSync(join(root, 'packages', file), 'utf8'));
+  expect(files.filter((file) => !file.includes('generated') && spellsIt(file))).toEqual(['kv/src/recipes/layout.ts']);
 });

@@ -102,6 +102,13 @@ export const rules = {
     call: 'the range of deleteRange',
     types: { ...keys, type: 'label' },
   }),
+  deleteAll: callRules.signal.with({
+    call: 'deleteAll',
+    code,
+    isStrict: true,
+    types: { timeoutMs: 'number', onProgress: 'function' },
+  }),
+  allDeletedKeys: strict.with({ call: 'the range of deleteAll', types: keys }),
   txn: writeOfKeys.with({
     call: 'txn',
     lacks: { 'expect then else': 'it belongs in the first argument', 'ttlMs lease': 'give it to each step' },

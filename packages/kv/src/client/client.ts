@@ -4,12 +4,12 @@ import {
   type ApplyOptions,
   type ApplyResult,
   type Clock,
-  Holdings,
   RaftError,
   type ReadOptions,
   systemClock,
   type WatchBatch,
 } from '@raft/core';
+import { Holdings } from '@raft/core/internal';
 import type { JsonFields, JsonValue, KvInput, KvStepInput } from '../json.js';
 import type { KvLimitChanges, KvUsage } from '../protocol.js';
 import { namespaceProblem } from '../recipes/layout.js';
@@ -27,7 +27,10 @@ import type {
 } from '../types.js';
 import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
+import { MapCommands } from './commands.js';
+import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
+import { withCompleteGuards } from './lock-guard.js';
 import { namespaced } from './namespace.js';
 import {
   applyOnce,
@@ -40,11 +43,9 @@ import {
   query,
   typedError,
 } from './node.js';
+import { inWaves, pagesOf } from './parts.js';
 import { plainTxn, plainValue } from './plain-value.js';
-import { QueueAccess } from './queue-access.js';
-import { RateAccess } from './rate-access.js';
 import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
-import { TextAccess } from './text-access.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 
 /** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
@@ -95,23 +96,30 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   readonly clock: Clock;
   /** What this client puts before every key: the prefixes of its namespaces, or ''. */
   readonly prefix: string;
-  /** @internal What this process holds through the node, which hands it over when it stops. */
+  /** @internal What this process holds through the node, whose stop waits for it. */
   readonly holdings: Holdings;
   /** @internal */
-  readonly forQueues: QueueAccess;
-  /** @internal */
-  readonly forRates: RateAccess;
-  /** @internal */
-  readonly forText: TextAccess;
+  readonly commands: MapCommands;
+  /** @internal @deprecated Use `commands`. */
+  readonly forQueues: { read: MapCommands['readQueue']; renewals: MapCommands['renewals'] } = {
+    read: (...call) => this.commands.readQueue(...call),
+    renewals: (ttlMs) => this.commands.renewals(ttlMs),
+  };
+  /** @internal @deprecated Use `commands`. */
+  readonly forRates: { count: MapCommands['countRate'] } = { count: (...call) => this.commands.countRate(...call) };
+  /** @internal @deprecated Use `commands`. */
+  readonly forText: { get: MapCommands['getText']; scan: MapCommands['scanText']; txn: MapCommands['textTxn'] } = {
+    get: (...call) => this.commands.getText(...call),
+    scan: (...call) => this.commands.scanText(...call),
+    txn: (...call) => this.commands.textTxn(...call),
+  };
   readonly #node: KvNode;
 
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
     this.prefix = node.inNamespace?.prefix ?? '';
-    this.forQueues = new QueueAccess(node, this);
-    this.forRates = new RateAccess(node);
-    this.forText = new TextAccess(node);
+    this.commands = new MapCommands(node, this);
     this.holdings = node.holdings ?? new Holdings();
     this.clock = rules.client.check(options, arguments[2])?.clock ?? systemClock;
   }
@@ -150,7 +158,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /**
-   * Sets many keys in one write and returns one result each. Not atomic: other writes may interleave, and some may
+   * Sets any number of keys and returns one result each. Not atomic: other writes may interleave, and some may
    * fail.
    */
   async setMany<T = V>(
@@ -159,22 +167,24 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   ): Promise<PromiseSettledResult<KvDone>[]> {
     const call = rules.setMany.check(options, arguments[2]);
     const list = entriesOf(entries, call);
+    const isNumbered = call?.session !== undefined && 'sequence' in call.session;
     if (list.every(({ value }) => isPlain(value, call))) {
       const commands = list.map(({ key, value }) =>
         checked<KvCommand>({ type: 'set', key, value: value as JsonValue }),
       );
-      return (await this.#node.applyMany(commands, inOrder(this.#node, call && rules.write.pick(call)))).map(
-        (outcome) =>
-          outcome.status === 'rejected'
-            ? { status: 'rejected', reason: typedError(outcome.reason) }
-            : { status: 'fulfilled', value: done(written(outcome.value)) },
+      const send = (wave: readonly KvCommand[]) =>
+        this.#node.applyMany(wave, inOrder(this.#node, call && rules.write.pick(call)));
+      return (await (isNumbered ? send(commands) : inWaves(commands, send))).map((outcome) =>
+        outcome.status === 'rejected'
+          ? { status: 'rejected', reason: typedError(outcome.reason) }
+          : { status: 'fulfilled', value: done(written(outcome.value)) },
       );
     }
-    if (call?.session !== undefined && 'sequence' in call.session) {
+    if (isNumbered) {
       throw notProposed('setMany with bytes or an expiry takes no sequence number: use txn');
     }
     for (const { key, value } of list) checked(txnToWire({ then: [{ type: 'set', key, value, ...expiryOf(call) }] }));
-    return Promise.allSettled(list.map(({ key, value }) => this.set<T>(key, value, call)));
+    return inWaves(list, (wave) => Promise.allSettled(wave.map(({ key, value }) => this.set<T>(key, value, call))));
   }
 
   /** Compare-and-set. The expectation is `{ version }`, `{ value }`, an entry that was read, or `{ version: 0 }` for an absent key. */
@@ -202,7 +212,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return this.#change({ type: 'delete', key, expect: expected } as KvCommand, call);
   }
 
-  /** Removes the keys of a prefix or range, atomically. */
+  /** Removes the keys of a prefix or range, atomically. For more than one command may delete, use `deleteAll`. */
   async deleteRange(
     keys: KvKeys,
     options?: ApplyOptions,
@@ -211,6 +221,15 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const step = { ...rules.deletedKeys.check(keys), type: 'deleteRange' } as const;
     const { results, index } = await this.txn({ then: [step] }, call);
     return { deleted: results[0].deleted, index };
+  }
+
+  /**
+   * Removes the keys of a prefix or range, however many they are. If one command may not delete them all, it deletes
+   * them in parts, in key order: others can then see some of them gone, and a key that is written meanwhile may stay.
+   */
+  async deleteAll(keys: KvKeys, options?: KvDeleteAllOptions): Promise<KvDeleted> {
+    const call = rules.deleteAll.check(options, arguments[2]) ?? {};
+    return deleteAll(this.#node, { ...rules.allDeletedKeys.required(keys) }, call);
   }
 
   /** Runs `then` if all conditions of `if` hold, and `else` otherwise: atomically, and once. */
@@ -225,7 +244,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async txn(given: object, options?: ApplyOptions): Promise<unknown> {
     const txn = plainTxn<V>(rules.transaction.required(given));
     const call = txnOptionsOf(txn, options, arguments[2]);
-    const { value, index } = await applyOnce(this.#node, txnToWire(txn), call);
+    const { value, index } = await applyOnce(this.#node, txnToWire(withCompleteGuards(txn)), call);
     return { ok: value.ok, results: resultsFromWire(value.results, value.ok ? txn.then : txn.else), index };
   }
 
@@ -245,12 +264,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
     const call = rules.scan.check(options, arguments[2], range);
-    for (let keys = rules.scanKeys.check(range); ; ) {
-      const page = await this.range(keys, call);
-      yield* page.entries;
-      if (page.next === null) return;
-      keys = { ...keys, after: page.next };
-    }
+    const keys = rules.scanKeys.check(range) ?? {};
+    const read = (rest: typeof range): Promise<KvPage<V>> => this.#readAt({ ...rest, type: 'range' }, call);
+    for await (const page of pagesOf(keys, read)) yield* pageFromWire(page).entries;
   }
 
   /** The current revision: read several things at it, and watch from the next. */

@@ -1,4 +1,5 @@
-import { type CallOptions, type Holding, type Holdings, RaftError } from '@raft/core';
+import { type CallOptions, RaftError } from '@raft/core';
+import type { Holding, Holdings } from '@raft/core/internal';
 import { rules } from './arguments.js';
 import { notRenewed, type Renewal, type RenewalOrder, trustedShare } from './renewal.js';
 
@@ -40,6 +41,7 @@ export function renewed(
   const ended = new AbortController();
   const { signal } = ended;
   let forget = (): void => {};
+  let isRevoking = false;
 
   const tell = (why: string, cause?: unknown): void => {
     if (signal.aborted) return;
@@ -60,6 +62,7 @@ export function renewed(
   const revoke = async (options?: CallOptions, surplus?: unknown): Promise<void> => {
     const call = rules.revoke.check(options, surplus);
     const leftMs = Math.max(leastRevokeMs, Math.floor(renewal.trustedMs() + ttlMs * (1 - trustedShare)));
+    isRevoking = true;
     renewal.stop();
     tell('was revoked');
     try {
@@ -75,7 +78,9 @@ export function renewed(
   };
 
   const holding: Holding = {
-    interrupt: (reason) => tell('ends because its process is stopping. Finish the work that it protects', reason),
+    interrupt: (reason) =>
+      tell('ends because its process is stopping. Finish the work that it protects, and release it', reason),
+    isUnused: () => isRevoking,
     release: (timeoutMs) => revoke({ timeoutMs }),
     abandon: (reason) => lost(`cannot be renewed (${reason.code}). Stop the work that it protects`, reason),
   };

@@ -1,15 +1,9 @@
-import type {
-  ApplyOptions,
-  ApplyResult,
-  Holdings,
-  ReadOptions,
-  ReadResult,
-  WatchBatch,
-  WatchOptions,
-} from '@raft/core';
+import type { ApplyOptions, ApplyResult, ReadOptions, ReadResult, WatchBatch, WatchOptions } from '@raft/core';
+import type { Holdings } from '@raft/core/internal';
 import type { Fields } from '../checks/fields.js';
 import { isOfQueue, type MapCommand, type MapQuery, type TxnCommand, type TxnOutcome } from '../protocol.js';
 import type { KvCommand, KvEvent, KvPage } from '../types.js';
+import { isCompleteGuard } from './lock-guard.js';
 import { applyOnce, checked, inOrder, type KvNode } from './node.js';
 import { closing } from './watch.js';
 
@@ -99,6 +93,7 @@ class Keys {
     const { type, lease, namespace = this.namespace } = item as Fields;
     // A step from `pushStep` knows where its queue is, so it fits the transaction of any client.
     if (isOfQueue(item)) return { ...(item as Fields), namespace };
+    if (isCompleteGuard(item)) return item;
     return type === 'timeToLive' && lease !== undefined ? item : this.selector(item);
   }
 

@@ -1,12 +1,12 @@
 import {
   type ApplyOptions,
   type ApplyResult,
-  type Holdings,
   RaftError,
   type RaftNode,
   type ReadOptions,
   type ReadResult,
 } from '@raft/core';
+import type { Holdings } from '@raft/core/internal';
 import { requestAs } from '../access/requests.js';
 import type { KvPrincipal } from '../access/types.js';
 import { isObject } from '../checks/fields.js';

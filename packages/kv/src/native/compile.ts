@@ -7,7 +7,7 @@ import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';
 import { storedValue } from './values.js';
 
-const defaultLimit = 100;
+export const defaultLimit = 100;
 /** UTF-16 units of values after which a page ends: at most two bytes each. */
 const maxPageLength = 2 * 1024 * 1024;
 

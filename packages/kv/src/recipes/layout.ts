@@ -40,3 +40,8 @@ export function namespaceProblem(namespace: unknown): string | undefined {
     return 'a namespace must be well-formed text of at most 1000 characters';
   return namespace.includes(recipesPrefix) ? `a namespace must not contain '${recipesPrefix}'` : undefined;
 }
+
+const contenderKey = new RegExp(`${recipesPrefix}(lock|read-write-lock|semaphore|election)/.+/\\d{16}$`, 's');
+
+/** Whether this is the key of one who holds or waits for a lock, a permit or a leadership, in any namespace. */
+export const isContenderKey = (key: unknown): boolean => typeof key === 'string' && contenderKey.test(key);

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
-import { OptionRules, RaftError } from '@raft/core';
+import { OptionRules, RaftError, type StopOptions } from '@raft/core';
 import { type JsonValue, KvClient } from '@raft/kv';
+import { stopRules } from '../join-options.js';
 import { connect } from './connection.js';
 import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';
@@ -22,7 +23,7 @@ export interface TestProcess {
   /** Kills the process: it releases nothing, none of its signals aborts, and its calls never settle. */
   crash(): void;
   /** Stops the process gracefully, as at a deploy. Advances virtual time as far as that needs. */
-  stop(): Promise<void>;
+  stop(options?: StopOptions): Promise<void>;
   /** Starts the process again after `crash` or `stop`, and returns its new `kv`. Start the application's jobs again on that. */
   restart(): KvClient<JsonValue>;
 }
@@ -53,13 +54,14 @@ export function startProcess(time: VirtualTime, member: Member, renewals: Renewa
       : rules.error(`needs a running process, and this one has ${run.state}. Call restart()`);
   };
 
-  const stop = (timeoutMs: number): Promise<void> => {
+  const stop = ({ graceful, timeoutMs, releaseAfterMs }: StopOptions): Promise<void> => {
     if (hasEnded()) return Promise.resolve();
     const [own, reason] = [run, stoppedError()];
     own.state = 'running';
     own.proceed();
     const windDown = async (): Promise<void> => {
-      await own.holdings.windDown(reason, time, { timeoutMs });
+      if (graceful === false) own.holdings.fail(reason);
+      await own.holdings.windDown(reason, time, { timeoutMs: timeoutMs ?? stopTimeoutMs, releaseAfterMs });
       if (own.state === 'crashed') return;
       own.holdings.end(reason);
       own.end('stopped');
@@ -99,9 +101,8 @@ export function startProcess(time: VirtualTime, member: Member, renewals: Renewa
       run.end('crashed');
       renewals.wakeAll(run);
     },
-    async stop() {
-      check('stop', arguments[0], true);
-      await stop(stopTimeoutMs);
+    async stop(options) {
+      await stop(stopRules.check(options) ?? {});
     },
     restart() {
       check('restart', arguments[0], true);
@@ -121,7 +122,7 @@ export function startProcess(time: VirtualTime, member: Member, renewals: Renewa
     process,
     shutDown() {
       isShutDown = true;
-      return stop(0);
+      return stop({ timeoutMs: 0 });
     },
   };
 }

@@ -4,7 +4,7 @@ import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
 import { responseOf } from '../../sessions/responses.js';
-import { type DeduplicationResult, openingNumbers } from '../../sessions/session-table.js';
+import { type DeduplicationResult, isGeneratedId, openingNumbers } from '../../sessions/session-table.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { ResolvedOptions } from '../config/options.js';
@@ -209,11 +209,6 @@ function tableIsFull(ttlMs: number, indeterminate: boolean): RaftError {
 
 function notPersisted(why: string): string {
   return `${why}; the command was applied nevertheless`;
-}
-
-/** `ClientSession` and `@raft/client` make ids of this shape, so that any node can tell them from a caller's own. */
-function isGeneratedId(id: string): boolean {
-  return /^~[\w-]{16,22}$/.test(id);
 }
 
 /** Validates a session id. */

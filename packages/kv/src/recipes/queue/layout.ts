@@ -25,6 +25,8 @@ export const valueFolders = ['jobs', 'grouped', 'delayed', 'dead'] as const;
 export type ValueFolder = (typeof valueFolders)[number];
 
 export const removalMarker = 'removed';
+/** For how long the marker is kept. It decides the results of commands, so it must never change. */
+export const removalKeptMs = 60_000;
 
 export function queuePrefix({ queue, namespace = '' }: InNamespace & { readonly queue: string }): string {
   return namespace + recipePrefix('queue', queue);

@@ -3,7 +3,7 @@ import { base64Of, isBytes } from '../../store/value.js';
 import { maxJobsPerStep } from './checks.js';
 import { backoffOf, type QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
-import { removalMarker, sortable } from './layout.js';
+import { removalKeptMs, removalMarker, sortable } from './layout.js';
 import { countInWindow } from './maintenance.js';
 import type { QueueIndex } from './queue-index.js';
 import { countOf, noSettings, waiterOf } from './records.js';
@@ -18,7 +18,6 @@ const defaultBackoff = { delayMs: 1_000 };
 /** A step takes no further job once their values have this size. */
 const bytesPerStep = 1024 * 1024;
 const maxResults = { count: 10_000, bytes: 16 * 1024 * 1024, quotaShare: 1 / 16 };
-const removalKeptMs = 60_000;
 
 /** `value` is the stored form of the step's value, and `place` its position in the transaction. */
 export function runQueueStep(

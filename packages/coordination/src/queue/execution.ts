@@ -1,12 +1,13 @@
 import { RaftError } from '@raft/core';
 import type { KvClaimedJob } from '@raft/kv';
-import type { Channel } from './channel.js';
-import { type Claim, Delivery, type DeliverySettings, type Ending, errorText, type Holder } from './delivery.js';
+import type { QueueApi } from './api.js';
+import type { Claim, Consumer, Ending } from './consumer.js';
+import { Delivery, type DeliverySettings, errorText, type Holder } from './delivery.js';
 import { rules } from './rules.js';
 import type { RunningJob } from './types.js';
 
 /** One call of a worker's handler, until the cluster knows how it ended. */
-export class Run<T> {
+export class JobExecution<T> {
   readonly delivery: Delivery<T>;
   readonly job: RunningJob<T>;
   /** The cluster has answered a step that ends the delivery. */
@@ -19,15 +20,16 @@ export class Run<T> {
   readonly #calls: Promise<unknown>[] = [];
 
   constructor(
-    channel: Channel,
+    api: QueueApi,
+    consumer: Consumer,
     claimed: KvClaimedJob,
     { token, lease }: Claim,
     settings: DeliverySettings,
-    nextWait: Holder['nextWait'],
-    private readonly onOver: (run: Run<T>) => void,
+    wants: Holder['wants'],
+    private readonly onOver: (run: JobExecution<T>) => void,
   ) {
-    this.delivery = new Delivery(channel, claimed, token, settings, {
-      nextWait,
+    this.delivery = new Delivery(consumer, claimed, token, settings, {
+      wants,
       ended: () => this.end(),
       extended() {},
     });
@@ -46,10 +48,10 @@ export class Run<T> {
         const call = rules.extend.check(options, surplus);
         if (this.isOver) return false;
         const isCurrent = [
-          { key: `${channel.prefix}attempts/${job.id}`, version: token },
-          { key: `${channel.prefix}claims/${job.id}`, exists: true },
+          { key: `${api.prefix}attempts/${job.id}`, version: token },
+          { key: `${api.prefix}claims/${job.id}`, exists: true },
         ];
-        const { ok, results } = await channel.kv.txn({ if: isCurrent, then: [{ type: 'timeToLive', lease }] }, call);
+        const { ok, results } = await api.kv.txn({ if: isCurrent, then: [{ type: 'timeToLive', lease }] }, call);
         return ok && results[0] !== null;
       },
       get signal() {
@@ -87,7 +89,7 @@ export class Run<T> {
       await Promise.allSettled(this.#calls);
       if (!this.#isInterrupted) report(error, this.job);
       if (this.isOver) return undefined;
-      return this.#isInterrupted ? this.delivery.giveBackStep('release') : this.delivery.giveBackStep('fail', error);
+      return this.#isInterrupted ? this.delivery.requeueStep('release') : this.delivery.requeueStep('fail', error);
     }
   }
 

@@ -1,0 +1,54 @@
+import type { ApplyOptions } from '@raft/core';
+import type { KvClaimedJob, KvQueueAction } from '@raft/kv';
+import type { QueueTxnStep } from '@raft/kv/internal';
+
+/** A claim is sent again for at least this long: giving up on one that was applied would cost its job an attempt. */
+export const leastClaimTimeoutMs = 30_000;
+/** A consumer that cannot leave in this time stays in the line, where it delays one job a little. */
+export const leaveWithinMs = 1_000;
+
+/** The jobs of one claim. `token` identifies their deliveries, and `sentAt` is a time before the lease began. */
+export interface Claim {
+  readonly jobs: readonly KvClaimedJob[];
+  readonly token: number;
+  readonly lease: string;
+  readonly sentAt: number;
+}
+
+/** A step that ends or extends a delivery. */
+export type Ending = Extract<KvQueueAction, { readonly token: number }>;
+
+export interface Finish {
+  readonly ending: Ending;
+  /** The number of the job's delivery. */
+  readonly attempt: number;
+  /** Applied atomically with `ending`, and only if the delivery is valid. */
+  readonly steps: readonly QueueTxnStep[];
+  /** Above 0, the consumer may join the line for so many jobs in the same command, which saves an empty claim. */
+  readonly wants: number;
+}
+
+export interface FinishResult {
+  readonly isValid: boolean;
+  /** The consumer has joined the line, and must claim or leave. */
+  readonly isInLine: boolean;
+}
+
+/** How one worker, loop or `take` gets the jobs of a queue, whatever the cluster's application version. */
+export interface Consumer {
+  /** A claim would get nothing until `wait` has resolved. */
+  readonly isAsleep: boolean;
+  /** How many endings `claim` takes. */
+  readonly maxEndings: number;
+  /**
+   * Applies `endings`, and claims up to `count` jobs. Returns null if it got none. `signal` never aborts a claim that
+   * was sent, because its jobs would be hidden until it expires.
+   */
+  claim(count: number, signal: AbortSignal, endings?: readonly Ending[]): Promise<Claim | null>;
+  /** Ends or extends one delivery. */
+  finish(finish: Finish, options?: ApplyOptions): Promise<FinishResult>;
+  /** Resolves when it is time to claim. */
+  wait(signal: AbortSignal): Promise<void>;
+  /** Leaves the line of idle consumers, so that another one is woken instead. Never throws. */
+  leave(): Promise<void>;
+}

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { alone, outcomeOf, quiet, times } from './queues.ts';
+
+const lowest = { maxKeysVisited: 100, maxBytesTouched: 64 * 1024 };
+
+it('under the lowest limits, a long queue is pushed, processed, retried and cleared', async () => {
+  await using one = await alone({ attempts: 1 });
+  const { jobs, kv } = one;
+  await kv.setLimits(lowest);
+  const ids = await jobs.pushMany(times(1_001, (i) => i));
+  expect(await jobs.get(ids[1_000])).toMatchObject({ value: 1_000 });
+  const worker = jobs.work(() => Promise.reject('failed'), { concurrency: 200, ...quiet });
+  while ((await jobs.size()) > 0) await after(100);
+  await worker.stop();
+  expect(await jobs.retryAll()).toBe(1_001);
+  expect(await jobs.removeAll('waiting')).toBe(1_001);
+});
+
+it('a pushMany that is promised to be atomic is not split', async () => {
+  await using one = await alone();
+  await one.kv.setLimits(lowest);
+  await expect(one.jobs.pushMany(times(500, String))).rejects.toMatchObject({ code: 'RAFT_LIMIT_EXCEEDED' });
+  expect(await one.jobs.size()).toBe(0);
+});
+
+it('more idle workers than one command may remove leave the line together', async () => {
+  await using one = await alone();
+  await one.kv.setLimits(lowest);
+  const stop = new AbortController();
+  const waiting = times(150, () => outcomeOf(one.jobs.take({ signal: stop.signal })));
+  await after(100);
+  stop.abort();
+  await Promise.all(waiting);
+  expect(await one.jobs.status()).toMatchObject({ idleWorkers: 0 });
+});

@@ -1,0 +1,11 @@
+/**
+ * What the other `@raft/*` packages need of core beyond its public API.
+ * @internal
+ * @module
+ */
+export { birthOf } from './log/origin.js';
+export { type Holding, Holdings } from './node/holdings.js';
+export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
+export { type ByteAccount, ByteBudget, type ByteLimits } from './util/byte-budget.js';
+export { OptionRules } from './util/option-rules.js';
+export { Pacer } from './util/pacer.js';

@@ -1,0 +1,114 @@
+import {
+  type ApplyOptions,
+  type CallOptions,
+  type Clock,
+  RaftError,
+  type ReadOptions,
+  type ReadResult,
+} from '@raft/core';
+import type { KvTextQuery, TxnCommand, TxnOutcome, WireEntry } from '../protocol.js';
+import type { DeliveryCondition, KvQueueQuery, KvQueueResult, QueueStep } from '../recipes/queue/types.js';
+import type { KvRateCall, KvRateResult } from '../recipes/rate/command.js';
+import type { KvCondition, KvOperation, KvTxn } from '../txn-types.js';
+import type { KvRange } from '../types.js';
+import { applyOnce, type KvNode, query } from './node.js';
+import { pagesOf } from './parts.js';
+import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
+
+export type QueueTxnStep = KvOperation<unknown> | QueueStep;
+
+/** A transaction with the conditions and steps of queues, which the public types leave out. */
+export interface QueueTxn {
+  readonly if?: readonly (KvCondition<unknown> | DeliveryCondition)[];
+  readonly then: readonly QueueTxnStep[];
+  readonly else?: readonly QueueTxnStep[];
+}
+
+export interface QueueTxnResult {
+  readonly ok: boolean;
+  readonly results: readonly KvQueueResult[];
+  readonly index: number;
+}
+
+interface Client {
+  readonly clock: Clock;
+  keepAlive(lease: string, options: CallOptions): Promise<void>;
+  txn(txn: KvTxn<never>, options?: ApplyOptions): Promise<unknown>;
+}
+
+/**
+ * The commands and queries of the map that only recipes and the CLI send, in the namespace of one client.
+ * @internal
+ */
+export class MapCommands {
+  readonly #node: KvNode;
+  readonly #client: Client;
+
+  constructor(node: KvNode, client: Client) {
+    this.#node = node;
+    this.#client = client;
+  }
+
+  /**
+   * The cluster's application version; 2 from a member that is too old to say. Prefer it to trying a newer command,
+   * which would block the node's other writes while a member is down for its upgrade.
+   */
+  async version(options?: ReadOptions): Promise<number> {
+    try {
+      return (await this.readQueue<number>({ read: 'version' }, options)).value;
+    } catch (error) {
+      if (mayBeTooOld(error)) return 2;
+      throw error;
+    }
+  }
+
+  /** `A` is asserted by the caller. */
+  readQueue<A>(asked: KvQueueQuery, options?: ReadOptions): Promise<ReadResult<A>> {
+    return query<A>(this.#node, { type: 'queue', ...asked }, options);
+  }
+
+  queueTxn(txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
+    // The client checks and sends these steps like any others.
+    return this.#client.txn(txn as KvTxn<never>, options) as Promise<QueueTxnResult>;
+  }
+
+  /** Returns the function that renews a lease with this TTL in the background. */
+  async renewals(ttlMs: number): Promise<(order: RenewalOrder) => Renewal> {
+    const [{ renewer }, client] = [this.#node, this.#client];
+    await renewer?.prepare(ttlMs);
+    return (order) =>
+      renewer?.start(order) ??
+      renewLease(order, { clock: client.clock, keepAlive: (call) => client.keepAlive(order.id, call) });
+  }
+
+  async countRate(call: KvRateCall, options: CallOptions): Promise<KvRateResult> {
+    return (await applyOnce(this.#node, { type: 'rate', ...call }, options)).value;
+  }
+
+  /** Reads a value exactly as it is stored. Parsing JSON and writing it again would change its spacing and numbers. */
+  async getText(key: string, revision: number | undefined, options: CallOptions): Promise<WireEntry | null> {
+    const asked = { type: 'get', key, values: 'text', ...(revision !== undefined && { revision }) } as const;
+    return (await query<WireEntry | null>(this.#node, asked, options)).value;
+  }
+
+  async *scanText(
+    range: Omit<KvRange, 'type'> & Required<Pick<KvTextQuery, 'values'>>,
+    options: CallOptions,
+  ): AsyncGenerator<readonly WireEntry[], void> {
+    type Page = { readonly entries: WireEntry[]; readonly next: string | null };
+    const read = async (rest: typeof range): Promise<Page> =>
+      (await query<Page>(this.#node, { ...rest, type: 'range' }, options)).value;
+    for await (const page of pagesOf(range, read)) yield page.entries;
+  }
+
+  async textTxn(txn: Omit<TxnCommand, 'type'>, options: CallOptions): Promise<TxnOutcome & { readonly index: number }> {
+    const { value, index } = await applyOnce(this.#node, { ...txn, type: 'txn' }, options);
+    return { ...value, index };
+  }
+}
+
+/** What a member answers that does not know a step or a query, or that must not use it yet. */
+export function mayBeTooOld(error: unknown): boolean {
+  const codes: readonly string[] = ['RAFT_UNSUPPORTED_VERSION', 'RAFT_INVALID_COMMAND', 'RAFT_COMMAND_REJECTED'];
+  return error instanceof RaftError && codes.includes(error.code);
+}

@@ -1,0 +1,74 @@
+/** Splits work that a limit rejects. A client cannot compute what fits: limits change, and a user may not read them. */
+
+import { RaftError } from '@raft/core';
+import { defaultLimit } from '../native/compile.js';
+import type { KvPage, KvRange } from '../types.js';
+
+/** Whether the request had no effect, and a smaller one may succeed. */
+export function isTooLarge(error: unknown): boolean {
+  if (!(error instanceof RaftError) || error.indeterminate) return false;
+  return error.code === 'RAFT_LIMIT_EXCEEDED' || error.code === 'RAFT_COMMAND_TOO_LARGE';
+}
+
+/** The number of items per request. It halves at a rejection, and recovers slowly, since items differ in size. */
+export class PartSize {
+  readonly #max: number;
+  #size: number;
+
+  constructor(max: number) {
+    this.#max = max;
+    this.#size = max;
+  }
+
+  /** Repeats `request` with smaller sizes until it fits. Throws if a single item does not. */
+  async fit<T>(request: (size: number) => Promise<T>): Promise<T> {
+    for (;;) {
+      try {
+        const result = await request(this.#size);
+        this.#size = Math.min(this.#max, Math.ceil(this.#size * 1.05));
+        return result;
+      } catch (error) {
+        if (this.#size === 1 || !isTooLarge(error)) throw error;
+        this.#size = Math.ceil(this.#size / 2);
+      }
+    }
+  }
+}
+
+/** Writes all items in order: in one call of `write` if they fit, and otherwise in several. */
+export async function writeInParts<T>(items: readonly T[], write: (part: T[]) => Promise<unknown>): Promise<void> {
+  const parts = new PartSize(items.length);
+  for (let done = 0; done < items.length; ) {
+    done += await parts.fit((size) => write(items.slice(done, done + size)).then(() => size));
+  }
+}
+
+/** All pages of a range. A page has fewer entries than `limit` if their bytes would exceed a limit of the map. */
+export async function* pagesOf<R extends Omit<KvRange, 'type'>, P extends Pick<KvPage, 'next'>>(
+  range: R,
+  read: (range: R) => Promise<P>,
+): AsyncGenerator<P, void> {
+  const parts = new PartSize(range.limit ?? defaultLimit);
+  for (let rest = range; ; ) {
+    const page = await parts.fit((limit) => read({ ...rest, limit }));
+    yield page;
+    if (page.next === null) return;
+    rest = { ...rest, after: page.next };
+  }
+}
+
+/** By default, a node or client rejects calls beyond this many pending ones. */
+const maxPendingCalls = 100_000;
+const callsPerWave = 5_000;
+
+/**
+ * For `send`, which makes one concurrent call per item. Items that can all be pending are sent at once, so that later
+ * calls cannot overtake them. More are sent in waves, each after the previous one has settled.
+ */
+export async function inWaves<T, R>(items: readonly T[], send: (wave: readonly T[]) => Promise<R[]>): Promise<R[]> {
+  if (items.length <= maxPendingCalls) return send(items);
+  const results: R[] = [];
+  for (let at = 0; at < items.length; at += callsPerWave)
+    results.push(...(await send(items.slice(at, at + callsPerWave))));
+  return results;
+}
