@@ -105,8 +105,8 @@ export {
   TimeoutError,
 } from './contracts/errors.js';
 export type { Gate } from './contracts/gate.js';
-export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/job-figures.js';
 export { type Logger, type LoggerLike, type LogMethod, silentLogger, toLogger } from './contracts/logger.js';
+export type { ClockContext, MachineHooks } from './contracts/machine-hooks.js';
 export type {
   AppendRequest,
   AppendResponse,
@@ -132,6 +132,7 @@ export type {
   VoteResponse,
 } from './contracts/messages.js';
 export { laneOf } from './contracts/messages.js';
+export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/released-hooks.js';
 export type { StateAccess, StatePrincipal } from './contracts/state-access.js';
 export type {
   AppliedEntry,

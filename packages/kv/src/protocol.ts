@@ -87,6 +87,8 @@ export interface KvUsage {
   readonly leases: number;
   /** What the quota limits: the keys, the values, and the memory that each key and lease needs besides. */
   readonly bytes: number;
+  /** What the history of changes takes on this member, beside the quota. Absent if the member is older than 0.3. */
+  readonly historyBytes?: number;
   readonly limits: KvLimits;
 }
 

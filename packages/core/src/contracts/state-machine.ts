@@ -1,18 +1,9 @@
-import type { JobFigures } from './job-figures.js';
-import type { StateAccess } from './state-access.js';
+import type { EntryContext } from './entry-context.js';
+import type { MachineHooks } from './machine-hooks.js';
+import type { ReleasedHooks } from './released-hooks.js';
 
-/** The position and times of a committed entry. They are identical on every node. */
-export interface EntryContext {
-  /** Log index. Strictly increasing from call to call, with gaps for core's own entries. */
-  readonly index: number;
-  readonly term: number;
-  /** Milliseconds that never decrease, for durations and deadlines. Not a date. Stands still while there is no leader. */
-  readonly clusterTime: number;
-  /** The leader's `Date.now()` when it appended the entry, for dates. It can go backwards. */
-  readonly wallTime: number;
-  /** The cluster's application version at this entry; see `StateMachine.version`. */
-  readonly version: number;
-}
+export type { EntryContext } from './entry-context.js';
+export type { Attachment } from './machine-hooks.js';
 
 /**
  * A committed command, as the state machine sees it. A node always sets `wallTime` and `version`; they are optional for
@@ -57,16 +48,6 @@ export interface Watcher<E = unknown> {
   close(): void;
 }
 
-/** A large value within a command: see `StateMachine.attachmentsOf`. */
-export interface Attachment {
-  /** The property names and array positions that lead to it. */
-  readonly path: readonly (string | number)[];
-  /** Any JSON value, a string of well-formed Unicode, or a string in canonical base64, whose bytes are stored. */
-  readonly form: 'json' | 'text' | 'base64';
-  /** What the string has before its base64. Default: nothing. */
-  readonly prefix?: string;
-}
-
 /**
  * The replicated state. Core calls one method at a time, with two exceptions: queries may run concurrently with each
  * other and with `snapshot`, and the stream of `snapshot` is read while later entries are applied.
@@ -74,7 +55,7 @@ export interface Attachment {
  * `apply` must be deterministic, depending only on the entry and the state: no clock, no randomness, and no I/O whose
  * result may differ between nodes.
  */
-export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown> {
+export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown> extends ReleasedHooks<C> {
   /**
    * Changes the state and returns the caller's result. Throw `CommandRejected` to reject a command deterministically:
    * it counts as applied and the caller gets `RAFT_COMMAND_REJECTED`. Any other throw stops the node with
@@ -160,39 +141,10 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * not call `take`. A throw ends the watch, not the node.
    */
   openWatch?(query: unknown, context: WatchContext): Watcher;
-  /**
-   * With the JSON codec: the long values of a command, which are stored behind its JSON, where bytes need no base64 and
-   * nothing is parsed until it is read. `apply` gets an equal command. Releases before feature level 4 cannot read such an entry,
-   * so return none until the application version shows that every member is newer.
-   *
-   * @internal For `@raft/kv`.
-   */
-  attachmentsOf?(command: C): readonly Attachment[];
-  /**
-   * With the JSON codec: a faster way to the command that `apply` gets. Undefined leaves it to the codec.
-   *
-   * @internal For `@raft/kv`.
-   */
-  decodeCommand?(bytes: Uint8Array): unknown;
-  /**
-   * Whether a command may have twice the size of others, while `maxCommandBytes` has its default.
-   *
-   * @internal For `@raft/kv`, since etcd's protocol allows larger requests.
-   */
-  isLargeCommand?(command: C): boolean;
-  /**
-   * A small command that this member proposes by itself, to put a fact about itself into the state; undefined while the state is up
-   * to date. It is asked on every tick, and may be applied more than once.
-   *
-   * @internal For `@raft/kv`.
-   */
-  memberCommand?(member: { readonly nodeId: string; readonly members: readonly string[] }): unknown;
   /** The size of the state, and the size above which it refuses to grow, for status, health and metrics. Must be cheap. */
   quotaUsage?(): { readonly bytes: number; readonly quotaBytes: number };
-  /** @internal For the metrics of `@raft/kv`. Ages are counted up to the date `wallNow`. */
-  jobFigures?(wallNow: number): JobFigures;
-  /** @internal The users of `@raft/kv`. Without it, servers refuse the credentials of users. */
-  readonly access?: StateAccess;
+  /** For `@raft/kv`, and read once. A state machine that wraps `KvStateMachine` passes it on. */
+  readonly raftHooks?: MachineHooks<C>;
 }
 
 /**

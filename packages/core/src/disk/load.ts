@@ -21,6 +21,8 @@ export interface StoredState {
   readonly snapshot: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that a leader wrote; null when there is none. */
   readonly oldestEntryAt: number | null;
+  /** The times of the newest such entry, or else of the snapshot. */
+  readonly lastTimes: { readonly clusterTime: number; readonly wallTime: number } | undefined;
   /** The members, even if only the metadata of a corrupt snapshot lists them. */
   readonly members: readonly Member[];
   /** The names of the records known to be corrupt or missing. */
@@ -54,6 +56,7 @@ export class StoredStateReader {
   /** The configuration in the metadata of a corrupt snapshot. */
   private lost: Configuration | null = null;
   private oldestEntryAt: number | null = null;
+  private lastTimes: StoredState['lastTimes'];
 
   constructor(private readonly parts: StoredStateParts) {}
 
@@ -68,7 +71,17 @@ export class StoredStateReader {
     const { log, snapshot } = await this.readLog();
     const { damaged, lost } = this;
     const members = (log.configuration.members.length > 0 ? log.configuration : lost)?.members ?? [];
-    const found = { identity: identity ?? null, log, snapshot, members, damaged, oldestEntryAt: this.oldestEntryAt };
+    const ofSnapshot = snapshot && { clusterTime: snapshot.metadata.clusterTime, wallTime: snapshot.metadata.created };
+    const lastTimes = this.lastTimes ?? ofSnapshot ?? undefined;
+    const found = {
+      identity: identity ?? null,
+      log,
+      snapshot,
+      members,
+      damaged,
+      oldestEntryAt: this.oldestEntryAt,
+      lastTimes,
+    };
     const isEmpty = log.lastIndex === 0 && damaged.length === 0;
     if (isEmpty && identity === undefined && hardState === undefined && tail === undefined) {
       return { ...found, hardState: { term: 0, vote: null }, isCorrupt: false, forgot: false };
@@ -148,7 +161,10 @@ export class StoredStateReader {
       for await (const block of durable.blocks(log.firstIndex)) {
         if (block.term < log.lastTerm) throw corruptRecord(storage, `log entry ${log.lastIndex + 1}`);
         checkSessionVersions(block);
-        if (block.wallTime > 0) this.oldestEntryAt ??= block.wallTime;
+        if (block.wallTime > 0) {
+          this.oldestEntryAt ??= block.wallTime;
+          this.lastTimes = { clusterTime: block.clusterTime, wallTime: block.wallTime };
+        }
         log.append(block.slice(Math.max(block.firstIndex, log.firstIndex), block.lastIndex));
         log.cache.evict(logCacheBytes, log.lastIndex);
       }

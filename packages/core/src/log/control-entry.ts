@@ -1,7 +1,13 @@
+import type { ClockContext } from '../contracts/machine-hooks.js';
 import { newerFormat } from '../contracts/newer-format.js';
 
-/** The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level. */
-export type Control = { readonly kind: 'version'; readonly version: number } | { readonly kind: 'wake' };
+/**
+ * The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level. A version that is not above
+ * the cluster's changes nothing in any release, so a leader can record its `clock` before it has applied its own log.
+ */
+export type Control =
+  | { readonly kind: 'version'; readonly version: number; readonly clock?: ClockContext | undefined }
+  | { readonly kind: 'wake' };
 
 export function encodeControl(control: Control): Uint8Array {
   return Buffer.from(JSON.stringify(control));

@@ -7,7 +7,7 @@ import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '.
 import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
-import type { JobFigures } from '../contracts/job-figures.js';
+import type { JobFigures } from '../contracts/released-hooks.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
 import { healthStatus } from './health/status.js';
@@ -122,15 +122,13 @@ export abstract class ReportingNode {
 
   /** @internal Null unless the state machine is the map. */
   jobFigures(): JobFigures | null {
-    const { stateMachine, clock } = this.parts.options;
-    return stateMachine.jobFigures?.(clock.wallNow()) ?? null;
+    const { hooks, clock } = this.parts.options;
+    return (hooks.metrics?.(clock.wallNow()) as JobFigures | undefined) ?? null;
   }
 
   /** @internal Undefined unless the state machine is the map. */
   get access(): StateAccess | undefined {
-    const { access } = this.parts.options.stateMachine;
-    // An application's state machine may have a property of this name for its own purposes.
-    return typeof access?.needsAdmin === 'function' ? access : undefined;
+    return this.parts.options.hooks.access;
   }
 
   /** The transport's metrics since its start; null if it collects none. */

@@ -1,13 +1,20 @@
-import { Meter } from '../engine/meter.js';
+import { Meter, type WorkLimits } from '../engine/meter.js';
 import type { Condition, Expiry, Keys, Step } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import { rangeOf } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
-import { type Grants, rootRole } from './model.js';
+import { type AccessModel, type Grants, rootRole } from './model.js';
 import { byteRangeOf } from './ranges.js';
 import { tokenIdOf } from './tokens.js';
 import type { Denial, KvPrincipal } from './types.js';
 import { keysText } from './words.js';
+
+/** The parts of the map that decide a permission. */
+export interface GuardedMap {
+  readonly store: ReadableStore;
+  readonly access: AccessModel;
+  readonly settings: { readonly workLimits: WorkLimits };
+}
 
 type Need = keyof Grants;
 
@@ -16,9 +23,9 @@ const withPrefix = (prefix: string): Keys => ({ kind: 'range', range: rangeOf({ 
 const denied = (kind: Denial, problem: string): Refusal => new Refusal({ kind, problem });
 
 /** Undefined if the request may do everything. Throws a `Refusal` for a principal that may do nothing. */
-export function guardOf(store: ReadableStore, principal: KvPrincipal | undefined): Guard | undefined {
+export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Guard | undefined {
   if (principal === undefined) return undefined;
-  const { access } = store;
+  const { access } = map;
   const { user: name, login, token } = principal;
   if (name === null) {
     if (access.enabled) throw denied('userEmpty', 'authentication is enabled, and the request names no user');
@@ -29,12 +36,12 @@ export function guardOf(store: ReadableStore, principal: KvPrincipal | undefined
   if (!hasToken || (login !== undefined && login !== user?.login))
     throw denied('invalidAuthToken', `the credential of the user '${name}' was revoked`);
   if (user === undefined) throw denied('permissionDenied', `there is no user '${name}'`);
-  return user.roles.includes(rootRole) ? undefined : new Guard(store, name, access.grantsOf(user));
+  return user.roles.includes(rootRole) ? undefined : new Guard(map, name, access.grantsOf(user));
 }
 
 /** For a command that is no program of the engine, and concerns the whole map. `what` continues "may not". */
-export function checkUnconfined(store: ReadableStore, principal: KvPrincipal | undefined, what: string): void {
-  const guard = guardOf(store, principal);
+export function checkUnconfined(map: GuardedMap, principal: KvPrincipal | undefined, what: string): void {
+  const guard = guardOf(map, principal);
   if (guard !== undefined) throw guard.denial(what);
 }
 
@@ -48,11 +55,11 @@ export class Guard {
   readonly #meter: Meter;
 
   constructor(
-    private readonly store: ReadableStore,
+    private readonly map: GuardedMap,
     readonly user: string,
     private readonly grants: Grants,
   ) {
-    this.#meter = new Meter(store.workLimits);
+    this.#meter = new Meter(map.settings.workLimits);
   }
 
   /** Both sides of a branch are checked, so that a denial reveals nothing about its conditions. */
@@ -73,7 +80,7 @@ export class Guard {
         return this.#write(one(step.key), true, step.expiry);
       case 'delete':
         return this.#write(step.keys, step.returnsPrevious === true, null);
-      case 'queue':
+      case 'recipe':
         return this.#write(withPrefix(step.prefix), true, null);
       case 'grant':
         if (this.grants.write.isEmpty) throw this.denial('grant a lease, since it may write no key');
@@ -99,19 +106,19 @@ export class Guard {
   lease(need: Need, id: string): void {
     if (this.#leases.has(`${need} ${id}`)) return;
     // Counted beforehand, because the order of a lease's keys differs between members.
-    this.#meter.visit(this.store.leases.countKeys(id));
+    this.#meter.visit(this.map.store.leases.countKeys(id));
     if (!this.#allowsLease(need, id)) throw this.denial(`use lease ${id}, which belongs to others`);
     this.#leases.add(`${need} ${id}`);
   }
 
   /** False for a lease that has ended since the list was begun, because its owner is no longer known. */
   listsLease(id: string): boolean {
-    return this.store.leases.get(id) !== undefined && this.#allowsLease('read', id);
+    return this.map.store.leases.get(id) !== undefined && this.#allowsLease('read', id);
   }
 
   /** A lease stands for its keys. While it has none, it belongs to the user that granted it. */
   #allowsLease(need: Need, id: string): boolean {
-    const { leases } = this.store;
+    const { leases } = this.map.store;
     const keys = leases.keysOf(id);
     if (keys.length > 0) return keys.every((key) => this.#allows(need, one(key)));
     const lease = leases.get(id);
@@ -120,7 +127,7 @@ export class Guard {
 
   /** How many keys of a lease the user may read. */
   countKeys(lease: string): number {
-    const keys = this.store.leases.keysOf(lease);
+    const keys = this.map.store.leases.keysOf(lease);
     this.#meter.visit(keys.length);
     return keys.filter((key) => this.#allows('read', one(key))).length;
   }
@@ -140,11 +147,11 @@ export class Guard {
     if (alsoReads) this.keys('read', keys);
     if (typeof expiry !== 'string' || expiry === '') return;
     // The owner is spared the check, with which filling a lease would take quadratic time.
-    if (this.store.leases.get(expiry)?.owner !== this.user) this.lease('write', expiry);
+    if (this.map.store.leases.get(expiry)?.owner !== this.user) this.lease('write', expiry);
   }
 }
 
 function keysOf(condition: Condition): Keys {
-  if (condition.on === 'delivery') return withPrefix(condition.prefix);
+  if (condition.on === 'recipe') return withPrefix(condition.prefix);
   return condition.on === 'value' ? one(condition.key) : condition.keys;
 }

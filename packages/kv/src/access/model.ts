@@ -7,9 +7,16 @@ export const rootRole = 'root';
 /** What the roles of a user allow together. */
 export type Grants = Readonly<Record<'read' | 'write', RangeSet>>;
 
+/** What the heap needs for a user or role, and for a permission, token or granted role, besides their text. */
+const overheadBytes = { name: 250, item: 60 };
+/** Many users can share a role with many permissions, so the cache of their grants needs a bound. */
+const maxCachedPermissions = 20_000;
+
 /** The users and roles. They are replicated state, apart from the keys. A change makes a new model, so a snapshot can keep the old one. */
 export class AccessModel implements AccessView {
   readonly #grants = new Map<AccessUser, Grants>();
+  #cachedPermissions = 0;
+  #bytes: number | undefined;
   #byToken: Map<string, string> | undefined;
 
   constructor(
@@ -32,6 +39,18 @@ export class AccessModel implements AccessView {
     return { enabled: this.enabled, revision: this.revision, users: [...this.users], roles: [...this.roles] };
   }
 
+  /** What the quota counts. */
+  get bytes(): number {
+    if (this.isInitial) return 0;
+    if (this.#bytes !== undefined) return this.#bytes;
+    let items = 0;
+    for (const { roles, tokens } of this.users.values()) items += roles.length + tokens.length;
+    for (const permissions of this.roles.values()) items += permissions.length;
+    const overhead = (this.users.size + this.roles.size) * overheadBytes.name + items * overheadBytes.item;
+    this.#bytes = Buffer.byteLength(JSON.stringify(this.image)) + overhead;
+    return this.#bytes;
+  }
+
   grantsOf(user: AccessUser): Grants {
     let grants = this.#grants.get(user);
     if (grants === undefined) {
@@ -39,6 +58,11 @@ export class AccessModel implements AccessView {
       const without = (other: Permission['access']): RangeSet =>
         new RangeSet(all.filter(({ access }) => access !== other));
       grants = { read: without('write'), write: without('read') };
+      if (this.#cachedPermissions > maxCachedPermissions) {
+        this.#grants.clear();
+        this.#cachedPermissions = 0;
+      }
+      this.#cachedPermissions += all.length + 4;
       this.#grants.set(user, grants);
     }
     return grants;

@@ -1,9 +1,8 @@
 import { isObject } from '../checks/fields.js';
 import { Refusal } from '../engine/refusal.js';
 import type { Moment } from '../store/lease-times.js';
-import type { Store } from '../store/store.js';
 import { ChangeFailed, changed } from './changes.js';
-import { checkUnconfined } from './guard.js';
+import { checkUnconfined, type GuardedMap } from './guard.js';
 import type { AccessModel } from './model.js';
 import { tokenIdOf } from './tokens.js';
 import type { AccessCommand, AccessImage, AccessResult, KvPrincipal, RequestAs } from './types.js';
@@ -18,11 +17,15 @@ export function isRequestAs(request: unknown): request is RequestAs {
 }
 
 /** A failure is a result and not a rejection, so that a session repeats it exactly. */
-export function applyAccess(store: Store, { changes }: AccessCommand, { principal }: Moment): AccessResult {
+export function applyAccess(
+  map: GuardedMap & { access: AccessModel },
+  { changes }: AccessCommand,
+  { principal }: Moment,
+): AccessResult {
   try {
-    checkUnconfined(store, principal, 'change users or roles');
-    store.access = changed(store.access, changes);
-    return { revision: store.access.revision, mapRevision: store.changeNumber };
+    checkUnconfined(map, principal, 'change users or roles');
+    map.access = changed(map.access, changes);
+    return { revision: map.access.revision, mapRevision: map.store.changeNumber };
   } catch (error) {
     if (error instanceof ChangeFailed) return { failure: error.failure, problem: error.message };
     if (!(error instanceof Refusal && 'problem' in error.reason)) throw error;

@@ -6,11 +6,11 @@ import type { Meter } from './meter.js';
 import type { Condition, Sliced } from './operations.js';
 import { count, type State, scan } from './scan.js';
 
-export function* holds(
-  state: State,
-  condition: Exclude<Condition, { readonly on: 'delivery' }>,
-  meter: Meter,
-): Sliced<boolean> {
+export function* holds(state: State, condition: Condition, meter: Meter): Sliced<boolean> {
+  if (condition.on === 'recipe') {
+    meter.visit();
+    return condition.holds();
+  }
   const { is } = condition;
   if ((condition.on === 'count' || condition.on === 'version') && condition.keys.kind === 'one') {
     // The usual conditions are spared the generators.

@@ -1,11 +1,12 @@
 /** What both protocols compile to. Nothing here knows a protocol's syntax, results or error texts. */
+
 import type { JsonValue } from '../json.js';
-import type { PushAction } from '../recipes/queue/steps.js';
-import type { Delivery, KvQueueAction } from '../recipes/queue/types.js';
 import type { Scale } from '../store/change.js';
 import type { KeyRange } from '../store/key-range.js';
+import type { Moment } from '../store/lease-times.js';
 import type { Pair } from '../store/record.js';
 import type { KvComparison, KvLeaseStatus } from '../txn-types.js';
+import type { Meter } from './meter.js';
 
 export type Keys =
   | { readonly kind: 'one'; readonly key: string }
@@ -24,8 +25,8 @@ export type Condition = { readonly is: KvComparison } & (
   | { readonly on: 'bytes'; readonly keys: Keys; readonly operand: string }
   /** JSON equals only JSON, and bytes (a stored value) only bytes. Only `!=` holds for an absent key. */
   | { readonly on: 'value'; readonly key: string; readonly operand: { readonly json: JsonValue } | string }
-  /** Holds if the delivery, of the queue with this prefix, can be acknowledged. */
-  | { readonly on: 'delivery'; readonly prefix: string; readonly delivery: Delivery }
+  /** A recipe decides it, from keys with the prefix. */
+  | { readonly on: 'recipe'; readonly prefix: string; holds(): boolean }
 );
 
 export interface Read {
@@ -51,7 +52,7 @@ export interface Read {
 }
 
 /** The id of a lease, '' for none, or the time to live of a new lease for this key alone. */
-export type Expiry = string | { readonly ttlMs: number };
+export type Expiry = string | { readonly ttlMs: number; readonly kind: 'ttl' | 'claim' };
 
 export type Write =
   /** Null keeps the key's value or lease. */
@@ -65,13 +66,8 @@ export type Write =
   | { readonly op: 'append'; readonly prefix: string; readonly value: string; readonly expiry: Expiry }
   | { readonly op: 'increment'; readonly key: string; readonly by: number; readonly expiry: Expiry }
   | { readonly op: 'delete'; readonly keys: Keys; readonly returnsPrevious?: boolean }
-  /** Reads and writes only keys with the prefix, which is that of a queue. `value` is that of a job or a result. */
-  | {
-      readonly op: 'queue';
-      readonly prefix: string;
-      readonly step: KvQueueAction | PushAction;
-      readonly value: string | undefined;
-    }
+  /** A recipe's own step, which reads and writes only keys with the prefix. `place` is its position in the command. */
+  | { readonly op: 'recipe'; readonly prefix: string; run(moment: Moment, meter: Meter, place: number): object }
   /** With the id '', the engine chooses one. */
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'renew'; readonly lease: string }
@@ -117,7 +113,7 @@ export interface Outcome {
   /** The sequence number of an `append`, the value after an `increment`, or the time to live after a `renew`. */
   readonly value: number;
   readonly lease: KvLeaseStatus | null;
-  /** Of a queue's step. */
+  /** Of a recipe's step. */
   readonly result: object | null;
 }
 

@@ -1,11 +1,10 @@
-import { acknowledgeable } from '../recipes/queue/steps.js';
-import type { Delivery } from '../recipes/queue/types.js';
 import { contains, type KeyRange } from '../store/key-range.js';
 import { droppedRecord, type KvRecord, type Pair } from '../store/record.js';
 import type { ReadableStore } from '../store/store.js';
 import { byteStringOf } from '../store/value.js';
 import { Tree } from '../tree/tree.js';
 import type { TreeView } from '../tree/view.js';
+import { IndexedByteOrder } from './byte-order.js';
 import { holds } from './conditions.js';
 import type { Meter } from './meter.js';
 import type { Branch, Outcome, Program, Read, Sliced, Step, Write } from './operations.js';
@@ -23,15 +22,17 @@ const visitsPerChange = 1 / 16;
 /** The half of the engine that changes nothing. A query is one run of it, on the state at the time of its making. */
 export class Reading {
   readonly #view: TreeView<KvRecord>;
+  readonly #byBytes: TreeView<KvRecord>;
   readonly #historyEnd: number;
   readonly #number: number;
 
-  /** If the run pauses, `store.tree.view()` must be called first, which makes its view immutable. */
+  /** If the run pauses, `store.freezeViews()` must be called first. */
   constructor(
     protected readonly store: ReadableStore,
     readonly meter: Meter,
   ) {
     this.#view = store.tree.peek();
+    this.#byBytes = store.byBytes.peek();
     this.#historyEnd = store.history.end;
     this.#number = store.changeNumber;
   }
@@ -40,11 +41,11 @@ export class Reading {
     const { root } = program;
     if (isPlainGet(root)) return this.#get(root, program);
     const chosen = yield* this.choose(root);
-    return yield* this.perform(chosen, (step) => this.read(step, program));
+    return yield* this.#perform(chosen, program);
   }
 
-  protected get view(): TreeView<KvRecord> {
-    return this.#view;
+  protected get state(): State {
+    return { view: this.#view, byteOrder: new IndexedByteOrder(this.#byBytes) };
   }
 
   protected get number(): number {
@@ -75,10 +76,7 @@ export class Reading {
     if (!isBranch(step)) return step;
     let held = true;
     for (const condition of step.conditions) {
-      held =
-        condition.on === 'delivery'
-          ? this.#isAcknowledgeable(condition.prefix, condition.delivery)
-          : yield* holds({ view: this.view }, condition, this.meter);
+      held = yield* holds(this.state, condition, this.meter);
       if (!held) break;
       if (this.meter.pauses()) yield;
     }
@@ -88,29 +86,20 @@ export class Reading {
     return { op: 'branch', held, steps };
   }
 
-  protected *perform<Leaf extends Read | Write>(
-    chosen: Chosen<Leaf>,
-    run: (leaf: Leaf) => Sliced<Outcome>,
-  ): Sliced<Outcome> {
-    if (!('steps' in chosen)) return yield* run(chosen);
+  *#perform(chosen: Chosen<Read>, program: Program<Read>): Sliced<Outcome> {
+    if (chosen.op === 'read') return yield* this.read(chosen, program);
     const outcomes: Outcome[] = [];
     for (const step of chosen.steps) {
-      outcomes.push(yield* this.perform(step, run));
+      outcomes.push(yield* this.#perform(step, program));
       if (this.meter.pauses()) yield;
     }
     return this.outcome({ held: chosen.held, outcomes });
   }
 
-  #isAcknowledgeable(prefix: string, delivery: Delivery): boolean {
-    const queue = this.store.queues.byPrefix.get(prefix);
-    this.meter.visit();
-    return queue !== undefined && acknowledgeable(queue, delivery) !== undefined;
-  }
-
   /** What `read` does for the current value of one key, without the cost of its generators. */
   #get(step: PlainGet, { checkResult }: Pick<Program, 'checkResult'>): Outcome {
     const { key } = step.keys;
-    const record = this.view.get(key);
+    const record = this.#view.get(key);
     const pairs: readonly Pair[] = record === undefined ? none : [[key, record]];
     this.meter.visit(step.counts === true ? 2 : 1);
     this.meter.produce(record?.bytes ?? 0);
@@ -122,15 +111,17 @@ export class Reading {
     const { keys, at, limit, omitsValues = false } = step;
     const { history } = this.store;
     const position = at === undefined ? this.#historyEnd : this.#positionOf(at);
-    const earlier = position < this.#historyEnd ? yield* this.#earlier(treeRangeOf(keys), position, at!) : undefined;
-    const state = { view: this.view, earlier };
+    const { view, byteOrder } = this.state;
+    const range = keys.kind === 'byteRange' ? byteOrder.treeRange(keys.range) : treeRangeOf(keys);
+    const earlier = position < this.#historyEnd ? yield* this.#earlier(range, position, at!) : undefined;
+    const state = { view, earlier, byteOrder };
     const { pairs, more } = limit === 0 ? { pairs: none, more: false } : yield* this.#page(state, step);
     for (const [key, record] of pairs) {
       this.meter.produce(omitsValues ? key.length : record.bytes);
       if (this.meter.pauses(0.05)) yield;
     }
     checkResult?.(pairs, step);
-    if (keys.kind !== 'one' && (more || at !== undefined)) history.pagedReads.note(treeRangeOf(keys), position, more);
+    if (keys.kind !== 'one' && (more || at !== undefined)) history.pagedReads.note(range, position, more);
     return this.outcome({ pairs, more, count: step.counts === true ? yield* count(state, keys, this.meter) : 0 });
   }
 

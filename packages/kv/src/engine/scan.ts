@@ -1,19 +1,28 @@
-import { asciiLength, byteKey, storedRange } from '../store/byte-keys.js';
+import { asciiLength, storedRange } from '../store/byte-keys.js';
 import { contains, type KeyRange, keyAfter } from '../store/key-range.js';
 import type { KvRecord, Pair } from '../store/record.js';
 import type { TreeView } from '../tree/view.js';
 import type { Meter } from './meter.js';
 import type { Keys, Sliced } from './operations.js';
-import { compareText, sorted } from './sort.js';
 
 /** The keys at some revision: the tree, and the earlier records of those that have changed since, or null for an absent one. */
 export interface State {
   readonly view: TreeView<KvRecord>;
   readonly earlier?: TreeView<KvRecord | null> | undefined;
+  readonly byteOrder: ByteOrder;
+}
+
+/** Reads ranges of byte strings, whose order is not that of the tree. */
+export interface ByteOrder {
+  /** A range of the tree that has all the keys, and perhaps more. */
+  treeRange(range: KeyRange): KeyRange;
+  scan(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void>;
+  /** Only for a range with a bound that is not ASCII. */
+  count(state: State, range: KeyRange, meter: Meter): Sliced<number>;
 }
 
 /** Returns false to end the scan. */
-type Visitor = (pair: Pair) => boolean;
+export type Visitor = (pair: Pair) => boolean;
 
 /** A range of the tree that has all the keys, and for a range of bytes perhaps more. */
 export function treeRangeOf(keys: Keys): KeyRange {
@@ -28,7 +37,7 @@ export function recordAt({ view, earlier }: State, key: string): KvRecord | unde
 
 /** Visits the pairs in order. */
 export function* scan(state: State, keys: Keys, meter: Meter, visit: Visitor, reverse = false): Sliced<void> {
-  if (keys.kind === 'byteRange') return yield* scanBytes(state, keys.range, meter, visit);
+  if (keys.kind === 'byteRange') return yield* state.byteOrder.scan(state, keys.range, meter, visit);
   if (keys.kind === 'one') {
     const record = recordAt(state, keys.key);
     meter.visit();
@@ -45,10 +54,9 @@ export function* scan(state: State, keys: Keys, meter: Meter, visit: Visitor, re
 /** Subtracts the ranks of the two bounds where it can, instead of visiting the keys. */
 export function* count(state: State, keys: Keys, meter: Meter): Sliced<number> {
   let total = 0;
-  if (
-    keys.kind === 'one' ||
-    (keys.kind === 'byteRange' && asciiLength(keys.range.start + (keys.range.end ?? '')) >= 0)
-  ) {
+  if (keys.kind === 'byteRange' && asciiLength(keys.range.start + (keys.range.end ?? '')) >= 0)
+    return yield* state.byteOrder.count(state, keys.range, meter);
+  if (keys.kind === 'one') {
     yield* scan(state, keys, meter, () => ++total > 0);
     return total;
   }
@@ -64,7 +72,11 @@ export function* count(state: State, keys: Keys, meter: Meter): Sliced<number> {
 }
 
 /** Merges the two trees. It gives null for a key that was absent, so that the caller can count the visit and pause. */
-function* pairsOf({ view, earlier }: State, range: KeyRange, reverse: boolean): Generator<Pair | null> {
+export function* pairsOf(
+  { view, earlier }: Omit<State, 'byteOrder'>,
+  range: KeyRange,
+  reverse: boolean,
+): Generator<Pair | null> {
   const others = reverse ? earlier?.entriesBefore(range.end) : earlier?.entries(range.start);
   let other = others?.next().value as readonly [string, KvRecord | null] | undefined;
   const takeOther = (): Pair | null => {
@@ -77,38 +89,5 @@ function* pairsOf({ view, earlier }: State, range: KeyRange, reverse: boolean): 
     while (other !== undefined && (reverse ? other[0] > pair[0] : other[0] < pair[0])) yield takeOther();
     yield other?.[0] === pair[0] ? takeOther() : pair;
   }
-  while (other !== undefined) yield takeOther();
-}
-
-type Keyed = readonly [byteKey: string, pair: Pair];
-
-/** Only the keys that share an ASCII prefix, followed by another character, are out of order in the tree. They are adjacent. */
-function* scanBytes(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void> {
-  const run: Keyed[] = [];
-  let runPrefix: string | null = null;
-  for (const pair of pairsOf(state, storedRange(range), false)) {
-    meter.visit();
-    if (meter.pauses(0, pair?.[0].length)) yield;
-    if (pair === null) continue;
-    const length = asciiLength(pair[0]);
-    const prefix = length < 0 ? null : pair[0].slice(0, length);
-    if (prefix !== runPrefix && run.length > 0 && !(yield* visitRun(run.splice(0), meter, visit))) return;
-    runPrefix = prefix;
-    if (prefix === null) {
-      if (contains(range, pair[0]) && !visit(pair)) return;
-      continue;
-    }
-    meter.touch(pair[0].length);
-    const key = byteKey(pair[0]);
-    if (contains(range, key)) run.push([key, pair]);
-  }
-  yield* visitRun(run, meter, visit);
-}
-
-function* visitRun(run: Keyed[], meter: Meter, visit: Visitor): Sliced<boolean> {
-  for (const [, pair] of yield* sorted(run, (a, b) => compareText(a[0], b[0]), meter)) {
-    if (!visit(pair)) return false;
-    if (meter.pauses(1)) yield;
-  }
-  return true;
+  while (other !== undefined && contains(range, other[0])) yield takeOther();
 }

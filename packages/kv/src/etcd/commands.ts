@@ -1,7 +1,7 @@
 import { checkUnconfined } from '../access/guard.js';
 import { atOnce, type Outcome, type Write } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
-import { commandMeter, runCommand } from '../engine/writing.js';
+import type { MapState } from '../map-state.js';
 import type { Moment } from '../store/lease-times.js';
 import type { Store } from '../store/store.js';
 import { portableOf } from '../store/value.js';
@@ -9,22 +9,22 @@ import { compile } from './compile.js';
 import { failureOf, render, resultLimit } from './render.js';
 import type { EtcdWrite } from './types.js';
 
-export function applyEtcd(store: Store, request: EtcdWrite, moment: Moment): object {
+export function applyEtcd(map: MapState, request: EtcdWrite, moment: Moment): object {
   try {
-    const result: { revision?: number } = resultOf(store, request, moment);
-    result.revision = store.changeNumber;
+    const result: { revision?: number } = resultOf(map, request, moment);
+    result.revision = map.store.changeNumber;
     return result;
   } catch (error) {
     return failureOf(error);
   }
 }
 
-function resultOf(store: Store, request: EtcdWrite, moment: Moment): object {
-  const run = (root: Write): Outcome => runCommand(store, { root }, moment);
+function resultOf(map: MapState, request: EtcdWrite, moment: Moment): object {
+  const run = (root: Write): Outcome => map.run({ root }, moment);
   switch (request.op) {
     case 'compact':
-      checkUnconfined(store, moment.principal, 'compact the history');
-      compact(store, request.revision);
+      checkUnconfined(map, moment.principal, 'compact the history');
+      compact(map.store, request.revision);
       return {};
     case 'grant':
       return { lease: run({ op: 'grant', lease: request.lease, ttlMs: request.ttlMs }).name };
@@ -36,18 +36,18 @@ function resultOf(store: Store, request: EtcdWrite, moment: Moment): object {
     case 'timeToLive':
       return { status: run({ op: 'timeLeft', of: request.lease }).lease };
     case 'disarm':
-      checkUnconfined(store, moment.principal, 'clear the alarm');
-      store.lastRefusal = undefined;
+      checkUnconfined(map, moment.principal, 'clear the alarm');
+      map.lastRefusal = undefined;
       return {};
     case 'advertise':
-      checkUnconfined(store, moment.principal, 'change the URLs of members');
-      for (const id of store.clientUrls.keys()) if (!request.members.includes(id)) store.clientUrls.delete(id);
-      store.clientUrls.set(request.member, request.url);
+      checkUnconfined(map, moment.principal, 'change the URLs of members');
+      for (const id of map.store.clientUrls.keys()) if (!request.members.includes(id)) map.store.clientUrls.delete(id);
+      map.store.clientUrls.set(request.member, request.url);
       return {};
     default: {
-      const meter = commandMeter(store);
+      const meter = map.commandMeter();
       const program = { root: compile(request), checksPutsFirst: true, checkResult: resultLimit(meter) };
-      return atOnce(render(request, runCommand(store, program, moment, meter), portableOf, meter));
+      return atOnce(render(request, map.run(program, moment, meter), portableOf, meter));
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { Keys } from '../engine/operations.js';
-import { asciiLength, byteKey, storedKey } from '../store/byte-keys.js';
+import { byteKey, storedKey, storedPrefix } from '../store/byte-keys.js';
 import { contains, type KeyRange, keyAfter, sharedPrefix } from '../store/key-range.js';
 import type { WatchScope } from '../watch/watch-index.js';
 import type { EtcdKeys } from './types.js';
@@ -32,6 +32,5 @@ export function storedScopeOf(keys: EtcdKeys): WatchScope {
     const stored = storedKey(prefix);
     return { prefix: stored, isOneKey, has: (key) => key === stored };
   }
-  const length = asciiLength(prefix);
-  return { prefix: length < 0 ? prefix : prefix.slice(0, length), isOneKey, has: (key) => has(byteKey(key)) };
+  return { prefix: storedPrefix(prefix), isOneKey, has: (key) => has(byteKey(key)) };
 }

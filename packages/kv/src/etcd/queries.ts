@@ -1,10 +1,11 @@
 import { RaftError } from '@raft/core';
 import { type Guard, guardOf } from '../access/guard.js';
 import type { KvPrincipal } from '../access/types.js';
-import { Meter } from '../engine/meter.js';
+import type { Meter } from '../engine/meter.js';
 import type { Sliced } from '../engine/operations.js';
 import { Reading } from '../engine/reading.js';
 import { compareText, sorted } from '../engine/sort.js';
+import type { ReadableMap } from '../map-state.js';
 import { type EtcdQuery, inProcess } from '../protocol.js';
 import { byteKey } from '../store/byte-keys.js';
 import type { ReadableStore } from '../store/store.js';
@@ -16,38 +17,39 @@ import { asStored, failureOf, render, resultLimit } from './render.js';
 import { EtcdWatches, eventsFrom } from './watches.js';
 
 export function* answerEtcd(
-  store: ReadableStore,
+  map: ReadableMap,
   query: EtcdQuery,
   watches: Watches,
   principal: KvPrincipal | undefined,
 ): Sliced<object> {
-  const revision = store.changeNumber;
+  const revision = map.store.changeNumber;
   if (revision === 0) {
     const message = "etcd's protocol needs application version 2 of the map: upgrade all members";
     throw new RaftError('RAFT_UNSUPPORTED_VERSION', message);
   }
   try {
-    return { ...(yield* resultOf(store, query, watches, principal)), revision };
+    return { ...(yield* resultOf(map, query, watches, principal)), revision };
   } catch (error) {
     return failureOf(error);
   }
 }
 
 function* resultOf(
-  store: ReadableStore,
+  map: ReadableMap,
   query: EtcdQuery,
   watches: Watches,
   principal: KvPrincipal | undefined,
 ): Sliced<object> {
+  const { store } = map;
   const { request } = query;
   // The server in this process streams its answers. For any other caller they become one JSON text, and must be smaller.
   const streams = query[inProcess] === true;
   // A source of watches checks its principal for each watch.
-  const guard = request.op === 'watches' ? undefined : guardOf(store, principal);
-  const meter = new Meter(store.queryLimits(streams));
+  const guard = request.op === 'watches' ? undefined : guardOf(map, principal);
+  const meter = map.queryMeter(streams);
   switch (request.op) {
     case 'status':
-      return { bytes: guard === undefined ? store.bytes : 0, compacted: store.compactedNumber, isFull: store.isFull };
+      return { bytes: guard === undefined ? map.quota.bytes : 0, compacted: store.compactedNumber, isFull: map.isFull };
     case 'watches':
       return streams ? { watches: new EtcdWatches(watches, principal) } : {};
     case 'leases':

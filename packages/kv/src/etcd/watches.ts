@@ -20,12 +20,12 @@ export class EtcdWatches implements EtcdWatchSource {
   }
 
   get revision(): number {
-    return this.#watches.store.changeNumber;
+    return this.#watches.map.store.changeNumber;
   }
 
   denial(keys: EtcdKeys): EtcdFailed | undefined {
     try {
-      guardOf(this.#watches.store, this.#principal)?.keys('read', keysOf(keys));
+      guardOf(this.#watches.map, this.#principal)?.keys('read', keysOf(keys));
       return undefined;
     } catch (error) {
       return failureOf(error);
@@ -70,7 +70,7 @@ export function eventsFrom(watches: Watches, from: number, keys: EtcdKeys): Etcd
   if ('oldest' in taken) return { events: [], through: from - 1, oldest: taken.oldest };
   return {
     events: taken.events,
-    through: taken.through ?? watches.store.changeNumber,
+    through: taken.through ?? watches.map.store.changeNumber,
     oldest: watches.history.reach.number,
   };
 }

@@ -4,11 +4,10 @@ import { type Fields, maxOperations } from '../checks/fields.js';
 import type { Meter } from '../engine/meter.js';
 import { atOnce, type Outcome, type Program } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
-import { commandMeter, putAtOnce, runCommand } from '../engine/writing.js';
+import type { MapState } from '../map-state.js';
 import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
 import { applyRate } from '../recipes/rate/window.js';
 import type { Moment } from '../store/lease-times.js';
-import type { Store } from '../store/store.js';
 import type { KvCommand, KvResult } from '../types.js';
 import { compileSingleKey, compileTxn } from './compile.js';
 import { invalid, maxReadEntries, rejectionOf } from './errors.js';
@@ -19,87 +18,89 @@ export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' | 'acces
 type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etcd' | 'access'>];
 
 /** The effects and results of these commands must never change, since old logs replay through them. Throws `CommandRejected`. */
-export function applyNative(store: Store, command: NativeCommand, moment: Moment): NativeResult {
+export function applyNative(map: MapState, command: NativeCommand, moment: Moment): NativeResult {
   try {
-    return resultOf(store, command, moment);
+    return resultOf(map, command, moment);
   } catch (error) {
     throw rejectionOf(error);
   }
 }
 
-function resultOf(store: Store, command: NativeCommand, moment: Moment): NativeResult {
+/** A `set` whose value is JSON text already. Throws `CommandRejected`. */
+export function applySet(map: MapState, key: string, value: string, moment: Moment): KvResult {
+  try {
+    const { count } = map.run({ root: { op: 'put', key, value, expiry: '' } }, moment);
+    return { ok: true, version: moment.index, existed: count > 0 };
+  } catch (error) {
+    throw rejectionOf(error);
+  }
+}
+
+function resultOf(map: MapState, command: NativeCommand, moment: Moment): NativeResult {
   switch (command.type) {
     case 'set':
     case 'cas':
     case 'delete':
-      return applySingleKey(store, command, moment);
+      return applySingleKey(map, command, moment);
     case 'txn':
-      return applyTxn(store, command, moment);
+      return applyTxn(map, command, moment);
     case 'grant':
       return {
         ok: true,
-        id: runCommand(store, { root: { op: 'grant', lease: '', ttlMs: command.ttlMs } }, moment).name,
+        id: map.run({ root: { op: 'grant', lease: '', ttlMs: command.ttlMs } }, moment).name,
       };
     case 'keepAlive':
-      return { ok: runCommand(store, { root: { op: 'renew', lease: command.lease } }, moment).held };
+      return { ok: map.run({ root: { op: 'renew', lease: command.lease } }, moment).held };
     case 'revoke': {
       const root = { op: 'revoke', lease: command.lease, order: 'keys', mustExist: false } as const;
-      const { held, count } = runCommand(store, { root }, moment);
+      const { held, count } = map.run({ root }, moment);
       return { ok: true, existed: held, deleted: count };
     }
     case 'rate':
-      return applyRate(store, command, moment);
+      return applyRate(map, command, moment);
     default:
-      checkUnconfined(store, moment.principal, 'change the limits or the history of the map');
-      return applyToMap(store, command, moment);
+      checkUnconfined(map, moment.principal, 'change the limits or the history of the map');
+      return applyToMap(map, command, moment);
   }
 }
 
 function applyToMap(
-  store: Store,
+  map: MapState,
   command: Extract<NativeCommand, { readonly type: 'compact' | 'limitHistory' | 'limit' | 'memberQuota' }>,
   moment: Moment,
 ): NativeResult {
   switch (command.type) {
     case 'compact':
       if (command.revision > moment.index) throw invalid(`revision ${command.revision} is in the future`);
-      store.history.compact(command.revision);
+      map.store.history.compact(command.revision);
       return { ok: true };
     case 'limitHistory':
-      store.limitHistory(command.maxChanges, command.maxBytes);
+      map.settings.limitHistory(command.maxChanges, command.maxBytes);
       return { ok: true };
     case 'limit': {
       const { type: _, ...changes } = command;
-      store.setLimits(changes);
+      map.settings.setLimits(changes);
       return { ok: true };
     }
     case 'memberQuota':
-      store.setMemberQuota(command.member, command.quotaBytes, command.members);
+      map.settings.setMemberQuota(command.member, command.quotaBytes, command.members);
       return { ok: true };
   }
 }
 
-function applySingleKey(store: Store, command: KvCommand, moment: Moment): KvResult {
+function applySingleKey(map: MapState, command: KvCommand, moment: Moment): KvResult {
   const root = compileSingleKey(command);
-  const isPlain = root.op === 'put' && moment.principal === undefined;
-  const existed = isPlain ? putAtOnce(store, root.key, root.value!, moment.index) : undefined;
-  if (existed !== undefined) return { ok: true, version: moment.index, existed };
-  const outcome = runCommand(store, { root }, moment);
+  const outcome = map.run({ root }, moment);
   const { pairs, count } = outcome.outcomes[0] ?? outcome;
   if (root.op !== 'branch' || outcome.held) {
     return { ok: true, version: command.type === 'delete' ? 0 : moment.index, existed: count > 0 };
   }
-  return { ok: false, current: pairs[0] === undefined ? null : entryOf(...pairs[0], store.level < 3) };
+  return { ok: false, current: pairs[0] === undefined ? null : entryOf(...pairs[0], map.store.level < 3) };
 }
 
-function applyTxn(store: Store, txn: TxnCommand, moment: Moment): TxnOutcome {
-  const meter = commandMeter(store);
-  const { held, outcomes } = runCommand(
-    store,
-    { root: compileTxn(txn), checkResult: resultLimit(meter) },
-    moment,
-    meter,
-  );
+function applyTxn(map: MapState, txn: TxnCommand, moment: Moment): TxnOutcome {
+  const meter = map.commandMeter();
+  const { held, outcomes } = map.run({ root: compileTxn(txn, map), checkResult: resultLimit(meter) }, moment, meter);
   const results = ((held ? txn.then : txn.else) ?? []).map((step, i) =>
     stepResultOf(step, outcomes[i]!, moment.index, meter),
   );

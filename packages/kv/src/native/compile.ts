@@ -1,7 +1,9 @@
 /** Compiles the commands and queries of `KvClient`, which have been checked, to the engine's operations. */
+
 import type { Condition, Expiry, Keys, Read, Step, Write } from '../engine/operations.js';
-import { isOfQueue, type TxnCommand, type WireCondition, type WireOperation, type WireValue } from '../protocol.js';
-import { queuePrefix } from '../recipes/queue/layout.js';
+import type { MapState } from '../map-state.js';
+import { isOfQueue, type TxnCommand, type WireCondition, type WireOperation } from '../protocol.js';
+import { compileDelivery, compileQueueStep } from '../recipes/queue/compile.js';
 import { endingAt, keyAfter, rangeOf } from '../store/key-range.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';
@@ -35,12 +37,12 @@ export function compileSingleKey(command: KvCommand): Step {
   };
 }
 
-export function compileTxn(txn: TxnCommand): Step {
+export function compileTxn(txn: TxnCommand, map: MapState): Step {
   return {
     op: 'branch',
-    conditions: (txn.if ?? []).map(conditionOf),
-    ifHeld: (txn.then ?? []).map(stepOf),
-    otherwise: (txn.else ?? []).map(stepOf),
+    conditions: (txn.if ?? []).map((condition) => conditionOf(condition, map)),
+    ifHeld: (txn.then ?? []).map((operation) => stepOf(operation, map)),
+    otherwise: (txn.else ?? []).map((operation) => stepOf(operation, map)),
   };
 }
 
@@ -67,8 +69,8 @@ function pageKeys({ prefix, start, end, after, reverse }: KvRange): Keys {
   };
 }
 
-function conditionOf(condition: WireCondition): Condition {
-  if (isOfQueue(condition)) return { on: 'delivery', prefix: queuePrefix(condition), delivery: condition, is: '=' };
+function conditionOf(condition: WireCondition, map: MapState): Condition {
+  if (isOfQueue(condition)) return compileDelivery(condition, map);
   if ('exists' in condition)
     return { on: 'count', keys: one(condition.key), is: '=', operand: Number(condition.exists) };
   const { op: is = '=' } = condition;
@@ -83,28 +85,26 @@ function conditionOf(condition: WireCondition): Condition {
   };
 }
 
-function stepOf(operation: WireOperation): Step {
+function stepOf(operation: WireOperation, map: MapState): Step {
   switch (operation.type) {
     case 'set':
-      return { op: 'put', key: operation.key, value: storedValue(operation), expiry: expiryOf(operation) };
+      return { op: 'put', key: operation.key, value: storedValue(operation), expiry: expiryOf(operation, map) };
     case 'append':
-      return { op: 'append', prefix: operation.prefix, value: storedValue(operation), expiry: expiryOf(operation) };
+      return {
+        op: 'append',
+        prefix: operation.prefix,
+        value: storedValue(operation),
+        expiry: expiryOf(operation, map),
+      };
     case 'increment':
-      return { op: 'increment', key: operation.key, by: operation.by ?? 1, expiry: expiryOf(operation) };
+      return { op: 'increment', key: operation.key, by: operation.by ?? 1, expiry: expiryOf(operation, map) };
     case 'delete':
       return { op: 'delete', keys: one(operation.key) };
     case 'deleteRange':
       return { op: 'delete', keys: all(operation) };
-    case 'push': {
-      const { delayMs, priority, dedupeKey, group, attempts, backoff } = operation;
-      const step = { action: 'push', delayMs, priority, dedupeKey, group, attempts, backoff } as const;
-      return { op: 'queue', prefix: queuePrefix(operation), step, value: storedValue(operation) };
-    }
-    case 'queue': {
-      const hasValue = operation.action === 'ack' && operation.value !== undefined;
-      const value = hasValue ? storedValue(operation as WireValue) : undefined;
-      return { op: 'queue', prefix: queuePrefix(operation), step: operation, value };
-    }
+    case 'push':
+    case 'queue':
+      return compileQueueStep(operation, map);
     case 'timeToLive':
       return { op: 'timeLeft', of: 'lease' in operation ? operation.lease : all(operation) };
     default:
@@ -112,6 +112,6 @@ function stepOf(operation: WireOperation): Step {
   }
 }
 
-function expiryOf({ lease = '', ttlMs }: KvExpiry): Expiry {
-  return ttlMs === undefined ? lease : { ttlMs };
+function expiryOf({ lease = '', ttlMs, key = '' }: KvExpiry & { readonly key?: string }, { rules }: MapState): Expiry {
+  return ttlMs === undefined ? lease : { ttlMs, kind: rules.leaseKind(key) };
 }

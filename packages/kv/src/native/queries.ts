@@ -5,6 +5,7 @@ import type { KvPrincipal } from '../access/types.js';
 import { Meter } from '../engine/meter.js';
 import type { Outcome, Sliced } from '../engine/operations.js';
 import { Reading } from '../engine/reading.js';
+import type { ReadableMap } from '../map-state.js';
 import {
   inProcess,
   type KvTextQuery,
@@ -29,38 +30,45 @@ const leasesPerPage = 1_000;
 type NativeQuery = Exclude<MapQuery, { readonly type: 'etcd' }>;
 
 export function* answerNative(
-  store: ReadableStore,
+  map: ReadableMap,
   query: NativeQuery,
   principal: KvPrincipal | undefined,
 ): Sliced<unknown> {
   try {
-    return yield* resultOf(store, query, guardOf(store, principal));
+    return yield* resultOf(map, query, guardOf(map, principal));
   } catch (error) {
     throw readErrorOf(error);
   }
 }
 
-function* resultOf(store: ReadableStore, query: NativeQuery, guard: Guard | undefined): Sliced<unknown> {
+function* resultOf(map: ReadableMap, query: NativeQuery, guard: Guard | undefined): Sliced<unknown> {
+  const { store } = map;
   const { history, tree, leases, restoredRevision } = store;
   switch (query.type) {
     case 'leases':
       return yield* leasesAfter(store, query.after, guard);
     case 'history': {
-      const { historyMaxChanges: maxChanges, historyMaxBytes: maxBytes } = store.limits;
+      const { historyMaxChanges: maxChanges, historyMaxBytes: maxBytes } = map.settings.limits;
       const restored = restoredRevision > 0 && { restoredRevision };
       const changes = guard === undefined ? history.length : 0;
       return { oldestRevision: history.complete.watch, changes, maxChanges, maxBytes, ...restored };
     }
     case 'queue':
-      return answerQueue(store, query, guard);
+      return answerQueue(map, query, guard);
     case 'usage':
       guard?.prefix('read', '');
-      return { keys: tree.size, leases: leases.size, bytes: store.bytes, limits: store.limits } satisfies KvUsage;
+      return {
+        keys: tree.size,
+        leases: leases.size,
+        bytes: map.quota.bytes,
+        historyBytes: history.heapBytes,
+        limits: map.settings.limits,
+      } satisfies KvUsage;
     case 'access':
       if (guard !== undefined) throw guard.denial('read users or roles');
-      return query[inProcess] === true ? store.access : withoutHashes(store.access);
+      return query[inProcess] === true ? map.access : withoutHashes(map.access);
   }
-  const [root, meter] = [compileQuery(query), new Meter(store.queryLimits(false))];
+  const [root, meter] = [compileQuery(query), map.queryMeter(false)];
   guard?.step(root);
   return yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);
 }

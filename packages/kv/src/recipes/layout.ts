@@ -45,3 +45,12 @@ const contenderKey = new RegExp(`${recipesPrefix}(lock|read-write-lock|semaphore
 
 /** Whether this is the key of one who holds or waits for a lock, a permit or a leadership, in any namespace. */
 export const isContenderKey = (key: unknown): boolean => typeof key === 'string' && contenderKey.test(key);
+
+const lockKinds = /^(?:lock|read-write-lock|semaphore|semaphore-permits|election|cron|node-cron)\//;
+
+/** The part of the quota's `Account` that pays for a recipe's key. `at` is the length of the key's namespace. */
+export function accountOf(key: string, at: number): 'data' | 'locks' | 'recipes' {
+  const path = key.slice(at + recipesPrefix.length);
+  if (path.startsWith('rate/')) return 'data';
+  return lockKinds.test(path) ? 'locks' : 'recipes';
+}

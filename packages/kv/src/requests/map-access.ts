@@ -2,14 +2,14 @@ import type { StateAccess } from '@raft/core';
 import { isRequestAs, requestAs } from '../access/requests.js';
 import { hashOfToken, isUserToken, tokenIdOf } from '../access/tokens.js';
 import { isObject } from '../checks/fields.js';
-import type { ReadableStore } from '../store/store.js';
+import type { ReadableMap } from '../map-state.js';
 import { describeChanges } from './describe.js';
 
-/** What servers need of the map. `current` gives the store, which a snapshot replaces. */
-export function mapAccess(current: () => ReadableStore): StateAccess {
+/** What servers need of the map. `current` gives the state, which a snapshot replaces. */
+export function mapAccess(current: () => ReadableMap): StateAccess {
   return {
     get isAvailable() {
-      return current().level >= 3;
+      return current().store.level >= 3;
     },
     get view() {
       return current().access;
@@ -23,6 +23,6 @@ export function mapAccess(current: () => ReadableStore): StateAccess {
     },
     as: requestAs,
     needsAdmin: (request) => isRequestAs(request) || (isObject(request) && request.type === 'access'),
-    describe: (command) => describeChanges(current(), command),
+    describe: (command) => describeChanges(current().store, command),
   };
 }

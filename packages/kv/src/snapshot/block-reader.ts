@@ -1,10 +1,10 @@
-import type { Store } from '../store/store.js';
+import type { MapState } from '../map-state.js';
 import { blockHeaderBytes, corrupt, readU64 } from './format.js';
 
-/** Builds a store from the records of one format. */
+/** Builds the state from the records of one format. */
 export interface RecordDecoder {
   read(reader: BlockReader): void;
-  finish(): Store;
+  finish(): MapState;
 }
 
 /** Reads what `SnapshotWriter` wrote into one block. */

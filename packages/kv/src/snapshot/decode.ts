@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { RaftError } from '@raft/core';
-import type { Store } from '../store/store.js';
+import type { MapState } from '../map-state.js';
+import { latestVersion } from '../rules.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
 import { blockHeaderBytes, checksumOf, corrupt, readU64, signature, trailerBytes } from './format.js';
@@ -9,57 +10,45 @@ import { RecordsDecoder } from './records.js';
 import { Version1Decoder } from './version-1.js';
 
 /** Decodes a snapshot from chunks of any size. Rejects unless the bytes are exactly one complete snapshot. */
-export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<Store> {
+export async function decodeSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<MapState> {
   const decoder = new SnapshotDecoder();
-  for await (const chunk of chunks) decoder.push(chunk);
-  const store = decoder.finish();
-  await indexRecipes(store);
-  return store;
-}
-
-/** Number of keys to index before yielding to the event loop: some tens of milliseconds. */
-const keysPerTurn = 20_000;
-
-/** A namespace can begin anywhere, so every key is looked at. */
-async function indexRecipes(store: Store): Promise<void> {
-  let count = 0;
-  for (const { keys, values } of store.tree.peek().leaves()) {
-    for (let i = 0; i < keys.length; i++) store.index(keys[i]!, undefined, values[i]);
-    count += keys.length;
-    if (count < keysPerTurn) continue;
-    count = 0;
-    await nextTurn();
-  }
-  store.queues.flush();
-}
-
-class SnapshotDecoder {
-  readonly #input = new ByteQueue();
-  #decoder: RecordDecoder = new Version1Decoder();
-  #checksum: number | undefined;
-  #records = 0;
-  #isComplete = false;
-
-  push(chunk: Uint8Array): void {
-    this.#input.push(chunk);
-    while (this.#takeOne()) {
-      // Consumes every complete block before reading more input.
+  let yieldsAt = recordsPerTurn;
+  for await (const chunk of chunks) {
+    decoder.input.push(chunk);
+    while (decoder.takeOne()) {
+      if (decoder.records < yieldsAt) continue;
+      yieldsAt += recordsPerTurn;
+      await nextTurn();
     }
   }
+  const map = decoder.finish();
+  map.queues.flush();
+  return map;
+}
 
-  finish(): Store {
+/** Number of records to load before yielding to the event loop: some tens of milliseconds. */
+const recordsPerTurn = 30_000;
+
+class SnapshotDecoder {
+  readonly input = new ByteQueue();
+  #decoder: RecordDecoder = new Version1Decoder();
+  #checksum: number | undefined;
+  records = 0;
+  #isComplete = false;
+
+  finish(): MapState {
     if (!this.#isComplete) throw corrupt('it is truncated');
-    if (this.#input.length > 0) throw corrupt('there are bytes after its end');
+    if (this.input.length > 0) throw corrupt('there are bytes after its end');
     return this.#decoder.finish();
   }
 
   /** Consumes the magic, a block or the trailer. Returns `false` if more bytes are needed. */
-  #takeOne(): boolean {
+  takeOne(): boolean {
     if (this.#isComplete) return false;
     if (this.#checksum === undefined) return this.#takeMagic();
-    if (this.#input.length < blockHeaderBytes) return false;
-    const length = this.#input.peekU32();
-    const block = this.#input.take(blockHeaderBytes + (length === 0 ? trailerBytes : length));
+    if (this.input.length < blockHeaderBytes) return false;
+    const length = this.input.peekU32();
+    const block = this.input.take(blockHeaderBytes + (length === 0 ? trailerBytes : length));
     if (block === undefined) return false;
     const checksum = checksumOf(block, this.#checksum);
     if (checksum !== block.readUInt32LE(4)) throw corrupt('a checksum does not match');
@@ -70,23 +59,23 @@ class SnapshotDecoder {
   }
 
   #takeMagic(): boolean {
-    const magic = this.#input.take(signature.length + 1);
+    const magic = this.input.take(signature.length + 1);
     if (magic === undefined) return false;
     if (!signature.equals(magic.subarray(0, -1))) throw corrupt('it is not a snapshot of @raft/kv');
-    const format = magic.at(-1);
-    if (format === 2 || format === 3) this.#decoder = new RecordsDecoder(format);
+    const format = magic.at(-1)!;
+    if (format >= 2 && format <= latestVersion) this.#decoder = new RecordsDecoder(format);
     else if (format !== 1) throw newerFormat(format);
     this.#checksum = crc32(magic);
     return true;
   }
 
   #takeRecords(block: Buffer): void {
-    for (const reader = new BlockReader(block); reader.hasMore; this.#records++) this.#decoder.read(reader);
+    for (const reader = new BlockReader(block); reader.hasMore; this.records++) this.#decoder.read(reader);
   }
 
   #takeEnd(block: Buffer): void {
     const count = readU64(block, blockHeaderBytes);
-    if (count !== this.#records) throw corrupt(`it has ${this.#records} records instead of ${count}`);
+    if (count !== this.records) throw corrupt(`it has ${this.records} records instead of ${count}`);
     this.#isComplete = true;
   }
 }

@@ -1,53 +1,58 @@
 /**
- * Formats 2 and 3 have these records, in this order, each after its kind. Fields are `SnapshotWriter`'s numbers and texts.
+ * Formats 2 to 4 have these records, in this order, each after its kind. Fields are `SnapshotWriter`'s numbers and texts.
  *
  *     0 header   change number, sequence; the history's start (read, watch, number) and limits (changes, bytes)
- *     1 lease    id, TTL, deadline, 0, or 1 if implicit, or 2 and its owner      ascending by id
+ *     1 lease    id, TTL, deadline, its `LeaseForm`, and its owner if it has one; ascending by id
  *     2 key      key, value                                                ascending by key
  *     3 change   key, version, change number, 0, or 1 and previous value, or 2 if that was dropped; oldest first
  *     4 etcd     compacted change number, count, and that many member ids with their client URLs; only if there are any
  *     5 limits   the start of all changes (read, watch, number), how many come before the shared ones, and the JSON of the cluster's
- *                limits, the members' quotas and the dates of job ids; only in format 3
- *     6 access   the JSON of the users and roles; only in format 3, and only if they were ever changed
+ *                limits, the members' quotas and the dates of job ids; from format 3
+ *     6 access   the JSON of the users and roles; from format 3, and only if they were ever changed
+ *     7 clock    the fingerprint, and the JSON of the `ElapsedClock`; from format 4
  *
  * A key is 0 and UTF-8, or 1 and UTF-16 if it is not well-formed. A value is text, version, lease, modified, created, writes. A
  * change's new value is not written: it is the previous value of the key's next change, or its current one. Bytes are in their
- * portable form in format 2, and as stored in format 3.
+ * portable form in format 2, and as stored from format 3.
  */
+
 import { AccessModel } from '../access/model.js';
 import type { AccessImage } from '../access/types.js';
+import { MapState } from '../map-state.js';
 import type { DateMark } from '../recipes/queue/dates.js';
 import type { Change } from '../store/change.js';
-import { History, type HistoryStart, raise, raisePast } from '../store/history.js';
-import { type Lease, Leases } from '../store/leases.js';
+import { type HistoryStart, raise, raisePast } from '../store/history.js';
+import type { Lease } from '../store/leases.js';
 import type { KvLimits } from '../store/limits.js';
 import { droppedRecord, type KvRecord, recordOf } from '../store/record.js';
-import { KeySizes } from '../store/size.js';
-import { Store } from '../store/store.js';
 import { isBytes, portableOf, storedOf } from '../store/value.js';
 import { TreeBuilder } from '../tree/builder.js';
 import type { BlockReader, RecordDecoder } from './block-reader.js';
 import { corrupt } from './format.js';
 import { SnapshotWriter, section } from './writer.js';
 
-const Kind = { header: 0, lease: 1, key: 2, change: 3, etcd: 4, limits: 5, access: 6 } as const;
-const LeaseForm = { granted: 0, implicit: 1, owned: 2 } as const;
+const Kind = { header: 0, lease: 1, key: 2, change: 3, etcd: 4, limits: 5, access: 6, clock: 7 } as const;
+const LeaseForm = { granted: 0, claim: 1, owned: 2, ttl: 3 } as const;
+const leaseKinds = ['granted', 'claim', 'granted', 'ttl'] as const;
 const Previous = { none: 0, present: 1, dropped: 2 } as const;
 
 /** A snapshot has this much of the history's older changes, without their values. It must stay small, since the disk holds several. */
 const older = { maxBytes: 2 * 1024 * 1024, overheadBytes: 22 };
 
 /** Captures the state at the call, and encodes it lazily, in the format of its application version. */
-export function encodeRecords(store: Store): Generator<Uint8Array> {
-  const { tree, leases, history, changeNumber, sequence, compactedNumber, access, level: format } = store;
+export function encodeRecords(map: MapState): Generator<Uint8Array> {
+  const { store, access, fingerprint } = map;
+  const { clusterLimits, memberQuotas } = map.settings;
+  const clock = JSON.stringify(store.clock);
+  const { tree, leases, history, changeNumber, sequence, compactedNumber, level: format } = store;
   const urls = [...store.clientUrls];
   const { shared, limits } = history;
   const header = [changeNumber, sequence, shared.read, shared.watch, shared.number, limits.maxChanges, limits.maxBytes];
   const [keyView, leaseView, changes] = [tree.view(), leases.view(), history.sharedChanges()];
   const candidates = history.olderChanges(Math.ceil(older.maxBytes / older.overheadBytes) + 1);
   const reach = { ...history.reach };
-  const { marks } = store.queues.dates;
-  const settings = JSON.stringify([store.clusterLimits, [...store.memberQuotas], ...(marks.length > 0 ? [marks] : [])]);
+  const { marks } = map.queues.dates;
+  const settings = JSON.stringify([clusterLimits, [...memberQuotas], ...(marks.length > 0 ? [marks] : [])]);
   const writer = new SnapshotWriter();
 
   function* blocks(): Generator<Uint8Array> {
@@ -74,6 +79,11 @@ export function encodeRecords(store: Store): Generator<Uint8Array> {
       writer.text(JSON.stringify(access.image));
       writer.endRecord();
     }
+    if (format >= 4) {
+      writeNumbers(writer, [Kind.clock, fingerprint >>> 0]);
+      writer.text(clock);
+      writer.endRecord();
+    }
     yield* writer.finish();
   }
   return blocks();
@@ -98,12 +108,12 @@ function newestThatFit(changes: readonly Change[], reach: HistoryStart): readonl
   return changes.slice(last + 1);
 }
 
-function writeLease(writer: SnapshotWriter, id: string, { ttlMs, deadline, isImplicit, owner }: Lease): void {
+function writeLease(writer: SnapshotWriter, id: string, { ttlMs, deadline, kind, owner }: Lease): void {
   writer.number(Kind.lease);
   writer.text(id);
   writer.number(ttlMs);
   writer.number(deadline);
-  writer.number(owner !== undefined ? LeaseForm.owned : isImplicit ? LeaseForm.implicit : LeaseForm.granted);
+  writer.number(owner !== undefined ? LeaseForm.owned : LeaseForm[kind]);
   if (owner !== undefined) writer.text(owner);
 }
 
@@ -165,77 +175,70 @@ function readStart(reader: BlockReader): HistoryStart {
 
 export class RecordsDecoder implements RecordDecoder {
   readonly #builder = new TreeBuilder<KvRecord>();
-  readonly #leases = new Leases();
-  readonly #sizes = new KeySizes();
+  readonly #map: MapState;
   readonly #changes: Omit<Change, 'record'>[] = [];
-  #header: (Pick<History, 'shared' | 'limits'> & Pick<Store, 'changeNumber' | 'sequence'>) | undefined;
-  #limits: { readonly reach: HistoryStart; readonly olderCount: number; readonly settings: string } | undefined;
-  #access = new AccessModel();
-  #fingerprint = 0;
-  #compactedNumber = 0;
-  readonly #clientUrls = new Map<string, string>();
+  #shared: HistoryStart | undefined;
+  #older: { readonly reach: HistoryStart; readonly count: number } | undefined;
 
-  constructor(private readonly format: number) {}
+  constructor(format: number) {
+    this.#map = new MapState(format);
+  }
 
   read(reader: BlockReader): void {
+    const { store } = this.#map;
     const kind = reader.number();
     if (kind === Kind.key) this.#readPair(reader);
     else if (kind === Kind.change) this.#readChange(reader);
     else if (kind === Kind.lease) {
       const [id, ttlMs, deadline, form] = [reader.text(), reader.number(), reader.number(), reader.number()];
-      const lease = { id, ttlMs, deadline, isImplicit: form === LeaseForm.implicit };
-      this.#leases.set(form === LeaseForm.owned ? { ...lease, owner: reader.text() } : lease);
+      const lease = { id, ttlMs, deadline, kind: leaseKinds[form]! };
+      store.leases.set(form === LeaseForm.owned ? { ...lease, owner: reader.text() } : lease);
     } else if (kind === Kind.etcd) {
-      this.#compactedNumber = reader.number();
-      for (let left = reader.number(); left > 0; left--) this.#clientUrls.set(readKey(reader), readKey(reader));
+      store.compactedNumber = reader.number();
+      for (let left = reader.number(); left > 0; left--) store.clientUrls.set(readKey(reader), readKey(reader));
     } else if (kind === Kind.header) {
-      this.#header = {
-        changeNumber: reader.number(),
-        sequence: reader.number(),
-        shared: readStart(reader),
-        limits: { maxChanges: reader.number(), maxBytes: reader.number() },
-      };
-    } else if (kind === Kind.limits && this.format >= 3) {
-      this.#limits = { reach: readStart(reader), olderCount: reader.number(), settings: reader.text() };
-    } else if (kind === Kind.access && this.format >= 3) {
-      this.#access = AccessModel.of(JSON.parse(reader.text()) as AccessImage);
+      store.changeNumber = reader.number();
+      store.sequence = reader.number();
+      this.#shared = readStart(reader);
+      store.history.limits = { maxChanges: reader.number(), maxBytes: reader.number() };
+    } else if (kind === Kind.limits && store.level >= 3) this.#readLimits(reader);
+    else if (kind === Kind.access && store.level >= 3) {
+      this.#map.access = AccessModel.of(JSON.parse(reader.text()) as AccessImage);
+    } else if (kind === Kind.clock && store.level >= 4) {
+      this.#map.fingerprint = reader.number() | 0;
+      Object.assign(store.clock, JSON.parse(reader.text()));
     } else throw corrupt(`it has a record of the unknown kind ${kind}`);
   }
 
-  finish(): Store {
-    if (this.#header === undefined) throw corrupt('it has no header');
-    const { changeNumber, sequence, shared, limits } = this.#header;
-    const { reach = shared, olderCount = 0, settings = '[{},[]]' } = this.#limits ?? {};
-    const tree = this.#builder.build();
+  finish(): MapState {
+    const shared = this.#shared;
+    if (shared === undefined) throw corrupt('it has no header');
+    const { reach = shared, count: olderCount = 0 } = this.#older ?? {};
+    this.#map.store.tree = this.#builder.build();
+    const { tree, history } = this.#map.store;
     const later = new Map<string, KvRecord | undefined>();
     const changes = this.#changes.reverse().map(({ key, version, number, previous }): Change => {
       const record = later.has(key) ? later.get(key) : tree.get(key);
       later.set(key, previous);
       return { key, version, number, record, previous };
     });
-    const history = new History();
     history.load(changes.reverse(), olderCount);
-    history.limits = limits;
     history.raiseStart(reach.read, reach.watch, reach.number);
     for (const start of [history.shared, history.complete]) raise(start, shared.read, shared.watch, shared.number);
-    const store = new Store(tree, this.#leases, history);
-    const [clusterLimits, quotas, marks = []] = JSON.parse(settings) as [
+    return this.#map;
+  }
+
+  #readLimits(reader: BlockReader): void {
+    const { settings, queues } = this.#map;
+    this.#older = { reach: readStart(reader), count: reader.number() };
+    const [limits, quotas, marks = []] = JSON.parse(reader.text()) as [
       Partial<KvLimits>,
       [string, number][],
       DateMark[]?,
     ];
-    store.queues.dates.marks = marks;
-    store.level = this.format;
-    store.access = this.#access;
-    store.changeNumber = changeNumber;
-    store.sequence = sequence;
-    store.compactedNumber = this.#compactedNumber;
-    store.clusterLimits = clusterLimits;
-    for (const [member, bytes] of quotas) store.memberQuotas.set(member, bytes);
-    for (const [member, url] of this.#clientUrls) store.clientUrls.set(member, url);
-    Object.assign(store.sizes, this.#sizes);
-    store.fingerprint = this.#fingerprint;
-    return store;
+    settings.clusterLimits = limits;
+    settings.memberQuotas = new Map(quotas);
+    queues.dates.marks = marks;
   }
 
   #readChange(reader: BlockReader): void {
@@ -253,8 +256,6 @@ export class RecordsDecoder implements RecordDecoder {
     const key = readKey(reader);
     const record = readRecord(reader, key);
     if (!this.#builder.add(key, record)) throw corrupt('its keys are not in order');
-    if (record.lease !== '') this.#leases.attach(record.lease, key);
-    this.#sizes.replace(key, undefined, record);
-    this.#fingerprint = (this.#fingerprint + record.checksum) | 0;
+    this.#map.load(key, record);
   }
 }

@@ -5,9 +5,8 @@
  *     version   8     u64
  *     key, value      UTF-8; the value is JSON text
  */
+import { MapState } from '../map-state.js';
 import { type KvRecord, plainRecord } from '../store/record.js';
-import { KeySizes } from '../store/size.js';
-import { Store } from '../store/store.js';
 import { portableOf } from '../store/value.js';
 import { TreeBuilder } from '../tree/builder.js';
 import type { TreeView } from '../tree/view.js';
@@ -25,8 +24,7 @@ export function* encodeVersion1(view: TreeView<KvRecord>): Generator<Uint8Array>
 
 export class Version1Decoder implements RecordDecoder {
   readonly #builder = new TreeBuilder<KvRecord>();
-  readonly #sizes = new KeySizes();
-  #fingerprint = 0;
+  readonly #map = new MapState();
 
   read(reader: BlockReader): void {
     const keyLength = reader.u32();
@@ -35,14 +33,11 @@ export class Version1Decoder implements RecordDecoder {
     const key = reader.text(keyLength);
     const record = plainRecord(key, reader.text(textLength), version);
     if (!this.#builder.add(key, record)) throw corrupt('its keys are not in order');
-    this.#sizes.replace(key, undefined, record);
-    this.#fingerprint = (this.#fingerprint + record.checksum) | 0;
+    this.#map.load(key, record);
   }
 
-  finish(): Store {
-    const store = new Store(this.#builder.build());
-    Object.assign(store.sizes, this.#sizes);
-    store.fingerprint = this.#fingerprint;
-    return store;
+  finish(): MapState {
+    this.#map.store.tree = this.#builder.build();
+    return this.#map;
   }
 }

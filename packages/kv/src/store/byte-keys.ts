@@ -28,9 +28,15 @@ export function storedKey(byteString: string): string {
 /** The reverse of `storedKey`. */
 export function byteKey(key: string): string {
   if (!nonAscii.test(key)) return key;
+  if (!/\p{Surrogate}/u.test(key)) return Buffer.from(key).toString('latin1');
   return key.replace(/(\p{Surrogate})|\P{Surrogate}+/gu, (text, lone: string | undefined) =>
     lone === undefined ? Buffer.from(text).toString('latin1') : String.fromCharCode(lone.charCodeAt(0) - escapeBase),
   );
+}
+
+/** A prefix of the map's keys for all byte strings with this prefix. Its last bytes may be only the start of a character. */
+export function storedPrefix(bytePrefix: string): string {
+  return storedKey(bytePrefix).replace(/\p{Surrogate}{1,3}$/u, '');
 }
 
 /** The tree's order and byte order agree wherever one side is ASCII, so other bounds are widened to their ASCII prefix. */

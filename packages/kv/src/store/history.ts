@@ -1,7 +1,7 @@
 import type { Change, Scale } from './change.js';
 import { OldValues } from './old-values.js';
 import { PagedReads } from './paged-reads.js';
-import { droppedRecord } from './record.js';
+import { droppedRecord, recordOverheadBytes } from './record.js';
 import { portableLength } from './value.js';
 
 export interface HistoryLimits {
@@ -28,14 +28,14 @@ export interface HistoryStart {
 
 export type ReadableHistory = Pick<
   History,
-  'first' | 'end' | 'length' | 'at' | 'find' | 'reach' | 'complete' | 'pagedReads'
+  'first' | 'end' | 'length' | 'at' | 'find' | 'reach' | 'complete' | 'pagedReads' | 'bytes' | 'heapBytes'
 >;
 
 /** The bytes are in every snapshot, and take about four times as much disk with the log, however small the map is. */
 export const defaultSharedLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
 
-/** What the heap needs for a change, besides its key and values. */
-const changeOverheadBytes = 120;
+/** What the heap needs for a change, besides its values and its key, which can take two bytes per character. */
+const changeOverheadBytes = 110;
 const timeStepMs = 1_000;
 
 /** What the history alone keeps alive: the new value is in the tree, or is counted by the next change of the key. */
@@ -114,6 +114,16 @@ export class History {
     return this.#sharedBytes + this.#values.bytes;
   }
 
+  /** What the changes and their replaced values take of the heap. */
+  get heapBytes(): number {
+    return this.#changeBytes + this.bytes + (this.end - this.#firstShared) * recordOverheadBytes;
+  }
+
+  /** Frees the memory of the changes before the shared ones. */
+  dropOlder(): void {
+    this.#dropBefore(this.#firstShared);
+  }
+
   at(position: number): Change {
     return this.#changes[position - this.#offset]!;
   }
@@ -187,7 +197,7 @@ export class History {
   #push(change: Change): number {
     if (change.record !== undefined && change.record !== droppedRecord) change.record.position = this.end;
     this.#changes.push(change);
-    this.#changeBytes += changeOverheadBytes + change.key.length;
+    this.#changeBytes += changeOverheadBytes + 2 * change.key.length;
     const size = sharedSizeOf(change);
     this.#sizes.push(size);
     return size;
@@ -233,7 +243,7 @@ export class History {
   #dropFirst(): void {
     const change = this.at(this.#first);
     if (change.previous !== undefined && change.previous !== droppedRecord) this.#values.removeOldest(this.#first);
-    this.#changeBytes -= changeOverheadBytes + change.key.length;
+    this.#changeBytes -= changeOverheadBytes + 2 * change.key.length;
     raisePast(this.reach, change);
     raisePast(this.complete, change);
     this.#changes[this.#first++ - this.#offset] = removed;

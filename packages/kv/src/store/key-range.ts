@@ -21,6 +21,10 @@ export function endingAt(range: KeyRange, end: string | undefined): KeyRange {
   return end === undefined || (range.end !== null && range.end < end) ? range : { start: range.start, end };
 }
 
+export function overlapOf(range: KeyRange, { start, end }: KeyRange): KeyRange {
+  return endingAt(start > range.start ? { start, end: range.end } : range, end ?? undefined);
+}
+
 export function contains({ start, end }: KeyRange, key: string): boolean {
   return key >= start && (end === null || key < end);
 }

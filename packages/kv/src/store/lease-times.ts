@@ -12,9 +12,8 @@ export interface Moment {
   readonly principal?: KvPrincipal | undefined;
 }
 
-/** A wake-up ends about this many leases or keys, and leaves the rest to the next, so that it does not block the node. */
-const leasesPerWake = 1_000;
-const keysPerWake = 50_000;
+/** A wake-up ends about this many leases and keys, and leaves the rest to the next, so that it does not block the node. */
+const workPerWake = 4_000;
 
 /** Made from the log index, so it is never given out twice. */
 export function newLeaseId({ leases }: Store, { index }: Moment, step = 0): string {
@@ -27,21 +26,22 @@ export function newLeaseId({ leases }: Store, { index }: Moment, step = 0): stri
 export function statusOf({ leases }: Store, id: string, { clusterTime }: Moment): KvLeaseStatus | null {
   const lease = leases.live(id, clusterTime);
   if (lease === undefined) return null;
-  const remainingMs = Math.min(lease.ttlMs, Math.ceil(lease.deadline - clusterTime));
+  const remainingMs = Math.min(lease.ttlMs, Math.ceil(leases.deadlineOf(lease) - clusterTime));
   return { id, ttlMs: lease.ttlMs, remainingMs, keys: leases.countKeys(id) };
 }
 
+/**
+ * Ends some of the leases that are due. Key TTLs, the oldest other leases and the newest each get a share of the work,
+ * so the lease of a lock does not wait behind a backlog of any kind.
+ */
 export function expireLeases(store: Store, { index, clusterTime }: Moment): void {
-  for (let ended = 0, deleted = 0, last = 0; ; ended++) {
-    const lease = store.leases.earliest;
-    if (lease === undefined || lease.deadline > clusterTime) return;
-    // Core delays a wake-up for an unchanged time, so leases with one deadline end together unless they have very many keys.
-    if (ended >= leasesPerWake && lease.deadline !== last) return;
-    if (deleted >= keysPerWake && store.level >= 3) return;
-    last = lease.deadline;
-    // Sorted, because the order of attachment is not in snapshots.
-    const keys = store.leases.keysOf(lease.id).sort();
-    store.revoke(lease.id, index, keys);
-    deleted += keys.length;
+  const { leases } = store;
+  const orders = [() => leases.earliest('granted'), () => leases.latestDue(clusterTime), () => leases.earliest('ttl')];
+  for (const next of orders) {
+    for (let work = 0; work < workPerWake; ) {
+      const lease = next();
+      if (leases.deadlineOf(lease) > clusterTime) break;
+      work += 1 + store.expire(lease!.id, index);
+    }
   }
 }

@@ -1,46 +1,77 @@
+import { flatKey } from '../tree/flat-key.js';
 import { Tree } from '../tree/tree.js';
 import type { TreeView } from '../tree/view.js';
+import type { ElapsedClock } from './elapsed-clock.js';
 
 export interface Lease {
   /** A decimal integer of up to 64 bits. */
   readonly id: string;
   readonly ttlMs: number;
-  /** The cluster time at which it ends. */
+  /** When it ends: in elapsed time for the kind `ttl`, and otherwise in cluster time. */
   readonly deadline: number;
-  /** Made for a key's `ttlMs`: it ends with its last key. */
-  readonly isImplicit: boolean;
+  readonly kind: LeaseKind;
   /** The user that granted it, if that was confined to some keys. */
   readonly owner?: string;
 }
 
-/** Rounded up, so that a lease never ends early. */
-export function leaseOf(id: string, ttlMs: number, clusterTime: number, isImplicit: boolean, owner?: string): Lease {
-  const lease = { id, ttlMs, deadline: Math.ceil(clusterTime + ttlMs), isImplicit };
-  return owner === undefined ? lease : { ...lease, owner };
-}
+/**
+ * A `granted` lease is a client's own. The map makes the others, and they end with their last key: `ttl` for a key's
+ * `ttlMs`, which counts downtime, and `claim` for what a worker holds, which an outage must not cost it.
+ */
+export type LeaseKind = 'granted' | 'claim' | 'ttl';
 
-function deadlineKey({ deadline, id }: Lease): string {
-  return [String(deadline).padStart(17, '0'), id].join(' ');
-}
+export type NewLease = Pick<Lease, 'id' | 'ttlMs' | 'kind'> & { readonly owner?: string | undefined };
+
+const timeKey = (time: number): string => String(time).padStart(17, '0');
+const deadlineKey = ({ deadline, id }: Lease): string => flatKey(timeKey(deadline), id);
 
 /** The leases, by id and by deadline, and the keys of each. */
 export class Leases {
   readonly #byId = new Tree<Lease>();
-  readonly #byDeadline = new Tree<Lease>();
+  readonly #byClusterTime = new Tree<Lease>();
+  readonly #byElapsedTime = new Tree<Lease>();
   /** Most leases have one key, which is kept without a set. */
   readonly #keys = new Map<string, string | Set<string>>();
-  /** Caches `earliest`; null while unknown. */
-  #earliest: Lease | undefined | null = null;
-  /** The number of leases that are not implicit. */
+  readonly #clock: ElapsedClock;
+  /** The number of leases of that kind. */
   granted = 0;
+
+  constructor(clock: ElapsedClock) {
+    this.#clock = clock;
+  }
 
   get size(): number {
     return this.#byId.size;
   }
 
-  get earliest(): Lease | undefined {
-    if (this.#earliest === null) this.#earliest = this.#byDeadline.peek().entries().next().value?.[1];
-    return this.#earliest as Lease | undefined;
+  /** The cluster time at which the next lease ends. */
+  get nextDeadline(): number {
+    return Math.min(this.deadlineOf(this.earliest('granted')), this.deadlineOf(this.earliest('ttl')));
+  }
+
+  /** The first lease to end, of those that use the same clock as `kind`. */
+  earliest(kind: LeaseKind): Lease | undefined {
+    return this.#byDeadline(kind).peek().first()?.[1];
+  }
+
+  /** The last lease that has ended by this time, of those that use the cluster time. */
+  latestDue(clusterTime: number): Lease | undefined {
+    return this.#byClusterTime
+      .peek()
+      .entriesBefore(timeKey(Math.floor(clusterTime) + 1))
+      .next().value?.[1];
+  }
+
+  /** The cluster time at which a lease ends; infinity for none. */
+  deadlineOf(lease: Lease | undefined): number {
+    if (lease === undefined) return Number.POSITIVE_INFINITY;
+    return lease.kind === 'ttl' ? lease.deadline - this.#clock.offsetMs : lease.deadline;
+  }
+
+  /** Adds or renews a lease. Its deadline is rounded up, so that it never ends early. */
+  start({ id, ttlMs, kind, owner }: NewLease, clusterTime: number): void {
+    const deadline = Math.ceil((kind === 'ttl' ? this.#clock.startDelay(clusterTime) : clusterTime) + ttlMs);
+    this.set(owner === undefined ? { id, ttlMs, deadline, kind } : { id, ttlMs, deadline, kind, owner });
   }
 
   view(): TreeView<Lease> {
@@ -58,24 +89,22 @@ export class Leases {
   /** Undefined also for a lease that is past its deadline, and that the next wake-up removes. */
   live(id: string, clusterTime: number): Lease | undefined {
     const lease = this.get(id);
-    return lease !== undefined && lease.deadline > clusterTime ? lease : undefined;
+    return this.deadlineOf(lease) > clusterTime ? lease : undefined;
   }
 
   /** Adds a lease, or replaces the one with its id. */
   set(lease: Lease): void {
     const previous = this.#byId.set(lease.id, lease);
-    if (previous !== undefined) this.#byDeadline.delete(deadlineKey(previous));
-    else if (!lease.isImplicit) this.granted++;
-    this.#byDeadline.set(deadlineKey(lease), lease);
-    this.#earliest = null;
+    if (previous !== undefined) this.#byDeadline(previous.kind).delete(deadlineKey(previous));
+    else if (lease.kind === 'granted') this.granted++;
+    this.#byDeadline(lease.kind).set(deadlineKey(lease), lease);
   }
 
   delete(id: string): void {
     const lease = this.#byId.delete(id);
     if (lease === undefined) return;
-    if (!lease.isImplicit) this.granted--;
-    this.#byDeadline.delete(deadlineKey(lease));
-    this.#earliest = null;
+    if (lease.kind === 'granted') this.granted--;
+    this.#byDeadline(lease.kind).delete(deadlineKey(lease));
   }
 
   /** In the order of their attachment, which differs between members. */
@@ -102,8 +131,12 @@ export class Leases {
     else this.#keys.delete(id);
   }
 
-  /** Removes an implicit lease that has no keys. */
+  /** Removes a lease that has no keys, unless it was granted. */
   dropIfUnused(id: string): void {
-    if (!this.#keys.has(id) && this.get(id)?.isImplicit === true) this.delete(id);
+    if (!this.#keys.has(id) && this.get(id)?.kind !== 'granted') this.delete(id);
+  }
+
+  #byDeadline(kind: LeaseKind): Tree<Lease> {
+    return kind === 'ttl' ? this.#byElapsedTime : this.#byClusterTime;
   }
 }

@@ -1,4 +1,3 @@
-import { checksumOf } from '../compat/checksum.js';
 import { sizeOfText, sizeOfValue } from './value.js';
 
 /** A stored value. The tree, its views, the history and answers share it. */
@@ -14,8 +13,6 @@ export interface KvRecord {
   readonly created: number;
   /** Writes since the key's creation, this one included. */
   readonly writes: number;
-  /** Of the key, the value, the version and the lease. */
-  readonly checksum: number;
   /** The size of the key and the value. */
   readonly bytes: number;
   /** Where this member's history has the change that wrote it. It is the only field that differs between members. */
@@ -41,9 +38,33 @@ export function recordOf(
   created: number,
   writes: number,
 ): KvRecord {
-  const checksum = checksumOf(key, text, version, lease);
   const bytes = sizeOfText(key) + sizeOfValue(text);
-  return { text, version, lease, modified, created, writes, checksum, bytes, position: -1 };
+  if (lease === '' && writes === 1 && created === modified) return new FirstRecord(text, version, modified, bytes);
+  return { text, version, lease, modified, created, writes, bytes, position: -1 };
+}
+
+/** Most keys of a large map were written once and have no lease. Their records need three fields fewer. */
+class FirstRecord implements KvRecord {
+  position = -1;
+
+  constructor(
+    readonly text: string,
+    readonly version: number,
+    readonly modified: number,
+    readonly bytes: number,
+  ) {}
+
+  get lease(): string {
+    return '';
+  }
+
+  get created(): number {
+    return this.modified;
+  }
+
+  get writes(): number {
+    return 1;
+  }
 }
 
 /** In the history, it stands for a value that existed and is no longer kept. */

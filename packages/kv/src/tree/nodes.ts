@@ -8,8 +8,8 @@ export interface Leaf<V> {
   readonly isLeaf: true;
   /** The tree's epoch when this node was made: only in that epoch may it be changed in place. */
   readonly epoch: number;
-  readonly keys: string[];
-  readonly values: V[];
+  keys: string[];
+  values: V[];
 }
 
 /** `keys[i]` is at most the smallest key under `children[i + 1]`, and greater than every key under `children[i]`. */

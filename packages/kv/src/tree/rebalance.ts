@@ -7,15 +7,18 @@ export interface Split<V> {
 }
 
 /**
- * Splits an owned node that is too wide. A node that grew at its end keeps all but the last: keys that arrive in
- * order then leave full nodes behind them instead of half-empty ones.
+ * Splits an owned node if it is too wide. A node that has grown at its end, by the key `added`, keeps most of its keys.
+ * Keys that arrive in order then leave nearly full nodes behind them instead of half-empty ones.
  */
-export function split<V>(node: Node<V>, grewAtEnd: boolean): Split<V> | undefined {
+export function split<V>(node: Node<V>, added?: string): Split<V> | undefined {
   const width = widthOf(node);
   if (width <= maxWidth) return undefined;
-  const at = grewAtEnd ? width - 1 : width >>> 1;
+  const at = added !== undefined && added >= node.keys.at(-1)! ? width - minWidth / 2 : width >>> 1;
   if (node.isLeaf) {
-    const right = leafOf(node.epoch, node.keys.splice(at), node.values.splice(at));
+    const right = leafOf(node.epoch, node.keys.slice(at), node.values.slice(at));
+    // A copy has no spare capacity, unlike an array that has grown.
+    node.keys = node.keys.slice(0, at);
+    node.values = node.values.slice(0, at);
     return { separator: right.keys[0]!, right };
   }
   const keys = node.keys.splice(at);
@@ -33,7 +36,7 @@ export function rebalance<V>(parent: Branch<V>, at: number): void {
   const left = parent.children[leftAt]!;
   const right = parent.children[leftAt + 1]!;
   const joined = join(parent.epoch, left, parent.keys[leftAt]!, right);
-  const halves = widthOf(joined) <= maxWidth ? undefined : splitInHalf(joined);
+  const halves = split(joined);
   if (halves === undefined) {
     parent.children.splice(leftAt, 2, joined);
     parent.keys.splice(leftAt, 1);
@@ -41,10 +44,6 @@ export function rebalance<V>(parent: Branch<V>, at: number): void {
     parent.children.splice(leftAt, 2, joined, halves.right);
     parent.keys[leftAt] = halves.separator;
   }
-}
-
-function splitInHalf<V>(node: Node<V>): Split<V> | undefined {
-  return split(node, false);
 }
 
 /** Merges two siblings into one node of this epoch, which may be too wide. */

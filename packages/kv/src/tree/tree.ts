@@ -1,5 +1,5 @@
-import { type Branch, branchOf, childIndex, leafOf, lowerBound, type Node, ownedBy, sizeOf } from './nodes.js';
-import { rebalance, type Split, split } from './rebalance.js';
+import { type Branch, branchOf, childIndex, leafOf, lowerBound, type Node, ownedBy } from './nodes.js';
+import { rebalance, split } from './rebalance.js';
 import { TreeView } from './view.js';
 
 /**
@@ -43,35 +43,27 @@ export class Tree<V> {
 
   /** Sets `key` and returns its previous value. */
   set(key: string, value: V): V | undefined {
-    const previous = this.get(key);
-    this.#insert(key, value);
-    return previous;
+    return this.update(key, () => value);
   }
 
-  /** Sets `key` to what `valueFor` makes of its previous value, with one search if the key exists. It also gets the tree's own string for the key. */
-  update(key: string, valueFor: (previous: V | undefined, key: string) => V): void {
-    let node = ownedBy(this.#epoch, this.#root);
-    this.#replaceRoot(node);
-    while (!node.isLeaf) node = ownChild(node, childIndex(node.keys, key));
-    const at = lowerBound(node.keys, key);
-    if (node.keys[at] === key) node.values[at] = valueFor(node.values[at], node.keys[at]!);
-    else this.#insert(key, valueFor(undefined, key));
-  }
-
-  #insert(key: string, value: V): void {
+  /**
+   * Sets `key` to what `valueFor` makes of its previous value, and returns the previous value. `valueFor` also gets the
+   * tree's own string for the key.
+   */
+  update(key: string, valueFor: ValueFor<V>): V | undefined {
     const root = ownedBy(this.#epoch, this.#root);
-    const overflow = insert(root, key, value);
+    const previous = insert(root, key, valueFor);
+    const overflow = previous === undefined ? split(root, key) : undefined;
     this.#replaceRoot(
       overflow === undefined ? root : branchOf(this.#epoch, [overflow.separator], [root, overflow.right]),
     );
+    return previous;
   }
 
   /** Removes `key` and returns its previous value. */
   delete(key: string): V | undefined {
-    const previous = this.get(key);
-    if (previous === undefined) return undefined;
     const root = ownedBy(this.#epoch, this.#root);
-    remove(root, key);
+    const previous = remove(root, key);
     this.#replaceRoot(!root.isLeaf && root.children.length === 1 ? root.children[0]! : root);
     return previous;
   }
@@ -83,44 +75,47 @@ export class Tree<V> {
   }
 }
 
-/** Puts a pair under an owned node. */
-function insert<V>(node: Node<V>, key: string, value: V): Split<V> | undefined {
+type ValueFor<V> = (previous: V | undefined, key: string) => V;
+
+/** Puts a pair under an owned node, which may become too wide. Returns the previous value. */
+function insert<V>(node: Node<V>, key: string, valueFor: ValueFor<V>): V | undefined {
   if (node.isLeaf) {
     const at = lowerBound(node.keys, key);
     if (node.keys[at] === key) {
-      node.values[at] = value;
-      return undefined;
+      const previous = node.values[at];
+      node.values[at] = valueFor(previous, node.keys[at]!);
+      return previous;
     }
+    node.values.splice(at, 0, valueFor(undefined, key));
     node.keys.splice(at, 0, key);
-    node.values.splice(at, 0, value);
-    return split(node, at === node.keys.length - 1);
+    return undefined;
   }
   const at = childIndex(node.keys, key);
   const child = ownChild(node, at);
-  const before = sizeOf(child);
-  const overflow = insert(child, key, value);
-  if (overflow === undefined) {
-    node.size += sizeOf(child) - before;
-    return undefined;
-  }
+  const previous = insert(child, key, valueFor);
+  if (previous !== undefined) return previous;
   node.size += 1;
+  const overflow = split(child, key);
+  if (overflow === undefined) return undefined;
   node.keys.splice(at, 0, overflow.separator);
   node.children.splice(at + 1, 0, overflow.right);
-  return split(node, at === node.children.length - 2);
+  return undefined;
 }
 
-/** Removes an existing key from an owned node's subtree. */
-function remove<V>(node: Node<V>, key: string): void {
+/** Removes a key from an owned node's subtree, and returns its value. */
+function remove<V>(node: Node<V>, key: string): V | undefined {
   if (node.isLeaf) {
     const at = lowerBound(node.keys, key);
+    if (node.keys[at] !== key) return undefined;
     node.keys.splice(at, 1);
-    node.values.splice(at, 1);
-    return;
+    return node.values.splice(at, 1)[0];
   }
   const at = childIndex(node.keys, key);
-  remove(ownChild(node, at), key);
+  const previous = remove(ownChild(node, at), key);
+  if (previous === undefined) return undefined;
   node.size -= 1;
   rebalance(node, at);
+  return previous;
 }
 
 function ownChild<V>(parent: Branch<V>, at: number): Node<V> {

@@ -19,6 +19,11 @@ export class TreeView<V> {
     return node.keys[at] === key ? node.values[at] : undefined;
   }
 
+  /** The first pair whose key is `from` or comes after it. */
+  first(from = ''): readonly [key: string, value: V] | undefined {
+    return firstFrom(this.#root, from);
+  }
+
   /** The pairs whose key is `from` or comes after it, ascending. */
   *entries(from = ''): Generator<readonly [key: string, value: V]> {
     for (const leaf of leavesFrom(this.#root, from)) {
@@ -48,6 +53,18 @@ export class TreeView<V> {
     }
     return rank + countWhile(node.keys, isBefore);
   }
+}
+
+function firstFrom<V>(node: Node<V>, key: string): readonly [string, V] | undefined {
+  if (node.isLeaf) {
+    const at = key === '' ? 0 : lowerBound(node.keys, key);
+    return at < node.keys.length ? [node.keys[at]!, node.values[at]!] : undefined;
+  }
+  for (let i = key === '' ? 0 : childIndex(node.keys, key); i < node.children.length; i++) {
+    const pair = firstFrom(node.children[i]!, key);
+    if (pair !== undefined) return pair;
+  }
+  return undefined;
 }
 
 function* leavesFrom<V>(node: Node<V>, key: string): Generator<Leaf<V>> {

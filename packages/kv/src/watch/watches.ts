@@ -1,10 +1,9 @@
-import { guardOf } from '../access/guard.js';
+import { type GuardedMap, guardOf } from '../access/guard.js';
 import type { KvPrincipal } from '../access/types.js';
 import type { Keys } from '../engine/operations.js';
 import type { Change } from '../store/change.js';
 import type { ReadableHistory } from '../store/history.js';
 import { heapShares } from '../store/limits.js';
-import type { ReadableStore } from '../store/store.js';
 import { Cursor, type CursorHost, type CursorOptions } from './cursor.js';
 import { WatchIndex } from './watch-index.js';
 
@@ -23,10 +22,10 @@ export class Watches implements CursorHost {
   #heldBytes = 0;
   #entry = { version: 0, steps: 0 };
 
-  constructor(public store: ReadableStore) {}
+  constructor(public map: GuardedMap) {}
 
   get history(): ReadableHistory {
-    return this.store.history;
+    return this.map.store.history;
   }
 
   /** `keys` are those of the scope. A principal must be allowed to read them at every `take`, which otherwise throws a `Refusal`. */
@@ -39,7 +38,7 @@ export class Watches implements CursorHost {
         return cursor.isCurrent;
       },
       take: () => {
-        guardOf(this.store, principal)?.keys('read', keys);
+        guardOf(this.map, principal)?.keys('read', keys);
         return cursor.take();
       },
       close: () => {
@@ -68,9 +67,9 @@ export class Watches implements CursorHost {
   }
 
   /** A snapshot has replaced the state after the log index `index`: the watches continue from its history. */
-  restored(store: ReadableStore, index: number): void {
-    const next = { version: index + 1, number: this.store.changeNumber + 1 };
-    this.store = store;
+  restored(map: GuardedMap, index: number): void {
+    const next = { version: index + 1, number: this.map.store.changeNumber + 1 };
+    this.map = map;
     for (const cursor of this.#live.all()) cursor.fallBehind(next);
     this.accessChanged();
   }

@@ -65,6 +65,9 @@ export interface ApplierParts<C, R, Q, A> {
  * promises, in the same order.
  */
 export class Applier<C, R, Q, A> {
+  /** The time spent on the entries since the last capture or restore, which a restart would spend again. */
+  replayMs = 0;
+  private busySince = 0;
   private target = 0;
   /** A persistent state machine has already applied the entries up to here; only the sessions replay them. */
   private machineApplied = 0;
@@ -257,19 +260,27 @@ export class Applier<C, R, Q, A> {
     stateHashes.applying(block, first, last);
     const results: (R | Rejection)[] = [];
     this.parts.instrumentation.applying(block);
-    this.pausesAt = this.parts.clock.now() + blockSliceMs;
+    this.beginSlice();
     for (const entry of entries) {
       const result = this.applyEntry(entry);
-      if (isPromiseLike(result) || this.isOverdue) return this.applyRest(block, entries, results, result);
+      if (isPromiseLike(result) || this.isOverdue()) return this.applyRest(block, entries, results, result);
       results.push(result);
     }
     this.done(block, entries, results);
     return undefined;
   }
 
+  private beginSlice(): void {
+    this.busySince = this.parts.clock.now();
+    this.pausesAt = this.busySince + blockSliceMs;
+  }
+
   /** The entries of one block can be costly enough together to hold up heartbeats, or to fill the heap with their results. */
-  private get isOverdue(): boolean {
-    return this.parts.clock.now() >= this.pausesAt;
+  private isOverdue(): boolean {
+    const now = this.parts.clock.now();
+    this.replayMs += now - this.busySince;
+    this.busySince = now;
+    return now >= this.pausesAt;
   }
 
   /**
@@ -303,13 +314,14 @@ export class Applier<C, R, Q, A> {
       if (isPromiseLike(next)) {
         applied.hold();
         results.push(await next);
+        this.busySince = clock.now();
         notify();
       } else results.push(next);
       if (from + results.length === entries.length) break;
-      if (this.isOverdue) {
+      if (this.isOverdue()) {
         notify();
         await new Promise<void>((resolve) => clock.defer(resolve));
-        this.pausesAt = clock.now() + blockSliceMs;
+        this.beginSlice();
       }
       if (applied.hasQueries && !this.stopped) await this.waitForQueries();
       if (this.stopped) break;
@@ -368,6 +380,7 @@ export class Applier<C, R, Q, A> {
     runner.readWakeTime();
     sessions.restore(state.sessions);
     this.machineApplied = 0;
+    this.replayMs = 0;
     this.parts.stateHashes.startAt(snapshot.metadata.index);
     if (this.restore === snapshot) this.restore = null;
     const { index, clusterTime } = snapshot.metadata;
@@ -393,6 +406,7 @@ export class Applier<C, R, Q, A> {
         }
         const term = log.termAt(index)!;
         const { clusterTime } = this;
+        this.replayMs = 0;
         const clients = sessions.pieces();
         const turn = (): Promise<void> => new Promise((resolved) => clock.defer(resolved));
         const { version } = this.parts.runner;

@@ -6,11 +6,13 @@ import { type Control, encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Driver } from '../loop/driver.js';
+import type { ClockProposer } from './clock-proposer.js';
 
 export interface ControlProposerParts {
   readonly replica: Replica;
   readonly driver: Driver;
   readonly clock: Clock;
+  readonly clockProposer: Pick<ClockProposer, 'dateAt'>;
   readonly applied: { readonly current: number };
   readonly runner: { readonly version: number; readonly wakeTime: number | undefined };
   readonly capabilities: Pick<Capabilities, 'use'>;
@@ -112,7 +114,9 @@ export class ControlProposer {
       this.hasWarned = true;
       return;
     }
-    const outcome = replica.propose([{ type: EntryType.control, data: encodeControl(control) }], driver.time());
+    const time = driver.time();
+    const dated = control.kind === 'version' ? { ...control, clock: this.parts.clockProposer.dateAt(time) } : control;
+    const outcome = replica.propose([{ type: EntryType.control, data: encodeControl(dated) }], time);
     if (outcome.accepted) this.last = { ...this.last, term: outcome.term, index: outcome.firstIndex };
   }
 }

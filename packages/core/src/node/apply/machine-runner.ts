@@ -1,6 +1,7 @@
 import type { LogEntry } from '../../contracts/entry-block.js';
 import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { Logger } from '../../contracts/logger.js';
+import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { Codec, EntryContext, StateMachine } from '../../contracts/state-machine.js';
 import { decodeControl } from '../../log/control-entry.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
@@ -11,6 +12,7 @@ import { Outcomes } from './outcomes.js';
 
 export interface MachineOptions<C, R> {
   readonly stateMachine: StateMachine<C, R, never, unknown>;
+  readonly hooks: MachineHooks<C>;
   readonly codec: Codec<C>;
   readonly applicationVersion: number;
   readonly skipEntries?: readonly string[];
@@ -51,12 +53,12 @@ export class MachineRunner<C, R> {
 
   applyCommand(entry: LogEntry, data: Uint8Array): R | Rejection | Promise<R | Rejection> {
     const { index, term, clusterTime, wallTime } = entry;
-    const { stateMachine, codec, skipEntries } = this.options;
+    const { stateMachine, hooks, codec, skipEntries } = this.options;
     const { version } = this;
     this.appliedCommands++;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
     try {
-      const decoded = sharesMemory(codec) ? undefined : (stateMachine.decodeCommand?.(data) as C | undefined);
+      const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data) as C | undefined);
       const command = decoded ?? codec.decode(data);
       // A member with older code does not know the command's version, and may have proposed it.
       const needed = stateMachine.versionOf?.(command) ?? 1;
@@ -73,7 +75,7 @@ export class MachineRunner<C, R> {
   }
 
   applyControl(entry: LogEntry): undefined | Promise<undefined> {
-    const { stateMachine } = this.options;
+    const { stateMachine, hooks } = this.options;
     const control = decodeControl(entry.data);
     if (control.kind === 'wake') {
       if (stateMachine.onWake === undefined) {
@@ -82,13 +84,24 @@ export class MachineRunner<C, R> {
       // Two leaders may each have appended a wake-up for the same time, or a command may have moved it.
       this.readWakeTime();
       if (!((this.wakeTime ?? Number.POSITIVE_INFINITY) <= entry.clusterTime)) return undefined;
+      this.outcomes.result(entry.index, undefined);
       return this.call(entry, (context) => stateMachine.onWake?.(context));
     }
     const previousVersion = this.version;
-    if (control.version <= previousVersion) return undefined;
+    const { clock } = control;
+    if (control.version <= previousVersion) {
+      if (clock === undefined) return undefined;
+      // No outcome is recorded, since members of earlier releases compare theirs.
+      return this.call(entry, (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));
+    }
+    this.outcomes.result(entry.index, undefined);
     this.setVersion(control.version);
     this.options.logger.info({ version: this.version, index: entry.index }, 'the application version has risen');
-    return this.call(entry, (context) => stateMachine.onVersionChange?.({ ...context, previousVersion }));
+    return this.call(entry, (context) => {
+      const changed = stateMachine.onVersionChange?.({ ...context, previousVersion });
+      const record = (): void => clock && hooks.onClock?.({ ...context, ...clock });
+      return isPromiseLike(changed) ? changed.then(record) : record();
+    });
   }
 
   /** For a control entry that a persistent state machine applied before the restart. */
@@ -102,7 +115,6 @@ export class MachineRunner<C, R> {
     const fail = (error: unknown): never => {
       throw failure(entry, error, fixAdvice);
     };
-    this.outcomes.result(index, undefined);
     try {
       const done = hook({ index, term, clusterTime, wallTime, version: this.version });
       return isPromiseLike(done) ? done.then(() => undefined, fail) : undefined;

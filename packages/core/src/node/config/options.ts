@@ -5,6 +5,8 @@ import type { Clock, Random } from '../../contracts/clock.js';
 import type { Discovery } from '../../contracts/discovery.js';
 import { RaftError } from '../../contracts/errors.js';
 import { type Logger, type LoggerLike, silentLogger, toLogger } from '../../contracts/logger.js';
+import type { MachineHooks } from '../../contracts/machine-hooks.js';
+import { hooksOf } from '../../contracts/released-hooks.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { Storage } from '../../contracts/storage.js';
 import type { PeerAddress, Transport } from '../../contracts/transport.js';
@@ -94,7 +96,8 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly skipEntries?: readonly string[];
   /** Of the state machine, when the node was made. */
   readonly applicationVersion: number;
-  /** The largest command of any kind: see `StateMachine.isLargeCommand`. */
+  readonly hooks: MachineHooks<C>;
+  /** The largest command of any kind: see `MachineHooks.isLargeCommand`. */
   readonly maxLargeCommandBytes: number;
   readonly codec: Codec<C>;
   readonly resultCodec: Codec<R>;
@@ -177,6 +180,7 @@ export function resolveOptions<C, R, Q, A>(
   const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
   const { nodeId, clusterId = 'default' } = given;
   const codec = given.codec ?? jsonCodec<C>();
+  const hooks = hooksOf<C>(given.stateMachine ?? {});
   const logger = boundedLogger(
     toLogger(given.logger ?? silentLogger).child({ nodeId, clusterId }),
     given.clock ?? systemClock,
@@ -196,7 +200,8 @@ export function resolveOptions<C, R, Q, A>(
     random: systemRandom,
     ...given,
     applicationVersion: applicationVersionOf(given.stateMachine ?? {}),
-    maxLargeCommandBytes: largeCommandBytesOf(given),
+    hooks,
+    maxLargeCommandBytes: largeCommandBytesOf(given, hooks),
     codec,
     resultCodec: resultCodecOf(codec, given.resultCodec),
     logger,
@@ -208,10 +213,9 @@ export function resolveOptions<C, R, Q, A>(
 }
 
 /** A limit that was chosen holds for every command. */
-function largeCommandBytesOf<C, R, Q, A>(options: RaftNodeOptions<C, R, Q, A>): number {
-  const { maxCommandBytes = defaultTuning.maxCommandBytes, stateMachine, transport } = options;
-  if (maxCommandBytes !== defaultTuning.maxCommandBytes || stateMachine?.isLargeCommand === undefined)
-    return maxCommandBytes;
+function largeCommandBytesOf<C, R, Q, A>(options: RaftNodeOptions<C, R, Q, A>, hooks: MachineHooks<C>): number {
+  const { maxCommandBytes = defaultTuning.maxCommandBytes, transport } = options;
+  if (maxCommandBytes !== defaultTuning.maxCommandBytes || hooks.isLargeCommand === undefined) return maxCommandBytes;
   return Math.min(2 * maxCommandBytes, (transport?.maxMessageBytes ?? Infinity) - messageOverheadBytes);
 }
 

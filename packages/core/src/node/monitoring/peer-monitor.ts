@@ -1,5 +1,6 @@
 import type { Clock } from '../../contracts/clock.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
+import type { WallOffset } from '../apply/clock-proposer.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 
@@ -30,6 +31,7 @@ interface Peer {
   askedAt: number;
   respondedAt: number;
   readonly skew: ClockSkew;
+  wallOffset: WallOffset;
 }
 
 export interface PeersParts {
@@ -74,6 +76,11 @@ export class Peers {
     return this.isReached(id) ? this.peers.get(id)!.skew : null;
   }
 
+  /** By the member's last introduction, which stays a valid reading of the date if the member is lost. */
+  wallOffsetOf(id: string): WallOffset {
+    return this.of(id).wallOffset;
+  }
+
   reachable(id: string): void {
     this.of(id).lost = null;
   }
@@ -100,7 +107,11 @@ export class Peers {
   }
 
   private introduced(id: string, introduction: Introduction): void {
-    this.of(id).introduction = introduction;
+    const peer = this.of(id);
+    peer.introduction = introduction;
+    // A request of the peer gives only a lower bound, since its delay is unknown.
+    if (peer.respondedAt === Number.NEGATIVE_INFINITY)
+      peer.wallOffset = { low: introduction.wall - this.parts.clock.now(), high: Number.POSITIVE_INFINITY };
     this.parts.onIntroduced(id, introduction);
   }
 
@@ -111,6 +122,7 @@ export class Peers {
       this.introduced(id, introduction);
       peer.respondedAt = clock.now();
       peer.lost = null;
+      peer.wallOffset = { low: introduction.wall - peer.respondedAt, high: introduction.wall - askedAt };
       peer.skew.compare(introduction, self(), peer.respondedAt - askedAt);
     });
   }
@@ -125,6 +137,7 @@ export class Peers {
         askedAt: never,
         respondedAt: never,
         skew: new ClockSkew(),
+        wallOffset: { low: never, high: Number.POSITIVE_INFINITY },
       };
       this.peers.set(id, peer);
     }

@@ -5,6 +5,7 @@ import { NotLeaderError, RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
+import { ClockProposer } from '../apply/clock-proposer.js';
 import { ConsistencyCheck } from '../apply/consistency-check.js';
 import { ControlProposer } from '../apply/control-proposer.js';
 import { OutcomeCheck } from '../apply/outcome-check.js';
@@ -157,6 +158,7 @@ type State =
   | 'repairManager'
   | 'applier'
   | 'applyTasks'
+  | 'clockProposer'
   | 'stickiness'
   | 'peerGate'
   | 'snapshots'
@@ -177,7 +179,16 @@ function createState<C, R, Q, A>(
   const idleAt = (): number | null => (applier.isIdle ? below.applied.current : null);
   const consistencyCheck = new ConsistencyCheck({ ...repairing, stateHashes, idleAt });
   const outcomeCheck = new OutcomeCheck({ ...below, outcomes: below.runner.outcomes });
-  const controls = new ControlProposer({ ...below, versionOf: (id) => later().nodeMonitor.applicationVersionOf(id) });
+  const clockProposer = new ClockProposer({
+    ...below,
+    beforeStart: state.lastTimes,
+    wallOffsetOf: (id) => later().nodeMonitor.peers.wallOffsetOf(id),
+  });
+  const controls = new ControlProposer({
+    ...below,
+    clockProposer,
+    versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),
+  });
   const applier: Applier<C, R, Q, A> = new Applier({
     ...below,
     stateMachine,
@@ -221,11 +232,12 @@ function createState<C, R, Q, A>(
     consistencyCheck,
     outcomeCheck,
     controls,
+    clockProposer,
     below.versionGate,
     indexJump,
     new MemberCommands(below),
   ];
-  return { sessions, repairManager, applier, applyTasks, stickiness, peerGate, snapshots, indexJump };
+  return { sessions, repairManager, applier, applyTasks, clockProposer, stickiness, peerGate, snapshots, indexJump };
 }
 
 type Cluster = 'nodeMonitor' | 'leaderService' | 'bootstrapper' | 'elections' | 'events';

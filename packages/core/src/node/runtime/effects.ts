@@ -23,7 +23,8 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   }
 
   feed(time: Time): void {
-    const { proposals, reads, replica } = this.parts;
+    const { clockProposer, proposals, reads, replica } = this.parts;
+    clockProposer.feed(time);
     proposals.feed(time);
     reads.feed(replica, time);
   }

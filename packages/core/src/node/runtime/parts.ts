@@ -4,6 +4,7 @@ import type { DurableLog } from '../../disk/durable-log.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
+import type { ClockProposer } from '../apply/clock-proposer.js';
 import type { MachineRunner } from '../apply/machine-runner.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
@@ -70,6 +71,7 @@ export interface Parts<C, R, Q, A> extends Loop<C, R, Q, A> {
   readonly applier: Applier<C, R, Q, A>;
   /** Polled on every tick. */
   readonly applyTasks: readonly { poll(now: number): void }[];
+  readonly clockProposer: ClockProposer;
   readonly stickiness: PromisedStickiness;
   readonly peerGate: PeerGate;
   readonly snapshots: Snapshots;

@@ -4,6 +4,7 @@ import type { Effects, LogWrite } from '../../consensus/state/effects.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { StateMachine } from '../../contracts/state-machine.js';
 import type { Transport } from '../../contracts/transport.js';
 import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
@@ -18,10 +19,17 @@ import { SnapshotSender } from './sender.js';
 import { Snapshotter } from './snapshotter.js';
 
 export interface SnapshotsParts {
-  readonly options: RaftTuning & { readonly logger: Logger; readonly transport: Transport };
+  readonly options: RaftTuning & {
+    readonly logger: Logger;
+    readonly transport: Transport;
+    readonly stateMachine: Pick<StateMachine, 'lastApplied'>;
+  };
   readonly replica: Replica;
   readonly driver: Driver;
-  readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore' | 'restoreFrom'>;
+  readonly applier: Pick<
+    Applier<unknown, unknown, unknown, unknown>,
+    'capture' | 'holdForRestore' | 'restoreFrom' | 'replayMs'
+  >;
   readonly store: SnapshotStore;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly clock: Clock;
@@ -221,8 +229,10 @@ export class Snapshots {
 
   /** Takes a snapshot when the log has grown enough, or when the last one is old enough. */
   consider(applied: number): void {
-    const { options, clock, replica } = this.parts;
-    if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options)) return;
+    const { options, clock, replica, applier } = this.parts;
+    // A persistent state machine replays nothing.
+    const replayMs = options.stateMachine.lastApplied === undefined ? applier.replayMs : 0;
+    if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options, replayMs)) return;
     if (this.snapshotter.busy || clock.now() < this.retryAt) return;
     // A failure was reported by the snapshotter.
     this.snapshotter.take().catch(() => {});

@@ -10,15 +10,20 @@ const bytesPerBlock = 8 * 1024;
 /** Fewer blocks than this are replayed too quickly to justify a snapshot. */
 const leastBlocks = 8_192;
 
+/** A restart loads about this much of a snapshot in a millisecond. */
+const bytesPerMs = 32 * 1024;
+const leastReplayMs = 2_000;
+
 /**
  * Whether the log has grown enough since the last snapshot to justify another: in entries and also in bytes or blocks, or by
- * twice the bytes alone.
+ * twice the bytes alone. A few entries can also be much work: `replayMs` is the time that applying them took.
  */
-export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning): boolean {
+export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning, replayMs = 0): boolean {
   if (tuning.snapshotThreshold === 0) return false;
   const { log } = replica;
   const lastIndex = log.snapshot?.index ?? 0;
   const leastBytes = Math.max(tuning.snapshotMinBytes, log.snapshot?.size ?? 0);
+  if (replayMs >= Math.max(leastReplayMs, leastBytes / bytesPerMs)) return true;
   const hasEntries = applied - lastIndex >= tuning.snapshotThreshold;
   if (hasEntries && hasAppliedBlocks(replica, applied, Math.max(leastBlocks, leastBytes / bytesPerBlock))) return true;
   // A minimum of 0 asks for snapshots by entries, not for one after every write.

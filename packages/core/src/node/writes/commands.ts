@@ -1,5 +1,6 @@
 import { EntryType, type Proposal } from '../../contracts/entry-block.js';
 import { CommandRejected, RaftError } from '../../contracts/errors.js';
+import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { isPromiseLike } from '../../util/promise-like.js';
@@ -9,7 +10,7 @@ import { tooLarge } from '../loop/error-factories.js';
 
 export interface CommandOptions<C> {
   readonly codec: Codec<C>;
-  readonly stateMachine: Pick<StateMachine<C>, 'attachmentsOf' | 'isLargeCommand'>;
+  readonly hooks: MachineHooks<C>;
   readonly maxCommandBytes: number;
   readonly maxLargeCommandBytes: number;
 }
@@ -19,7 +20,7 @@ const leastBytesToAttach = { long: 1_024, short: 128 };
 
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
-  const { codec, stateMachine, maxCommandBytes, maxLargeCommandBytes } = options;
+  const { codec, hooks, maxCommandBytes, maxLargeCommandBytes } = options;
   const plain = codec.encode(command);
   if (!isBytes(plain)) {
     throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
@@ -27,14 +28,14 @@ export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8A
   const mayAttach = plain.length >= leastBytesToAttach.short && !sharesMemory(codec) && isPlain(command);
   const data = mayAttach ? withAttachments(command as C & object, plain, options) : plain;
   if (data.length <= maxCommandBytes) return data;
-  const limit = stateMachine.isLargeCommand?.(command) === true ? maxLargeCommandBytes : maxCommandBytes;
+  const limit = hooks.isLargeCommand?.(command) === true ? maxLargeCommandBytes : maxCommandBytes;
   if (data.length > limit) throw tooLarge(data.length, limit);
   return data;
 }
 
 function withAttachments<C>(command: C & object, json: Uint8Array, options: CommandOptions<C>): Uint8Array {
   const isLong = json.length >= leastBytesToAttach.long;
-  const attachments = isLong || 'value' in command ? (options.stateMachine.attachmentsOf?.(command) ?? []) : [];
+  const attachments = isLong || 'value' in command ? (options.hooks.attachmentsOf?.(command) ?? []) : [];
   if (attachments.length === 0 || markShortForm(json, command, attachments) || !isLong) return json;
   const attached = encodeWithAttachments(command, attachments);
   // The list of attachments takes a few bytes, which must not push a command over the limit.

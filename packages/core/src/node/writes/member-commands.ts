@@ -8,12 +8,12 @@ export interface MemberCommandsParts<C, R> {
   readonly replica: Pick<Replica, 'id' | 'others' | 'leader' | 'admitted'>;
   readonly proposals: Pick<Proposals<R>, 'add'>;
   readonly options: CommandOptions<C> & {
-    readonly stateMachine: Pick<StateMachine<C>, 'memberCommand' | 'validate' | 'versionOf'>;
+    readonly stateMachine: Pick<StateMachine<C>, 'validate' | 'versionOf'>;
     readonly electionTimeoutMaxMs: number;
   };
 }
 
-/** Proposes what `StateMachine.memberCommand` asks for, one command at a time. */
+/** Proposes what `MachineHooks.memberCommand` asks for, one command at a time. */
 export class MemberCommands<C, R> {
   private nextAt = 0;
 
@@ -22,10 +22,10 @@ export class MemberCommands<C, R> {
   /** Call on every tick. */
   poll(now: number): void {
     const { replica, proposals, options } = this.parts;
-    const { stateMachine, electionTimeoutMaxMs: timeoutMs } = options;
-    if (stateMachine.memberCommand === undefined || now < this.nextAt) return;
+    const { hooks, electionTimeoutMaxMs: timeoutMs } = options;
+    if (hooks.memberCommand === undefined || now < this.nextAt) return;
     if (replica.leader === null || !replica.admitted) return;
-    const command = stateMachine.memberCommand({ nodeId: replica.id, members: [replica.id, ...replica.others()] }) as
+    const command = hooks.memberCommand({ nodeId: replica.id, members: [replica.id, ...replica.others()] }) as
       | C
       | undefined;
     if (command === undefined) return;

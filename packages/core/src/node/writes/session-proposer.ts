@@ -53,6 +53,7 @@ type Options<C, R> = Pick<
   ResolvedOptions<C, R, unknown, unknown>,
   | 'codec'
   | 'stateMachine'
+  | 'hooks'
   | 'resultCodec'
   | 'maxCommandBytes'
   | 'maxLargeCommandBytes'

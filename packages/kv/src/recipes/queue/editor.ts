@@ -1,52 +1,62 @@
 import { crc32 } from 'node:zlib';
 import { Meter } from '../../engine/meter.js';
+import type { Quota } from '../../quota.js';
 import { type Moment, newLeaseId } from '../../store/lease-times.js';
-import { leaseOf } from '../../store/leases.js';
 import type { KvRecord } from '../../store/record.js';
+import type { Settings } from '../../store/settings.js';
 import type { Store } from '../../store/store.js';
+import { flatKey } from '../../tree/flat-key.js';
+import { paidBytes } from './cost.js';
 import type { Job } from './job-index.js';
 import { type ValueFolder, valueFolders } from './layout.js';
 import type { QueueIndex } from './queue-index.js';
+import type { Queues } from './queues.js';
 import { type Meta, noMeta } from './records.js';
 import type { KvBackoff } from './types.js';
 
 /* These decide the results of commands, so they must be equal in every release that has application version 3. */
 const defaultAttempts = 5;
 const defaultMaxBackoffMs = 3_600_000;
-/** Above the quota, a job keeps this much of its error. */
-const briefErrorLength = 100;
+
+/** The parts of the map that queues use. */
+export interface QueueHost {
+  readonly store: Store;
+  readonly queues: Queues;
+  readonly quota: Quota;
+  readonly settings: Pick<Settings, 'quotaBytes' | 'workLimits'>;
+}
 
 /** Changes the keys of one queue, within one entry. The queue's index follows each write at once. */
 export class QueueEditor {
+  readonly store: Store;
+
   constructor(
-    readonly store: Store,
+    readonly host: QueueHost,
     readonly queue: QueueIndex,
     readonly moment: Moment,
     readonly meter = new Meter(null),
-  ) {}
-
-  get isAboveQuota(): boolean {
-    return this.store.bytes > this.store.quotaBytes;
+  ) {
+    this.store = host.store;
   }
 
   get(path: string): KvRecord | undefined {
-    return this.store.tree.get(this.queue.prefix + path);
+    return this.store.tree.get(flatKey(this.queue.prefix, path));
   }
 
   put(path: string, text: string, lease = ''): void {
     this.meter.visit();
-    this.store.put(this.queue.prefix + path, text, this.moment.index, lease);
+    this.store.put(flatKey(this.queue.prefix, path), text, this.moment.index, lease);
   }
 
   delete(path: string): void {
     this.meter.visit();
-    this.store.delete(this.queue.prefix + path, this.moment.index);
+    this.store.delete(flatKey(this.queue.prefix, path), this.moment.index);
   }
 
   /** A lease that ends with its last key. `step` tells the leases of one entry apart. */
   grant(ttlMs: number, step: number): string {
     const id = newLeaseId(this.store, this.moment, step);
-    this.store.grant(leaseOf(id, ttlMs, this.moment.clusterTime, true));
+    this.store.grant({ id, ttlMs, kind: 'claim' }, this.moment.clusterTime);
     return id;
   }
 
@@ -57,7 +67,10 @@ export class QueueEditor {
 
   dueAfter(delayMs: number): Meta {
     const { clusterTime, wallTime = 0 } = this.moment;
-    return { due: Math.ceil(clusterTime + delayMs), dueAt: Math.max(0, Math.ceil(wallTime + delayMs)) };
+    return {
+      due: Math.ceil(this.store.clock.startDelay(clusterTime) + delayMs),
+      dueAt: Math.max(0, Math.ceil(wallTime + delayMs)),
+    };
   }
 
   /** Makes a delayed or dead job wait for a worker. Returns the bytes that it has moved. */
@@ -82,7 +95,7 @@ export class QueueEditor {
   countFailure(job: Job, error: string, changes?: Meta): boolean {
     const failures = Math.min((job.meta.failures ?? 0) + 1, Number.MAX_SAFE_INTEGER);
     const failedAt = Math.max(0, Math.floor(this.moment.wallTime ?? 0));
-    const kept = this.isAboveQuota ? error.slice(0, briefErrorLength) : error;
+    const kept = this.host.quota.keptOf('error', error, paidBytes.error, 2);
     this.setMeta(job.id, { ...changes, failures, failedAt, error: kept });
     this.put('failures', String(this.queue.failures + 1));
     if (failures < (job.meta.attempts ?? defaultAttempts)) return true;

@@ -1,5 +1,7 @@
 import type { KvRecord } from '../../store/record.js';
+import { flatCopy, flatKey } from '../../tree/flat-key.js';
 import { maxPriority } from './checks.js';
+import { jobCostOf, sideCostOf, valueCostOf } from './cost.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import { type Meta, metaOf, noMeta } from './records.js';
 import { Sorted } from './sorted.js';
@@ -13,6 +15,9 @@ export class Job {
   /** The version of `attempts/ID`; 0 before the first delivery. */
   token = 0;
   meta: Meta = noMeta;
+  /** The size of its keys other than its value, and what the quota counts for them. */
+  sideBytes = 0;
+  cost = 0;
 
   constructor(readonly id: string) {}
 
@@ -53,11 +58,16 @@ export class JobIndex {
   readonly #byGroup = new Sorted<Job>();
   readonly #byDedupeKey = new Sorted<Job>();
 
+  /** What the quota counts for all jobs. */
+  bytes = 0;
+
+  constructor(readonly keyCost: number) {}
+
   get(id: string): Job | undefined {
     return this.#byId.get(id);
   }
 
-  /** The cluster time at which the next delayed job is due. */
+  /** The elapsed time at which the next delayed job is due. */
   get nextDue(): number {
     const [key, job] = this.byState.delayed.first() ?? [];
     return job === undefined || key!.startsWith(noDueTime) ? Number.POSITIVE_INFINITY : (job.meta.due ?? 0);
@@ -72,19 +82,30 @@ export class JobIndex {
     return firstOf(this.#byGroup, group);
   }
 
-  changed(folder: string, id: string, record: KvRecord | undefined): void {
+  /** `folder` is one of `jobFolders`. */
+  changed(folder: string, id: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     let job = this.#byId.get(id);
+    // The count of attempts decides no order, unless the job has no value.
+    const moves = folder !== 'attempts' || job === undefined || job.folders === 0;
     if (job === undefined) {
-      job = new Job(id);
-      this.#byId.set(id, job);
-    } else this.#place(job, false);
+      job = new Job(flatCopy(id));
+      this.#byId.set(job.id, job);
+    } else if (moves) this.#place(job, false);
     const bit = valueFolders.indexOf(folder as ValueFolder);
     if (bit >= 0) job.folders = record === undefined ? job.folders & ~(1 << bit) : job.folders | (1 << bit);
     else if (folder === 'meta') job.meta = metaOf(record);
     else if (folder === 'attempts') job.token = record?.version ?? 0;
     else if (folder === 'claims') job.claim = claimOf(record);
-    if (job.folders === 0 && job.claim === 'none' && !hasLeftovers(job)) this.#byId.delete(id);
-    else this.#place(job, true);
+    const isGone = job.folders === 0 && job.claim === 'none' && !hasLeftovers(job);
+    if (isGone) this.#byId.delete(job.id);
+    else if (moves) this.#place(job, true);
+
+    const { keyCost } = this;
+    if (bit >= 0) this.bytes += valueCostOf(keyCost, record) - valueCostOf(keyCost, previous);
+    else job.sideBytes += sideCostOf(keyCost, record) - sideCostOf(keyCost, previous);
+    this.bytes -= job.cost;
+    job.cost = isGone ? 0 : jobCostOf(keyCost, job);
+    this.bytes += job.cost;
   }
 
   #place(job: Job, isPresent: boolean): void {
@@ -95,14 +116,18 @@ export class JobIndex {
     }
     this.byState[state].toggle(stateKey(job, state), job, isPresent);
     if (state === 'dead') return;
-    if (meta.dedupeKey !== undefined) this.#byDedupeKey.toggle(JSON.stringify(meta.dedupeKey) + id, job, isPresent);
+    if (meta.dedupeKey !== undefined)
+      this.#byDedupeKey.toggle(flatKey(JSON.stringify(meta.dedupeKey), id), job, isPresent);
     if (meta.group === undefined) {
       this.#setReady(job, isPresent);
       return;
     }
-    this.#setReady(this.headOf(meta.group), false);
-    this.#byGroup.toggle(`${JSON.stringify(meta.group)}${state === 'active' ? 0 : 1}${id}`, job, isPresent);
-    this.#setReady(this.headOf(meta.group), true);
+    const head = this.headOf(meta.group);
+    this.#byGroup.toggle(flatKey(JSON.stringify(meta.group) + (state === 'active' ? 0 : 1), id), job, isPresent);
+    const nextHead = this.headOf(meta.group);
+    if (nextHead === head) return;
+    this.#setReady(head, false);
+    this.#setReady(nextHead, true);
   }
 
   #setReady(job: Job | undefined, isReady: boolean): void {
@@ -125,11 +150,11 @@ function firstOf(jobs: Sorted<Job>, name: string): Job | undefined {
 }
 
 function stateKey({ id, meta, folder }: Job, state: KvJobState): string {
-  if (state === 'delayed') return (folder === 'delayed' ? sortable(meta.due ?? 0) : noDueTime) + id;
-  return state === 'waiting' && meta.since !== undefined ? sortable(meta.since) + id : id;
+  if (state === 'delayed') return flatKey(folder === 'delayed' ? sortable(meta.due ?? 0) : noDueTime, id);
+  return state === 'waiting' && meta.since !== undefined ? flatKey(sortable(meta.since), id) : id;
 }
 
 /** `!` sorts before the digits of an id, and `~` after them, so the usual job needs no string of its own. */
 function readyKey({ id, meta: { priority = 0 } }: Job): string {
-  return priority === 0 ? id : `${priority > 0 ? '!' : '~'}${sortable(maxPriority - priority)}${id}`;
+  return priority === 0 ? id : flatKey((priority > 0 ? '!' : '~') + sortable(maxPriority - priority), id);
 }

@@ -15,7 +15,7 @@
  *     window       the recent claims, while there is a rate limit
  *     failures     the number of failed attempts
  */
-import { kindPrefix, recipePrefix } from '../layout.js';
+import { kindPrefix, namespaceLength, recipePrefix } from '../layout.js';
 import type { InNamespace } from './types.js';
 
 export const queuesPrefix = kindPrefix('queue');
@@ -24,12 +24,20 @@ export const queuesPrefix = kindPrefix('queue');
 export const valueFolders = ['jobs', 'grouped', 'delayed', 'dead'] as const;
 export type ValueFolder = (typeof valueFolders)[number];
 
+export const jobFolders: readonly string[] = [...valueFolders, 'meta', 'attempts', 'claims'];
+
 export const removalMarker = 'removed';
 /** For how long the marker is kept. It decides the results of commands, so it must never change. */
 export const removalKeptMs = 60_000;
 
 export function queuePrefix({ queue, namespace = '' }: InNamespace & { readonly queue: string }): string {
   return namespace + recipePrefix('queue', queue);
+}
+
+/** Whether a worker holds this key. Workers of application version 2 write their claims with a plain `ttlMs`. */
+export function isClaimKey(key: string): boolean {
+  const at = namespaceLength(key);
+  return at >= 0 && key.startsWith(queuesPrefix, at) && /\/(?:claims|waiters)\/[^/]*$/.test(key);
 }
 
 export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);

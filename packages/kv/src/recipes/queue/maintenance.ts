@@ -1,8 +1,7 @@
 /** What the state machine does for queues by itself: after each command that changes their keys, and when their time has come. */
 import { maxOperations } from '../../checks/fields.js';
-import { expireLeases, type Moment } from '../../store/lease-times.js';
-import type { Store } from '../../store/store.js';
-import { QueueEditor } from './editor.js';
+import type { Moment } from '../../store/lease-times.js';
+import { QueueEditor, type QueueHost } from './editor.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Lapse } from './queues.js';
 import { waiterOf, workerOf } from './records.js';
@@ -13,6 +12,7 @@ const answerWithinMs = 500;
 const wokenPerLapse = 4;
 /** An entry does about this much, and leaves the rest to a wake-up, so that it does not block the node. */
 const perEntry = { steps: 5_000, bytes: 16 * 1024 * 1024 };
+const maxEvictions = 20_000;
 const maxWindowParts = 32;
 
 class Maintenance {
@@ -21,7 +21,7 @@ class Maintenance {
   #lease: string | undefined;
 
   constructor(
-    private readonly store: Store,
+    private readonly host: QueueHost,
     private readonly moment: Moment,
   ) {}
 
@@ -31,7 +31,7 @@ class Maintenance {
 
   /** `extra` waiters are woken beyond those that the jobs need. */
   settle(queue: QueueIndex, extra = 0): void {
-    const editor = new QueueEditor(this.store, queue, this.moment);
+    const editor = new QueueEditor(this.host, queue, this.moment);
     const { orphans } = queue.jobs;
     for (; orphans.size > 0 && this.hasTime; this.#steps++) editor.erase(orphans.first()![1]);
     for (let left = extra; queue.asleep.size > 0 && queue.available > 0 && this.hasTime; left--, this.#steps++) {
@@ -48,9 +48,9 @@ class Maintenance {
   }
 
   runDue(queue: QueueIndex): void {
-    const editor = new QueueEditor(this.store, queue, this.moment);
+    const editor = new QueueEditor(this.host, queue, this.moment);
     const { jobs, results } = queue;
-    const now = this.moment.clusterTime;
+    const now = this.host.store.clock.at(this.moment.clusterTime);
     this.#steps++;
     if (queue.windowOpens <= now) countInWindow(editor, 0);
     for (; jobs.nextDue <= now && this.hasTime; this.#steps++) {
@@ -64,43 +64,37 @@ class Maintenance {
 }
 
 /** Ends a command, before it commits. It is never refused. `sequence` is the store's from before the command. */
-export function settleQueues(store: Store, moment: Moment, sequence: number): void {
-  const { touched, dates } = store.queues;
-  if (touched.size === 0 || store.level < 3) return;
-  const maintenance = new Maintenance(store, moment);
-  for (const queue of touched) maintenance.settle(queue);
-  if (store.sequence > sequence) dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
+export function settleQueues(host: QueueHost, moment: Moment, sequence: number): void {
+  const { store, queues, quota } = host;
+  for (let evicted = 0; evicted < maxEvictions && quota.needsEviction; evicted++) {
+    const { prefix, results } = queues.withMostResults!;
+    store.delete(`${prefix}results/${results.first()![1].name}`, moment.index);
+  }
+  if (queues.touched.size === 0 || store.level < 3) return;
+  const maintenance = new Maintenance(host, moment);
+  for (const queue of queues.touched) maintenance.settle(queue);
+  if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
 }
 
-/** Ends the leases that are due, counts the deliveries that ended with them, and does what else is due in queues. */
-export function wake(store: Store, moment: Moment): void {
-  const { queues, sequence } = store;
-  const lapses: Lapse[] = [];
-  queues.lapses = lapses;
-  expireLeases(store, moment);
-  queues.lapses = null;
-  if (store.level >= 3) {
-    const maintenance = new Maintenance(store, moment);
-    const unanswered = new Map<QueueIndex, number>();
-    for (const lapse of lapses) {
-      const { queue, path, record } = lapse;
-      if (path.startsWith('claims/')) countTimeout(new QueueEditor(store, queue, moment), lapse);
-      else if (path.startsWith('waiters/') && waiterOf(record).woken > 0) {
-        unanswered.set(queue, (unanswered.get(queue) ?? 0) + 1);
-      }
+/** Counts the deliveries that ended with their leases, and does what else is due in queues. */
+export function wakeQueues(host: QueueHost, moment: Moment, lapses: readonly Lapse[]): void {
+  const { store, queues } = host;
+  const { sequence } = store;
+  const maintenance = new Maintenance(host, moment);
+  const unanswered = new Map<QueueIndex, number>();
+  for (const lapse of lapses) {
+    const { queue, path, record } = lapse;
+    if (path.startsWith('claims/')) countTimeout(new QueueEditor(host, queue, moment), lapse);
+    else if (path.startsWith('waiters/') && waiterOf(record).woken > 0) {
+      unanswered.set(queue, (unanswered.get(queue) ?? 0) + 1);
     }
-    for (const queue of queues.touched) maintenance.settle(queue, wokenPerLapse * (unanswered.get(queue) ?? 0));
-    for (
-      queues.flush();
-      maintenance.hasTime && (queues.earliest?.time ?? Infinity) <= moment.clusterTime;
-      queues.flush()
-    ) {
-      maintenance.runDue(queues.open(queues.earliest!.queue.prefix));
-    }
-    if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
-    store.commit();
   }
-  queues.flush();
+  for (const queue of queues.touched) maintenance.settle(queue, wokenPerLapse * (unanswered.get(queue) ?? 0));
+  const now = store.clock.at(moment.clusterTime);
+  for (queues.flush(); maintenance.hasTime && (queues.earliest?.time ?? Infinity) <= now; queues.flush()) {
+    maintenance.runDue(queues.open(queues.earliest!.queue.prefix));
+  }
+  if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
 }
 
 function countTimeout(editor: QueueEditor, { path, record }: Lapse): void {
@@ -119,7 +113,8 @@ export function countInWindow(editor: QueueEditor, claims: number): void {
   const { settings, window } = editor.queue;
   if (settings.rate === null) return;
   const { windowMs } = settings.rate;
-  const now = editor.moment.clusterTime;
+  const { clock } = editor.store;
+  const now = claims > 0 ? clock.startDelay(editor.moment.clusterTime) : clock.at(editor.moment.clusterTime);
   const parts = window.filter(([time]) => time + windowMs > now);
   if (claims === 0 && parts.length === window.length) return;
   const partOf = (time: number): number => Math.floor((time * maxWindowParts) / windowMs);

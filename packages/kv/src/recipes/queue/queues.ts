@@ -1,4 +1,6 @@
+import type { Account } from '../../quota.js';
 import type { KvRecord } from '../../store/record.js';
+import { flatCopy, flatKey } from '../../tree/flat-key.js';
 import { SequenceDates } from './dates.js';
 import { queuesPrefix, sortable } from './layout.js';
 import { QueueIndex } from './queue-index.js';
@@ -18,9 +20,30 @@ export class Queues {
   /** The queues that the current entry has changed, in the order of their first change. Empty between entries. */
   readonly touched = new Set<QueueIndex>();
   /** Collects the deletions while leases expire. */
-  lapses: Lapse[] | null = null;
+  #lapses: Lapse[] | null = null;
   readonly #timers = new Sorted<{ readonly queue: QueueIndex; readonly time: number }>();
+  /** The queues that have results, by the magnitude of their size, largest first. */
+  readonly #byResults = new Sorted<QueueIndex>();
+  readonly #account: Account;
   #last: QueueIndex | undefined;
+
+  constructor(account: Account) {
+    this.#account = account;
+  }
+
+  /** The queue whose results are evicted first, so that a busy queue does not push out the results of a quiet one. */
+  get withMostResults(): QueueIndex | undefined {
+    return this.#byResults.first()?.[1];
+  }
+
+  /** Returns the keys of queues that `expire` has deleted. */
+  lapsesDuring(expire: () => void): Lapse[] {
+    const lapses: Lapse[] = [];
+    this.#lapses = lapses;
+    expire();
+    this.#lapses = null;
+    return lapses;
+  }
 
   /** The queue that is due first. */
   get earliest(): { readonly queue: QueueIndex; readonly time: number } | undefined {
@@ -31,22 +54,34 @@ export class Queues {
   open(prefix: string): QueueIndex {
     let queue = this.#last?.prefix === prefix ? this.#last : this.byPrefix.get(prefix);
     if (queue === undefined) {
-      queue = new QueueIndex(prefix);
-      this.byPrefix.toggle(prefix, queue, true);
+      queue = new QueueIndex(flatCopy(prefix));
+      this.byPrefix.toggle(queue.prefix, queue, true);
     }
     this.touched.add(queue);
     this.#last = queue;
     return queue;
   }
 
-  /** `at` is the length of the key's namespace. */
-  replace(key: string, at: number, previous: KvRecord | undefined, record: KvRecord | undefined): void {
-    if (!key.startsWith(queuesPrefix, at)) return;
+  /** Indexes and counts a key of a queue, or returns false. `at` is the length of the key's namespace. */
+  replace(key: string, at: number, previous: KvRecord | undefined, record: KvRecord | undefined): boolean {
+    if (!key.startsWith(queuesPrefix, at)) return false;
     const end = key.indexOf('/', at + queuesPrefix.length) + 1;
-    if (end <= at + queuesPrefix.length + 1) return;
-    const [queue, path] = [this.open(key.slice(0, end)), key.slice(end)];
-    queue.changed(path, previous, record);
-    if (previous !== undefined) this.lapses?.push({ queue, path, record: previous });
+    if (end <= at + queuesPrefix.length + 1) return false;
+    const queue = this.open(key.slice(0, end));
+    const { resultBytes } = queue;
+    queue.charge(this.#account, -1);
+    queue.changed(key, previous, record);
+    queue.charge(this.#account, 1);
+    if (Math.clz32(resultBytes) !== Math.clz32(queue.resultBytes)) {
+      this.#rank(queue, resultBytes, false);
+      this.#rank(queue, queue.resultBytes, queue.resultBytes > 0);
+    }
+    if (previous !== undefined) this.#lapses?.push({ queue, path: key.slice(end), record: previous });
+    return true;
+  }
+
+  #rank(queue: QueueIndex, resultBytes: number, isPresent: boolean): void {
+    this.#byResults.toggle(flatKey(String.fromCharCode(Math.clz32(resultBytes)), queue.prefix), queue, isPresent);
   }
 
   /** Brings the wake times up to date, and forgets the queues without keys. */

@@ -5,7 +5,7 @@ import { jobOptionsProblem, queueSettingsProblem } from './checks.js';
 import type { KvPushStep, KvQueueLimits } from './types.js';
 
 export interface Meta extends Pick<KvPushStep, 'priority' | 'dedupeKey' | 'group' | 'attempts' | 'backoff'> {
-  /** The cluster time at which a delayed job is due, and the date that this was expected to be. */
+  /** The elapsed time at which a delayed job is due, and the date that this was expected to be. */
   readonly due?: number | undefined;
   readonly dueAt?: number | undefined;
   /** The map's sequence number when the job last became due. Default: its id. */
@@ -22,7 +22,7 @@ export interface Settings extends KvQueueLimits {
   readonly paused: boolean;
 }
 
-/** Claims that count towards the rate limit: the cluster time of the latest, and their number. Oldest first. */
+/** Claims that count towards the rate limit: the elapsed time of the latest, and their number. Oldest first. */
 export type Window = readonly (readonly [time: number, count: number])[];
 
 export const noMeta: Meta = Object.freeze({});
@@ -91,7 +91,7 @@ export function workerOf(claim: KvRecord | undefined): string | undefined {
   return typeof worker === 'string' ? worker.slice(0, 200) : undefined;
 }
 
-/** The cluster time until which a result is kept. It comes first, so that a large result is not parsed. */
+/** The elapsed time until which a result is kept. It comes first, so that a large result is not parsed. */
 export function expiryOf({ text }: KvRecord): number {
   return Number(/^\{"until":(\d{1,15})[,}]/.exec(text)?.[1] ?? 0);
 }

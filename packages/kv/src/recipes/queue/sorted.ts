@@ -1,6 +1,6 @@
 import { Tree } from '../../tree/tree.js';
 
-/** An ordered map that takes no memory until it is used: a queue has many, and most stay empty. */
+/** An ordered map that takes no memory while it is empty: a queue has many, and most stay empty. */
 export class Sorted<V> {
   #tree: Tree<V> | undefined;
 
@@ -14,8 +14,10 @@ export class Sorted<V> {
 
   /** Adds the pair, or with `isPresent` false removes it. */
   toggle(key: string, value: V, isPresent: boolean): void {
-    if (!isPresent) this.#tree?.delete(key);
-    else {
+    if (!isPresent) {
+      this.#tree?.delete(key);
+      if (this.size === 0) this.#tree = undefined;
+    } else {
       this.#tree ??= new Tree();
       this.#tree.set(key, value);
     }
@@ -23,7 +25,7 @@ export class Sorted<V> {
 
   /** The first pair whose key is `from` or comes after it. */
   first(from = ''): readonly [key: string, value: V] | undefined {
-    return this.size === 0 ? undefined : this.entries(from).next().value;
+    return this.#tree?.peek().first(from);
   }
 
   /** Valid until the next change. */

@@ -1,6 +1,8 @@
 /** The steps of a transaction that concern a queue. */
-import { base64Of, isBytes } from '../../store/value.js';
+
+import { base64Of, isBytes, sizeOfText } from '../../store/value.js';
 import { maxJobsPerStep } from './checks.js';
+import { paidBytes, resultIndexBytes, waiterCostOf } from './cost.js';
 import { backoffOf, type QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
 import { removalKeptMs, removalMarker, sortable } from './layout.js';
@@ -11,7 +13,6 @@ import type { Delivery, KvClaimedJob, KvJobState, KvPushStep, KvQueueAction, KvQ
 import { withValue } from './values.js';
 
 type Action<Name> = KvQueueAction & { readonly action: Name };
-export type PushAction = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'> & { readonly action: 'push' };
 
 /* These decide the results of commands, so they must be equal in every release that has application version 3. */
 const defaultBackoff = { delayMs: 1_000 };
@@ -22,14 +23,11 @@ const maxResults = { count: 10_000, bytes: 16 * 1024 * 1024, quotaShare: 1 / 16 
 /** `value` is the stored form of the step's value, and `place` its position in the transaction. */
 export function runQueueStep(
   editor: QueueEditor,
-  step: KvQueueAction | PushAction,
+  step: KvQueueAction,
   value: string | undefined,
   place: number,
-): KvQueueResult | { readonly id: string; readonly duplicate: boolean } {
-  editor.meter.visit();
+): KvQueueResult {
   switch (step.action) {
-    case 'push':
-      return push(editor, step, value!);
     case 'claim':
       return claim(editor, step, place);
     case 'wait':
@@ -70,7 +68,7 @@ function current({ jobs }: QueueIndex, { id, token }: Delivery): Job | undefined
   return job?.state === 'active' && job.token === token ? job : undefined;
 }
 
-function push(editor: QueueEditor, step: PushAction, value: string): { id: string; duplicate: boolean } {
+export function push(editor: QueueEditor, step: KvPushStep, value: string): { id: string; duplicate: boolean } {
   const { delayMs = 0, priority, dedupeKey, group, attempts, backoff } = step;
   const twin = dedupeKey === undefined ? undefined : editor.queue.jobs.withDedupeKey(dedupeKey);
   if (twin !== undefined) return { id: twin.id, duplicate: true };
@@ -83,7 +81,8 @@ function push(editor: QueueEditor, step: PushAction, value: string): { id: strin
 }
 
 /** How many jobs and bytes one step takes, so that it stays within the meter's limits, however low those are set. */
-function roomOf({ store: { workLimits } }: QueueEditor): { readonly jobs: number; readonly bytes: number } {
+function roomOf({ host }: QueueEditor): { readonly jobs: number; readonly bytes: number } {
+  const { workLimits } = host.settings;
   return {
     jobs: Math.min(maxJobsPerStep, Math.floor(workLimits.maxKeysVisited / 16)),
     bytes: Math.min(bytesPerStep, workLimits.maxBytesTouched / 2),
@@ -91,7 +90,7 @@ function roomOf({ store: { workLimits } }: QueueEditor): { readonly jobs: number
 }
 
 function claim(editor: QueueEditor, step: Action<'claim'>, place: number): KvQueueResult {
-  const { count, ttlMs, worker } = step;
+  const { count, ttlMs } = step;
   const waiter = step.waiter ?? `${editor.moment.index}-${place}`;
   const { queue, meter } = editor;
   const room = roomOf(editor);
@@ -101,6 +100,7 @@ function claim(editor: QueueEditor, step: Action<'claim'>, place: number): KvQue
   const share = Math.max(1, queue.available - queue.promised + (own === undefined ? 0 : waiterOf(own).woken));
   const most = Math.min(count, room.jobs, queue.available, share);
   if (most === 0) return { jobs: [], waiter, ...wait(editor, waiter, count) };
+  const worker = editor.host.quota.keptOf('worker', step.worker, paidBytes.worker, most);
   const [lease, holder] = [editor.grant(ttlMs, place), JSON.stringify({ worker })];
   const jobs: KvClaimedJob[] = [];
   for (let bytes = 0; jobs.length < most && bytes < room.bytes && queue.jobs.ready.size > 0; ) {
@@ -117,13 +117,20 @@ function claim(editor: QueueEditor, step: Action<'claim'>, place: number): KvQue
   return { jobs, lease, waiter, ...wait(editor, waiter, count - jobs.length) };
 }
 
-/** The waiter goes to the end of the line. The command's maintenance wakes it, which the result foretells to save the worker a watch. */
+/**
+ * Puts the waiter at the end of the line. Returns `woken: true` if a job is already available, so the worker can claim
+ * without opening a watch.
+ */
 function wait(editor: QueueEditor, waiter: string, wants: number): KvQueueResult {
   const { queue } = editor;
   if (wants === 0) {
     editor.delete(`waiters/${waiter}`);
     return { woken: false };
   }
+  // The quota would reject the whole command, with the jobs that it has claimed or finished. So the worker asks again.
+  const hasRoom = editor.host.quota.hasRoomForWaiter(waiterCostOf(queue.jobs.keyCost, waiter));
+  if (!hasRoom && editor.store.hasPendingChanges && editor.get(`waiters/${waiter}`) === undefined)
+    return { woken: true };
   editor.put(`waiters/${waiter}`, `{"wants":${wants}}`);
   return { woken: queue.asleep.size === 1 && queue.available > queue.promised };
 }
@@ -133,15 +140,11 @@ function ack(editor: QueueEditor, step: Action<'ack'>, value: string | undefined
   if (job === undefined) return false;
   editor.erase(job);
   if (step.keepMs === undefined) return true;
-  const { bytes, quotaBytes } = editor.store;
-  const hasRoom = value === undefined || bytes + value.length <= quotaBytes;
+  const field = resultField(value);
+  const bytes = editor.queue.jobs.keyCost + resultIndexBytes + sizeOfText(`{"until":${sortable(0)}${field}}`);
+  const hasRoom = value === undefined || editor.host.quota.hasRoomForResult(value, bytes);
   const dropped = hasRoom ? step.dropped : 'the map was at its quota';
-  keepResult(
-    editor,
-    job.id,
-    step.keepMs,
-    dropped === undefined ? resultField(value) : `,"dropped":${JSON.stringify(dropped)}`,
-  );
+  keepResult(editor, job.id, step.keepMs, dropped === undefined ? field : `,"dropped":${JSON.stringify(dropped)}`);
   return true;
 }
 
@@ -154,8 +157,8 @@ function keepResult(editor: QueueEditor, name: string, keepMs: number, fields: s
   const { queue, store, moment } = editor;
   // Results expire together, so that a few wake-ups delete them all.
   const stepMs = Math.ceil(keepMs / 8);
-  const text = `{"until":${Math.ceil((moment.clusterTime + keepMs) / stepMs) * stepMs}${fields}}`;
-  const maxBytes = Math.min(maxResults.bytes, store.quotaBytes * maxResults.quotaShare) - text.length;
+  const text = `{"until":${Math.ceil((store.clock.startDelay(moment.clusterTime) + keepMs) / stepMs) * stepMs}${fields}}`;
+  const maxBytes = Math.min(maxResults.bytes, editor.host.settings.quotaBytes * maxResults.quotaShare) - text.length;
   while (queue.results.size >= maxResults.count || (queue.results.size > 0 && queue.resultBytes > maxBytes)) {
     // Not metered, since an acknowledgement must not fail for it. Each result is deleted once.
     store.delete(`${queue.prefix}results/${queue.results.first()![1].name}`, moment.index);
@@ -170,7 +173,8 @@ function giveBack(editor: QueueEditor, step: Action<'fail' | 'nack' | 'release'>
   const { attempts, backoff = action === 'fail' ? defaultBackoff : undefined } = job.meta;
   editor.unclaim(job);
   if (action === 'release' || (action === 'nack' && attempts === undefined)) {
-    editor.setMeta(job.id, error === undefined || editor.isAboveQuota ? { ended } : { ended, error });
+    const note = error === undefined ? undefined : editor.host.quota.keptOf('note', error, paidBytes.error, 2);
+    editor.setMeta(job.id, note === undefined ? { ended } : { ended, error: note });
   } else if (!editor.countFailure(job, error ?? 'its worker gave the job back', { ended })) return true;
   editor.delay(job, delayMs ?? (backoff === undefined || action === 'release' ? 0 : backoffOf(job, backoff)));
   return true;

@@ -2,9 +2,10 @@
  * A sliding window has two kinds of keys. A key that continues its prefix with a digit is one call, and ends with its lease. The key
  * `batches` holds any number of calls in at most 65 batches, each as `[ms, cost]`: it leaves the window `ms` before that key's lease ends.
  */
+
 import { guardOf } from '../../access/guard.js';
 import type { Write } from '../../engine/operations.js';
-import { runCommand } from '../../engine/writing.js';
+import type { MapState } from '../../map-state.js';
 import type { Moment } from '../../store/lease-times.js';
 import type { Store } from '../../store/store.js';
 import type { KvRateResult, RateCommand } from './command.js';
@@ -22,10 +23,11 @@ const maxKeysRead = 256;
 const batchText = String.raw`\[(0|[1-9]\d{0,15}),[1-9]\d{0,15}\]`;
 const batchesText = new RegExp(String.raw`^\[${batchText}(,${batchText}){0,99}\]$`);
 
-export function applyRate(store: Store, command: RateCommand, moment: Moment): KvRateResult {
+export function applyRate(map: MapState, command: RateCommand, moment: Moment): KvRateResult {
   const { prefix, shared, limit, windowMs, cost } = command;
+  const { store } = map;
   // The window is read without the engine, and its answer needs no write.
-  const guard = guardOf(store, moment.principal);
+  const guard = guardOf(map, moment.principal);
   guard?.prefix('write', prefix);
   for (const read of [prefix, shared]) guard?.prefix('read', read);
   const now = moment.clusterTime;
@@ -38,12 +40,12 @@ export function applyRate(store: Store, command: RateCommand, moment: Moment): K
     const retryAfterMs = Math.max(1, Math.min(windowMs, Math.ceil(timeOf(leaving, excess) - now)));
     return { allowed: false, remaining: Math.max(0, limit - used), retryAfterMs };
   }
-  const expiry = { ttlMs: windowMs };
+  const expiry = { ttlMs: windowMs, kind: map.rules.leaseKind(prefix) };
   const asKeys = limit <= maxKeysPerCall || (sharedKeys > 0 && cost <= maxKeysPerCall) || cost === 0;
   const writes: Write[] = asKeys
     ? Array.from({ length: cost }, () => ({ op: 'append', prefix, value: '1', expiry }))
     : [{ op: 'put', key: `${prefix}batches`, value: textWith(batches, command, now), expiry }];
-  runCommand(store, { root: { op: 'branch', conditions: [], ifHeld: writes, otherwise: [] } }, moment);
+  map.run({ root: { op: 'branch', conditions: [], ifHeld: writes, otherwise: [] } }, moment);
   return { allowed: true, remaining: limit - used - cost, retryAfterMs: 0 };
 }
 
@@ -57,7 +59,7 @@ function firstKeys({ tree, leases }: Store, prefix: string, count: number): Batc
   const batches: Batch[] = [];
   for (const [key, { lease }] of tree.peek().entries(`${prefix}0`)) {
     if (key >= `${prefix}:` || batches.length >= Math.min(count, maxKeysRead)) break;
-    batches.push([leases.get(lease)?.deadline ?? Number.MAX_SAFE_INTEGER, 1]);
+    batches.push([Math.min(leases.deadlineOf(leases.get(lease)), Number.MAX_SAFE_INTEGER), 1]);
   }
   return batches;
 }
@@ -75,8 +77,8 @@ function timeOf(batches: Batch[], cost: number): number {
 /** Those that are still in the window, oldest first. Anyone may write to the key, so another value counts as none. */
 function batchesOf({ tree, leases }: Store, key: string, now: number): Batch[] {
   const record = tree.peek().get(key);
-  const deadline = record && leases.get(record.lease)?.deadline;
-  if (deadline === undefined || !batchesText.test(record!.text)) return [];
+  const deadline = leases.deadlineOf(record && leases.get(record.lease));
+  if (deadline === Number.POSITIVE_INFINITY || !batchesText.test(record!.text)) return [];
   const batches = (JSON.parse(record!.text) as Batch[]).map(([ms, cost]): Batch => [deadline - ms, cost]);
   return batches.filter(([leavesAt]) => leavesAt > now);
 }

@@ -1,0 +1,61 @@
+import type { EntryContext } from './entry-context.js';
+import type { StateAccess } from './state-access.js';
+
+/** A large value within a command: see `MachineHooks.attachmentsOf`. */
+export interface Attachment {
+  /** The property names and array positions that lead to it. */
+  readonly path: readonly (string | number)[];
+  /** Any JSON value, a string of well-formed Unicode, or a string in canonical base64, whose bytes are stored. */
+  readonly form: 'json' | 'text' | 'base64';
+  /** What the string has before its base64. Default: nothing. */
+  readonly prefix?: string;
+}
+
+/**
+ * What the members' wall clocks said at an entry. The true date lies between the bounds if a majority of the voters has
+ * the right time. A bound is null while the leader knows too few clocks.
+ * @internal
+ */
+export interface ClockContext {
+  readonly earliest: number | null;
+  readonly latest: number | null;
+  /** Set if the entry has raised a lone member's application version: the last times from before that member started. */
+  readonly beforeStart?: Pick<EntryContext, 'clusterTime' | 'wallTime'> | undefined;
+}
+
+/**
+ * What core offers `@raft/kv` beyond the contract of a state machine.
+ * @internal
+ */
+export interface MachineHooks<C = unknown> {
+  /**
+   * With the JSON codec: the long values of a command, which are stored behind its JSON, where bytes need no base64 and
+   * nothing is parsed until it is read. `apply` gets an equal command. Releases before feature level 4 cannot read such an entry,
+   * so return none until the application version shows that every member is newer.
+   */
+  attachmentsOf?(command: C): readonly Attachment[];
+  /**
+   * With the JSON codec: a faster way to the command that `apply` gets. Undefined leaves it to the codec.
+   */
+  decodeCommand?(bytes: Uint8Array): unknown;
+  /**
+   * Whether a command may have twice the size of others, while `maxCommandBytes` has its default.
+   * etcd's protocol allows larger requests.
+   */
+  isLargeCommand?(command: C): boolean;
+  /**
+   * A small command that this member proposes by itself, to put a fact about itself into the state; undefined while the state is up
+   * to date. It is asked on every tick, and may be applied more than once.
+   */
+  memberCommand?(member: { readonly nodeId: string; readonly members: readonly string[] }): unknown;
+  /**
+   * Applies an entry that records the date. A leader appends one before the first command of its term, and another when
+   * the bounds move. Deterministic, like `apply`. Releases before 0.3 skip these entries, so change no state until the
+   * application version shows that every member is newer.
+   */
+  onClock?(entry: EntryContext & ClockContext): void;
+  /** The state machine's own metrics, which core only passes on. Ages are counted up to the date `wallNow`. */
+  metrics?(wallNow: number): unknown;
+  /** The state machine's users. Without it, servers reject the credentials of users. */
+  readonly access?: StateAccess;
+}

@@ -1,0 +1,107 @@
+import type { Replica } from '../../consensus/replica.js';
+import type { Time } from '../../consensus/state/options.js';
+import { EntryType } from '../../contracts/entry-block.js';
+import type { ClockContext, MachineHooks } from '../../contracts/machine-hooks.js';
+import { encodeControl } from '../../log/control-entry.js';
+import { FeatureLevel } from '../../log/feature-level.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { Driver } from '../loop/driver.js';
+
+/** A wall clock minus this node's monotonic clock lies between these. They differ by the delay of messages. */
+export interface WallOffset {
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface ClockProposerParts {
+  readonly replica: Replica;
+  readonly driver: Driver;
+  readonly capabilities: Pick<Capabilities, 'use' | 'stated'>;
+  readonly options: { readonly applicationVersion: number; readonly hooks: Pick<MachineHooks, 'onClock'> };
+  /** The times of the last entry or snapshot that was found at the start. */
+  readonly beforeStart: ClockContext['beforeStart'];
+  wallOffsetOf(id: string): WallOffset;
+}
+
+/** A smaller movement of a bound is not worth an entry. */
+const toleranceMs = 100;
+
+/** On the leader: records the date that a quorum of the voters' clocks confirms. See `MachineHooks.onClock`. */
+export class ClockProposer {
+  readonly #parts: ClockProposerParts;
+  #recorded = { term: 0, low: 0, high: 0 };
+  #fedTerm = 0;
+  #beforeStart: ClockContext['beforeStart'];
+
+  constructor(parts: ClockProposerParts) {
+    this.#parts = parts;
+    if (parts.replica.others().length === 0) this.#beforeStart = parts.beforeStart;
+  }
+
+  /** Call before commands are proposed, so that the date precedes the first command of a term. */
+  feed(time: Time): void {
+    const { leadership, term } = this.#parts.replica;
+    if (leadership === null || term === this.#fedTerm) return;
+    this.#fedTerm = term;
+    if (this.#isWanted) this.#append(time);
+    this.#beforeStart = undefined;
+  }
+
+  /** Call on every tick. */
+  poll(): void {
+    const { replica, driver } = this.#parts;
+    if (replica.leadership === null || replica.term !== this.#fedTerm || !this.#isWanted) return;
+    const { low, high } = this.#agreed(driver.time());
+    const recorded = this.#recorded;
+    const hasMoved = Math.abs(low - recorded.low) > toleranceMs || Math.abs(high - recorded.high) > toleranceMs;
+    if (hasMoved || recorded.term !== replica.term) driver.input(() => this.#append(driver.time()));
+  }
+
+  /** The bounds of the date, for an entry that is appended at this time. Undefined if the state machine needs none. */
+  dateAt(time: Time): ClockContext | undefined {
+    const { options, replica } = this.#parts;
+    if (options.hooks.onClock === undefined) return undefined;
+    const { low, high } = this.#agreed(time);
+    this.#recorded = { term: replica.term, low, high };
+    const dateOf = (offset: number): number | null => (Number.isFinite(offset) ? time.now + offset : null);
+    return { earliest: dateOf(low), latest: dateOf(high) };
+  }
+
+  /** Recording the date must not be what prevents another member's rollback to a release without control entries. */
+  get #isWanted(): boolean {
+    const { replica, options, capabilities } = this.#parts;
+    if (options.hooks.onClock === undefined || options.applicationVersion === 1) return false;
+    return (capabilities.stated.levelInUse ?? 0) >= FeatureLevel.controlEntries || replica.others().length === 0;
+  }
+
+  /** A quorum of the clocks is at or above `low`, and a quorum at or below `high`. So a minority moves neither too far. */
+  #agreed({ now, wall }: Time): WallOffset {
+    const { replica, wallOffsetOf } = this.#parts;
+    const own = wall - now;
+    const offsets = replica.configuration.voters.map((id) => {
+      const offset = id === replica.id ? null : wallOffsetOf(id);
+      // A clock that cannot be told from this one counts as equal, so that the delay of messages changes nothing.
+      const isEqual =
+        offset === null || (offset.low - 1 <= own && own <= offset.high + 1 && Number.isFinite(offset.high));
+      return isEqual ? { low: own, high: own } : offset;
+    });
+    const last = Math.floor(offsets.length / 2);
+    return {
+      low: offsets.sort((a, b) => b.low - a.low)[last]!.low,
+      high: offsets.sort((a, b) => a.high - b.high)[last]!.high,
+    };
+  }
+
+  /** A lone member raises the version in the same entry, so that no deadline passes under the earlier version's rules. */
+  #append(time: Time): void {
+    const { replica, options, capabilities } = this.#parts;
+    capabilities.use(FeatureLevel.controlEntries);
+    const version = replica.others().length === 0 ? options.applicationVersion : 1;
+    const data = encodeControl({
+      kind: 'version',
+      version,
+      clock: { ...this.dateAt(time)!, beforeStart: this.#beforeStart },
+    });
+    if (!replica.propose([{ type: EntryType.control, data }], time).accepted) this.#recorded.term = 0;
+  }
+}

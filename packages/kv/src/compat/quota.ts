@@ -1,0 +1,76 @@
+import { Refusal } from '../engine/refusal.js';
+import { leaseOverheadBytes, type Quota, type QuotaParts } from '../quota.js';
+import { namespaceLength, recipesPrefix } from '../recipes/layout.js';
+import { type KvRecord, recordOverheadBytes } from '../store/record.js';
+
+const jobOverheadBytes = 200;
+const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
+const briefErrorLength = 100;
+
+/** The keys of recipes, apart from rate limits. The group is set for those of jobs, which count as data. */
+const recipeKey = /^(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|results)\/)?/;
+
+/** The quota of application version 3, with its own account. Its exceptions have no bound on their total. */
+export class Version3Quota implements Quota {
+  readonly needsEviction = false;
+  readonly #parts: QuotaParts;
+  #data = 0;
+  #recipes = 0;
+  /** The sizes before the command, plus the growth that is exempt. */
+  #allowed = { bytes: 0, data: 0 };
+
+  constructor(parts: QuotaParts) {
+    this.#parts = parts;
+  }
+
+  get bytes(): number {
+    return this.#data + this.#recipes + this.#parts.store.leases.granted * leaseOverheadBytes;
+  }
+
+  replaced(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
+    const growth = sizeOf(record) - sizeOf(previous);
+    const at = namespaceLength(key);
+    const match = at < 0 ? null : recipeKey.exec(key.slice(at + recipesPrefix.length));
+    if (match === null) this.#data += growth;
+    else if (match[1] === undefined) this.#recipes += growth;
+    else this.#data += growth + jobOverheadBytes * (Number(record !== undefined) - Number(previous !== undefined));
+  }
+
+  begin(): void {
+    this.#allowed = { bytes: this.bytes, data: this.#data };
+  }
+
+  admit(): void {
+    const { quotaBytes } = this.#parts.settings;
+    const { bytes, data } = this.#allowed;
+    if (this.bytes <= Math.max(quotaBytes, bytes)) return;
+    const hasReserve = this.bytes - this.#data <= Math.max(reserve.leastBytes, quotaBytes * reserve.share);
+    if (this.#data > data || !hasReserve) throw new Refusal({ kind: 'quotaExceeded', bytes, quotaBytes });
+  }
+
+  forAcceptedJobs<T>(step: () => T): T {
+    const [bytes, data] = [this.bytes, this.#data];
+    const result = step();
+    this.#allowed.bytes += Math.max(0, this.bytes - bytes);
+    this.#allowed.data += Math.max(0, this.#data - data);
+    return result;
+  }
+
+  hasRoomForResult(value: string): boolean {
+    return this.bytes + value.length <= this.#parts.settings.quotaBytes;
+  }
+
+  hasRoomForWaiter(): boolean {
+    return true;
+  }
+
+  keptOf(what: 'error' | 'note' | 'worker', text: string): string | undefined {
+    if (what === 'worker' || this.bytes <= this.#parts.settings.quotaBytes) return text;
+    return what === 'error' ? text.slice(0, briefErrorLength) : undefined;
+  }
+}
+
+function sizeOf(record: KvRecord | undefined): number {
+  if (record === undefined) return 0;
+  return record.bytes + recordOverheadBytes + (record.lease === '' ? 0 : leaseOverheadBytes);
+}

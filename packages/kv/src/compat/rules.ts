@@ -1,0 +1,42 @@
+import { crc32 } from 'node:zlib';
+import type { QuotaParts } from '../quota.js';
+import type { Rules } from '../rules.js';
+import type { Moment } from '../store/lease-times.js';
+import type { KvRecord } from '../store/record.js';
+import type { Store } from '../store/store.js';
+import { portableOf } from '../store/value.js';
+import { sortingByteOrder } from './byte-order.js';
+import { Version3Quota } from './quota.js';
+
+const leasesPerWake = 1_000;
+const keysPerWake = 50_000;
+
+/** The rules of application versions 1 to 3. They must never change. */
+export function earlierRules(parts: QuotaParts): Rules {
+  const quota = new Version3Quota(parts);
+  return {
+    quota,
+    replaced: (key, previous, record) => quota.replaced(key, previous, record),
+    fingerprint: (sum, { key, record, previous }) => (sum + checksumOf(key, record) - checksumOf(key, previous)) | 0,
+    leaseKind: () => 'claim',
+    expireLeases,
+    byteOrder: () => sortingByteOrder,
+  };
+}
+
+function checksumOf(key: string, record: KvRecord | undefined): number {
+  if (record === undefined) return 0;
+  return crc32(portableOf(record.text), crc32(`${record.version}:${key.length}:${key}${record.lease}`));
+}
+
+function expireLeases(store: Store, { index, clusterTime }: Moment): void {
+  for (let ended = 0, deleted = 0, last = 0; ; ended++) {
+    const lease = store.leases.earliest('granted');
+    if (lease === undefined || lease.deadline > clusterTime) return;
+    // Core delays a wake-up for an unchanged time, so leases with one deadline end together unless they have many keys.
+    if (ended >= leasesPerWake && lease.deadline !== last) return;
+    if (deleted >= keysPerWake && store.level >= 3) return;
+    last = lease.deadline;
+    deleted += store.expire(lease.id, index);
+  }
+}

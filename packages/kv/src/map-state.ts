@@ -1,0 +1,171 @@
+import type { EntryContext } from '@raft/core';
+import { guardOf } from './access/guard.js';
+import { AccessModel } from './access/model.js';
+import { earlierRules } from './compat/rules.js';
+import { Meter } from './engine/meter.js';
+import type { Outcome, Program } from './engine/operations.js';
+import { Refusal } from './engine/refusal.js';
+import { Writing } from './engine/writing.js';
+import { Account, costOf, type Quota } from './quota.js';
+import { Schedules } from './recipes/cron-metrics.js';
+import { accountOf, namespaceLength } from './recipes/layout.js';
+import { settleQueues, wakeQueues } from './recipes/queue/maintenance.js';
+import { Queues } from './recipes/queue/queues.js';
+import { currentRules, type Rules } from './rules.js';
+import type { Change } from './store/change.js';
+import type { Moment } from './store/lease-times.js';
+import type { KvRecord } from './store/record.js';
+import { Settings } from './store/settings.js';
+import { type ReadableStore, Store, type StoreObserver } from './store/store.js';
+
+/** What a query gets. */
+export interface ReadableMap extends Readonly<Pick<MapState, 'access' | 'isFull' | 'queryMeter'>> {
+  readonly store: ReadableStore;
+  readonly settings: Readonly<Pick<Settings, 'limits' | 'workLimits'>>;
+  readonly quota: Pick<Quota, 'bytes'>;
+  readonly queues: Pick<Queues, 'byPrefix' | 'dates'>;
+}
+
+/** The replicated state: the store, and the layers around it. It is the only place that connects them. */
+export class MapState implements StoreObserver {
+  readonly store: Store = new Store(this);
+  readonly settings = new Settings(this.store);
+  readonly account = new Account();
+  readonly queues = new Queues(this.account);
+  readonly schedules = new Schedules();
+  rules: Rules;
+  /** See `Rules.fingerprint`. */
+  fingerprint = 0;
+  /** The size of the data and the quota when that last rejected a write. It decides no command, and is in no snapshot. */
+  lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
+  onChange: (change: Change) => void = () => {};
+  #access = new AccessModel();
+
+  constructor(version = 1) {
+    this.store.level = version;
+    this.rules = version >= 4 ? currentRules(this) : earlierRules(this);
+  }
+
+  get quota(): Quota {
+    return this.rules.quota;
+  }
+
+  /** The users and roles. They have a limit of their own, so an administrator can change them while the map is full. */
+  get access(): AccessModel {
+    return this.#access;
+  }
+
+  set access(model: AccessModel) {
+    this.account.data += model.bytes - this.#access.bytes;
+    this.#access = model;
+  }
+
+  /** The map has reached its quota, or the quota has rejected a write and neither has changed since. */
+  get isFull(): boolean {
+    const { lastRefusal, account } = this;
+    const { quotaBytes } = this.settings;
+    if (this.quota.bytes - account.results >= quotaBytes) return true;
+    return lastRefusal?.dataBytes === account.data && lastRefusal.quotaBytes === quotaBytes;
+  }
+
+  /** The cluster time at which a lease or a queue is due; infinity for never. */
+  get wakeTime(): number {
+    const { leases, level, clock } = this.store;
+    const ofQueues = (level >= 3 ? this.queues.earliest?.time : undefined) ?? Number.POSITIVE_INFINITY;
+    // Core pauses before a wake-up for an unchanged time. A backlog is due at each new entry, so it needs no pause.
+    return Math.max(clock.clusterTime, Math.min(leases.nextDeadline, ofQueues - clock.offsetMs));
+  }
+
+  commandMeter(): Meter {
+    return new Meter(this.store.level >= 3 ? this.settings.workLimits : null);
+  }
+
+  /** A query runs in slices, so it may go through the map twice. It may return all of it only if its caller `streams`. */
+  queryMeter(streams: boolean): Meter {
+    const { tree, history } = this.store;
+    const { maxKeysVisited, maxBytesTouched } = this.settings.workLimits;
+    return new Meter({
+      maxKeysVisited: maxKeysVisited + 2 * (tree.size + history.length),
+      maxBytesTouched: maxBytesTouched + (streams ? 2 * this.quota.bytes + history.bytes : 0),
+    });
+  }
+
+  /** Runs a program through all layers, as one revision. If it throws, nothing has changed. */
+  run(program: Program, moment: Moment, meter = this.commandMeter()): Outcome {
+    const { store, rules } = this;
+    const { sequence } = store;
+    const caller = guardOf(this, moment.principal);
+    caller?.step(program.root);
+    rules.quota.begin();
+    try {
+      const outcome = new Writing(store, program, { moment, meter, rules, caller }).run();
+      rules.quota.admit();
+      settleQueues(this, moment, sequence);
+      store.commit();
+      return outcome;
+    } catch (error) {
+      store.rollBack();
+      store.sequence = sequence;
+      if (error instanceof Refusal && error.reason.kind === 'quotaExceeded')
+        this.lastRefusal = { dataBytes: this.account.data, quotaBytes: this.settings.quotaBytes };
+      throw error;
+    } finally {
+      this.queues.flush();
+    }
+  }
+
+  /** Does a bounded part of what is due. */
+  wake(moment: Moment): void {
+    const lapses = this.queues.lapsesDuring(() => this.rules.expireLeases(this.store, moment));
+    if (this.store.level >= 3) wakeQueues(this, moment, lapses);
+    this.store.commit();
+    this.queues.flush();
+  }
+
+  upgrade(version: number, { index, clusterTime, wallTime = 0 }: EntryContext): void {
+    const { store, queues } = this;
+    const { level: before, leases } = store;
+    store.upgrade(version, index);
+    if (before < 3 && version >= 3) {
+      this.settings.adoptHistoryLimits();
+      // The ids of jobs that are there already have followed the cluster time.
+      if (queues.byPrefix.size > 0) queues.dates.note(0, clusterTime * 1_000, wallTime);
+    }
+    if (before < 4 && version >= 4) {
+      this.rules = currentRules(this);
+      for (const [id, lease] of leases.view().entries()) {
+        const isTtl = lease.kind === 'claim' && leases.keysOf(id).every((key) => this.rules.leaseKind(key) === 'ttl');
+        if (isTtl) leases.set({ ...lease, kind: 'ttl' });
+      }
+    }
+  }
+
+  /** Takes a key of a snapshot. Before version 4, a snapshot has no fingerprint. */
+  load(key: string, record: KvRecord): void {
+    this.store.load(key, record);
+    if (this.store.level >= 4) return;
+    this.fingerprint = this.rules.fingerprint(this.fingerprint, {
+      key,
+      version: record.version,
+      record,
+      previous: undefined,
+    });
+  }
+
+  replaced(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
+    this.rules.replaced?.(key, previous, record);
+    const at = namespaceLength(key);
+    if (at >= 0 && this.queues.replace(key, at, previous, record)) return;
+    const growth = costOf(key, record) - costOf(key, previous);
+    if (at < 0) this.account.data += growth;
+    else {
+      this.account[accountOf(key, at)] += growth;
+      this.schedules.replace(key, at, record);
+    }
+  }
+
+  committed(change: Change): void {
+    this.fingerprint = this.rules.fingerprint(this.fingerprint, change);
+    this.onChange(change);
+  }
+}

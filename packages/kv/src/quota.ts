@@ -1,0 +1,155 @@
+/**
+ * The map's one account of memory, and the only place that decides what fits. Its numbers decide the results of commands,
+ * so they must be equal in every release that has application version 4.
+ */
+import { Refusal } from './engine/refusal.js';
+import { asciiLength } from './store/byte-keys.js';
+import { type KvRecord, recordOverheadBytes } from './store/record.js';
+
+/** What the heap needs for a lease, or for the entry of a key in its lease. */
+export const leaseOverheadBytes = 250;
+/** What `Store.byBytes` needs for a key, besides its bytes. */
+const byteIndexOverheadBytes = 40;
+
+/** What the locks may take above the quota. The other recipes get half as much. */
+const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
+/** What the results of all queues may take together. */
+const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
+/** Optional text is kept up to this share of the quota, so that it never makes the map full. */
+const detailsShare = 3 / 4;
+
+/** What the heap needs for a key and its record. */
+export function costOf(key: string, record: KvRecord | undefined): number {
+  if (record === undefined) return 0;
+  return record.bytes + keyOverheadOf(key) + (record.lease === '' ? 0 : leaseOverheadBytes);
+}
+
+export function keyOverheadOf(key: string): number {
+  return recordOverheadBytes + (asciiLength(key) < 0 ? 0 : byteIndexOverheadBytes + Buffer.byteLength(key));
+}
+
+/** The bytes of the map, by what happens to them when it is full. They follow from the replicated state alone. */
+export class Account {
+  /** Keys, jobs, rate windows and users. They do not grow beyond the quota. */
+  data = 0;
+  /** Locks, elections and cron. They have a reserve, since a program may need them before it can delete anything. */
+  locks = 0;
+  /** Counters, idle workers and queues without jobs. They have another reserve, so that they cannot use up the first. */
+  recipes = 0;
+  /** The results of finished jobs. They are evicted to make room. */
+  results = 0;
+}
+
+export interface QuotaParts {
+  readonly account: Account;
+  readonly settings: { readonly quotaBytes: number };
+  readonly store: { readonly leases: { readonly granted: number } };
+}
+
+/** The decisions of one application version. */
+export interface Quota {
+  /** The size of the map. */
+  readonly bytes: number;
+  /** Call before a command's first write. */
+  begin(): void;
+  /** Call after its last write. Throws a `Refusal` if the writes do not fit. */
+  admit(): void;
+  /** Runs a step on jobs that the map has accepted. A full map must still process them. */
+  forAcceptedJobs<T>(step: () => T): T;
+  /** Whether the current command must evict a result. */
+  readonly needsEviction: boolean;
+  /** Whether the stored form of a result can be kept, which takes `bytes` in all. */
+  hasRoomForResult(value: string, bytes: number): boolean;
+  hasRoomForWaiter(bytes: number): boolean;
+  /** The part of a text that a job keeps. Its push has paid for `paidBytes`, and the rest needs room. */
+  keptOf(what: 'error' | 'note' | 'worker', text: string, paidBytes: number, copies?: number): string | undefined;
+}
+
+export class MapQuota implements Quota {
+  readonly #parts: QuotaParts;
+  readonly #before = new Account();
+
+  constructor(parts: QuotaParts) {
+    this.#parts = parts;
+  }
+
+  get bytes(): number {
+    return this.#keptBytes + this.#parts.account.results;
+  }
+
+  begin(): void {
+    const { account } = this.#parts;
+    this.#before.data = account.data;
+    this.#before.locks = this.#lockBytes;
+    this.#before.recipes = account.recipes;
+    this.#before.results = account.results;
+  }
+
+  admit(): void {
+    const { account, settings } = this.#parts;
+    const { data, locks, recipes } = this.#before;
+    const bytes = data + locks + recipes;
+    if (this.#keptBytes <= Math.max(settings.quotaBytes, bytes)) return;
+    const fits =
+      account.data <= data &&
+      (this.#lockBytes <= locks || this.#fitsReserve(this.#lockBytes, this.#reserveBytes)) &&
+      (account.recipes <= recipes || this.#fitsReserve(account.recipes, this.#reserveBytes / 2));
+    if (!fits) throw new Refusal({ kind: 'quotaExceeded', bytes, quotaBytes: settings.quotaBytes });
+  }
+
+  /** Such a step needs no exception, because the push has paid for all that it writes: see `recipes/queue/cost.ts`. */
+  forAcceptedJobs<T>(step: () => T): T {
+    return step();
+  }
+
+  /** A command that shrinks a full map evicts nothing, so the caller that waits for a job can still read its result. */
+  get needsEviction(): boolean {
+    const { account, settings } = this.#parts;
+    if (account.results === 0) return false;
+    if (account.results > this.#resultBudget) return true;
+    const { data, locks, recipes, results } = this.#before;
+    return this.bytes > Math.max(settings.quotaBytes, data + locks + recipes + results);
+  }
+
+  hasRoomForResult(_value: string, bytes: number): boolean {
+    const { data, locks, recipes } = this.#before;
+    const fits = this.#keptBytes + bytes <= Math.max(this.#parts.settings.quotaBytes, data + locks + recipes);
+    return fits && bytes <= this.#resultBudget / 2;
+  }
+
+  hasRoomForWaiter(bytes: number): boolean {
+    return this.#fitsReserve(this.#parts.account.recipes, this.#reserveBytes / 2 - bytes);
+  }
+
+  keptOf(_what: string, text: string, paidBytes: number, copies = 1): string {
+    // As JSON, a character takes up to six bytes.
+    if (this.#keptBytes + 6 * text.length * copies <= this.#parts.settings.quotaBytes * detailsShare) return text;
+    let kept = text.slice(0, paidBytes);
+    while (Buffer.byteLength(JSON.stringify(kept)) > paidBytes + 2 || /\p{Surrogate}$/u.test(kept))
+      kept = kept.slice(0, -1);
+    return kept;
+  }
+
+  /** What cannot be evicted. */
+  get #keptBytes(): number {
+    const { data, recipes } = this.#parts.account;
+    return data + recipes + this.#lockBytes;
+  }
+
+  get #lockBytes(): number {
+    return this.#parts.account.locks + this.#parts.store.leases.granted * leaseOverheadBytes;
+  }
+
+  get #resultBudget(): number {
+    return Math.max(resultBudget.leastBytes, this.#parts.settings.quotaBytes * resultBudget.share);
+  }
+
+  get #reserveBytes(): number {
+    return Math.max(reserve.leastBytes, this.#parts.settings.quotaBytes * reserve.share);
+  }
+
+  /** A reserve is there even if the map is far above its quota, as after the quota was lowered. */
+  #fitsReserve(usedBytes: number, reserveBytes: number): boolean {
+    return Math.min(usedBytes, this.#keptBytes - this.#parts.settings.quotaBytes) <= reserveBytes;
+  }
+}

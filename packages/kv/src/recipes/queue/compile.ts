@@ -1,0 +1,32 @@
+/** Compiles the conditions and steps of queues, which have been checked, to the engine's operations. */
+import type { Condition, Write } from '../../engine/operations.js';
+import { storedValue } from '../../native/values.js';
+import type { WireValue } from '../../protocol.js';
+import { QueueEditor, type QueueHost } from './editor.js';
+import { queuePrefix } from './layout.js';
+import { acknowledgeable, push, runQueueStep } from './steps.js';
+import type { DeliveryCondition, KvPushStep, QueueStep } from './types.js';
+
+export function compileDelivery(delivery: DeliveryCondition, { queues }: QueueHost): Condition {
+  const prefix = queuePrefix(delivery);
+  const holds = (): boolean => {
+    const queue = queues.byPrefix.get(prefix);
+    return queue !== undefined && acknowledgeable(queue, delivery) !== undefined;
+  };
+  return { on: 'recipe', prefix, is: '=', holds };
+}
+
+export function compileQueueStep(step: KvPushStep | QueueStep, host: QueueHost): Write {
+  const prefix = queuePrefix(step);
+  return {
+    op: 'recipe',
+    prefix,
+    run(moment, meter, place) {
+      const editor = new QueueEditor(host, host.queues.open(prefix), moment, meter);
+      meter.visit();
+      if (step.type === 'push') return push(editor, step, storedValue(step));
+      const value = step.action === 'ack' && step.value !== undefined ? storedValue(step as WireValue) : undefined;
+      return host.quota.forAcceptedJobs(() => runQueueStep(editor, step, value, place));
+    },
+  };
+}

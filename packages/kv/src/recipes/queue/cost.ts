@@ -1,0 +1,68 @@
+/**
+ * What the quota counts for a queue. A push pays for all that its job can need later: a claim, a count of attempts and a
+ * failure record. So claiming, failing and retrying never grow the map, and need no exception from its quota.
+ *
+ * These numbers decide the results of commands, so they must be equal in every release that has application version 4.
+ */
+import { keyOverheadOf, leaseOverheadBytes } from '../../quota.js';
+import type { KvRecord } from '../../store/record.js';
+import { sizeOfText, sizeOfValue } from '../../store/value.js';
+import type { Meta } from './records.js';
+
+/** How much of an error and of a worker's name a push pays for. */
+export const paidBytes = { error: 100, worker: 64 };
+
+/** What the indexes need for each of these. */
+const indexBytes = { queue: 4_000, job: 250, name: 100, waiter: 200, result: 200 };
+/** The longest JSON that the map writes for each of these, without the texts in it. */
+const jsonBytes = { attempts: 16, claim: 13, meta: 250, backoff: 130, queueKey: 120, window: 2_400 };
+
+/** What any key of a job costs without its value. It is the same in every directory, so moving a job costs nothing. */
+export function keyCostOf(prefix: string): number {
+  const key = `${prefix}attempts/0000000000000000`;
+  return keyOverheadOf(key) + sizeOfText(key);
+}
+
+/** The size of a key other than the job's value. */
+export function sideCostOf(keyCost: number, record: KvRecord | undefined): number {
+  if (record === undefined) return 0;
+  return keyCost + Buffer.byteLength(record.text) + (record.lease === '' ? 0 : leaseOverheadBytes);
+}
+
+export function valueCostOf(keyCost: number, record: KvRecord | undefined): number {
+  if (record === undefined) return 0;
+  return keyCost + sizeOfValue(record.text) + (record.lease === '' ? 0 : leaseOverheadBytes);
+}
+
+/** What a job costs besides its value. `sideBytes` exceeds what was paid only with a long worker name or edited keys. */
+export function jobCostOf(keyCost: number, job: { folders: number; sideBytes: number; meta: Meta }): number {
+  if (job.folders === 0) return indexBytes.job + job.sideBytes;
+  const { group, dedupeKey, error, backoff } = job.meta;
+  const claim = leaseOverheadBytes + jsonBytes.claim + paidBytes.worker;
+  const options = nameCostOf(group) + nameCostOf(dedupeKey) + (backoff === undefined ? 0 : jsonBytes.backoff);
+  const paid = 3 * keyCost + jsonBytes.attempts + claim + jsonBytes.meta + errorCostOf(error) + options;
+  return indexBytes.job + Math.max(paid, job.sideBytes);
+}
+
+/** A name is in the stored JSON, in its parsed form, and in the key of an index. */
+function nameCostOf(name: string | undefined): number {
+  return name === undefined ? 0 : indexBytes.name + 3 * sizeOfText(JSON.stringify(name));
+}
+
+/** An error is in the stored JSON and in its parsed form. */
+function errorCostOf(error: string | undefined): number {
+  const json = error === undefined ? '' : JSON.stringify(error);
+  return Buffer.byteLength(json) <= paidBytes.error + 2 ? paidBytes.error : 2 * sizeOfText(json);
+}
+
+/** It includes the lease that a waiter gets when it is woken. */
+export const waiterCostOf = (keyCost: number, name: string): number =>
+  keyCost + leaseOverheadBytes + indexBytes.waiter + 2 * sizeOfText(name);
+
+export const resultIndexBytes = indexBytes.result;
+
+/** The indexes of a queue, and what it has paid for the keys `settings`, `failures` and `window`. */
+export function queueCostOf(keyCost: number, ownKeyBytes: number): number {
+  const paid = 3 * keyCost + 2 * jsonBytes.queueKey + jsonBytes.window;
+  return indexBytes.queue - jsonBytes.window + 2 * keyCost + Math.max(paid, ownKeyBytes);
+}

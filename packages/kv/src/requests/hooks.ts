@@ -1,0 +1,50 @@
+import type { JobFigures, MachineHooks } from '@raft/core';
+import { isRequestAs } from '../access/requests.js';
+import { isObject } from '../checks/fields.js';
+import { etcdAttachments } from '../etcd/compile.js';
+import type { MapState } from '../map-state.js';
+import { nativeAttachments } from '../native/commands.js';
+import type { MapCommand } from '../protocol.js';
+import { qualifiedName } from '../recipes/layout.js';
+import { statusOf } from '../recipes/queue/queries.js';
+import { mapAccess } from './map-access.js';
+
+/** A smaller map fits every heap, so members put nothing about theirs into the log. */
+const leastBytesForQuota = 1024 * 1024;
+
+/** The hooks that only read the state. `current` gives the state, which a snapshot replaces. */
+export function mapHooks(current: () => MapState): MachineHooks {
+  return {
+    access: mapAccess(current),
+    attachmentsOf(given) {
+      const [command, path] = isRequestAs(given) ? [given.request, ['request']] : [given, []];
+      if (current().store.level < 3 || !isObject(command) || command.payload !== undefined) return [];
+      return command.type === 'etcd'
+        ? etcdAttachments(command.request, [...path, 'request'])
+        : nativeAttachments(command, path);
+    },
+    isLargeCommand(given) {
+      const command = isRequestAs(given) ? given.request : given;
+      return isObject(command) && command.type === 'etcd';
+    },
+    memberCommand({ nodeId, members }): MapCommand | undefined {
+      const { store, quota, settings } = current();
+      const { memberQuotas, ownQuotaBytes: quotaBytes } = settings;
+      const matters = settings.hasOwnQuota || quota.bytes >= leastBytesForQuota || memberQuotas.size > 0;
+      if (store.level < 3 || !matters) return undefined;
+      const isStated =
+        memberQuotas.get(nodeId) === quotaBytes && [...memberQuotas.keys()].every((id) => members.includes(id));
+      return isStated ? undefined : { type: 'memberQuota', member: nodeId, quotaBytes, members };
+    },
+    metrics(wallNow): JobFigures {
+      const map = current();
+      return {
+        queues: Array.from(map.queues.byPrefix.entries(), ([prefix, queue]) => ({
+          ...statusOf(map, queue, wallNow),
+          name: qualifiedName(prefix),
+        })),
+        schedules: map.schedules.figures(map.store.tree.peek(), wallNow),
+      };
+    },
+  };
+}

@@ -1,0 +1,65 @@
+import type { ClockContext, EntryContext } from '@raft/core';
+
+/** Bounds of a date that are this close come from clocks that agree. */
+const agreementMs = 1_000;
+
+/**
+ * The clock of job delays, key TTLs and rate windows: *elapsed time* is the cluster time plus `offsetMs`. Unlike the
+ * cluster time, it counts downtime and does not jump at a restore. It is replicated state from application version 4.
+ *
+ * Invariant: between any two entries it advances no more than real time, if a majority of the wall clocks is right.
+ *
+ * Example: at elapsed time 100 s the date is at most 12:00:00, and all members stop. The next leader starts at 100 s, and
+ * records that the date is at least 12:05:00. So `offsetMs` rises by 300 s. Within a term there is no downtime, so
+ * setting the wall clocks then only moves `origin`.
+ */
+export class ElapsedClock {
+  offsetMs = 0;
+  /** Of the last entry. */
+  clusterTime = 0;
+  term = 0;
+  /** The latest date at which the elapsed time can have been 0, by the dates of this term. */
+  origin: number | null = null;
+  /** The `origin` from before this term, while the downtime can still be counted. */
+  previousOrigin: number | null = null;
+  /** The cluster time has jumped since the last entry, by an amount that says nothing about real time. */
+  hasJumped = false;
+
+  /** Call before each entry. */
+  advance({ term, clusterTime }: Pick<EntryContext, 'term' | 'clusterTime'>): void {
+    if (this.hasJumped) this.offsetMs -= Math.floor(clusterTime - this.clusterTime);
+    this.hasJumped = false;
+    this.clusterTime = clusterTime;
+    if (term === this.term) return;
+    this.term = term;
+    this.previousOrigin ??= this.origin;
+    this.origin = null;
+  }
+
+  /** Starts from an entry of an earlier application version, so that the downtime of an upgrade or restore counts too. */
+  startAt({ clusterTime, wallTime }: Pick<EntryContext, 'clusterTime' | 'wallTime'>): void {
+    this.clusterTime = clusterTime;
+    this.hasJumped = true;
+    this.previousOrigin = wallTime - clusterTime;
+  }
+
+  /** Takes the bounds of the date at the current entry. While clocks disagree, a later member may prove more downtime. */
+  observe({ earliest, latest }: ClockContext): void {
+    if (this.previousOrigin !== null && earliest !== null) {
+      this.offsetMs += Math.max(0, Math.floor(earliest - this.previousOrigin - this.at(this.clusterTime)));
+      if (latest !== null && latest - earliest <= agreementMs) this.previousOrigin = null;
+    }
+    this.origin = latest === null ? null : latest - this.at(this.clusterTime);
+  }
+
+  /** The elapsed time at a cluster time. */
+  at(clusterTime: number): number {
+    return clusterTime + this.offsetMs;
+  }
+
+  /** The elapsed time from which a new delay runs. Earlier downtime would shorten the delay, so no more is counted. */
+  startDelay(clusterTime: number): number {
+    this.previousOrigin = null;
+    return this.at(clusterTime);
+  }
+}

@@ -1,0 +1,104 @@
+import { defaultSharedLimits } from './history.js';
+import { defaultHistory, defaultWork, heapShares, type KvLimits, type KvStateMachineOptions } from './limits.js';
+import type { Store } from './store.js';
+
+/** Works out the limits that hold, from those of the cluster, the members' quotas and this member's options. */
+export class Settings {
+  /** The limits that were set for the cluster, from application version 3. */
+  clusterLimits: Partial<KvLimits> = {};
+  /** The size that each member can hold, of those that have said it. */
+  memberQuotas = new Map<string, number>();
+  /** The quota that commands are held to. It follows from the two above. */
+  quotaBytes = Number.POSITIVE_INFINITY;
+  workLimits: Pick<KvLimits, keyof typeof defaultWork> = defaultWork;
+  #options: KvStateMachineOptions = {};
+  readonly #store: Pick<Store, 'level' | 'history'>;
+
+  constructor(store: Pick<Store, 'level' | 'history'>) {
+    this.#store = store;
+  }
+
+  get hasOwnQuota(): boolean {
+    return this.#options.quotaBytes !== undefined;
+  }
+
+  get ownQuotaBytes(): number {
+    return this.#options.quotaBytes ?? heapShares.quotaBytes;
+  }
+
+  /** The limits that hold on this member. */
+  get limits(): KvLimits {
+    const { maxChanges, maxBytes, maxAgeMs } = this.#store.history.olderLimits ?? {
+      ...defaultHistory,
+      ...this.#store.history.limits,
+    };
+    return {
+      quotaBytes: this.clusterLimits.quotaBytes ?? Math.min(this.quotaBytes, this.ownQuotaBytes),
+      ...this.workLimits,
+      historyMaxChanges: maxChanges,
+      historyMaxBytes: maxBytes,
+      historyMaxAgeMs: maxAgeMs,
+    };
+  }
+
+  configure(options: KvStateMachineOptions): void {
+    this.#options = options;
+    this.#applyLimits();
+  }
+
+  /** Null returns a limit to its default. */
+  setLimits(changes: { readonly [Name in keyof KvLimits]?: number | null | undefined }): void {
+    const given = Object.entries(changes).filter(([, value]) => value !== undefined);
+    const all = Object.entries({ ...this.clusterLimits, ...Object.fromEntries(given) });
+    this.clusterLimits = Object.fromEntries(all.filter(([, value]) => value !== null));
+    this.#applyLimits();
+  }
+
+  limitHistory(maxChanges: number | undefined, maxBytes: number | undefined): void {
+    const { history } = this.#store;
+    if (this.#store.level < 3)
+      history.limits = {
+        maxChanges: maxChanges ?? history.limits.maxChanges,
+        maxBytes: maxBytes ?? history.limits.maxBytes,
+      };
+    else this.setLimits({ historyMaxChanges: maxChanges, historyMaxBytes: maxBytes });
+    history.trim();
+  }
+
+  /** Also forgets the quotas of all but `members`. */
+  setMemberQuota(member: string, quotaBytes: number, members: readonly string[]): void {
+    this.memberQuotas.set(member, quotaBytes);
+    for (const id of this.memberQuotas.keys()) if (!members.includes(id)) this.memberQuotas.delete(id);
+    this.#applyLimits();
+  }
+
+  /** Call on reaching application version 3. Chosen limits of the history stay, and the others get the new defaults. */
+  adoptHistoryLimits(): void {
+    const { maxChanges, maxBytes } = this.#store.history.limits;
+    this.setLimits({
+      historyMaxChanges: maxChanges === defaultSharedLimits.maxChanges ? null : maxChanges,
+      historyMaxBytes: maxBytes === defaultSharedLimits.maxBytes ? null : maxBytes,
+    });
+  }
+
+  #applyLimits(): void {
+    if (this.#store.level < 3) return;
+    const { history } = this.#store;
+    const set = this.clusterLimits;
+    const own = this.#options.history;
+    const { maxKeysVisited = defaultWork.maxKeysVisited, maxBytesTouched = defaultWork.maxBytesTouched } = set;
+    this.workLimits = { maxKeysVisited, maxBytesTouched };
+    this.quotaBytes = set.quotaBytes ?? Math.min(...this.memberQuotas.values());
+    history.limits = {
+      maxChanges: Math.min(set.historyMaxChanges ?? Infinity, defaultSharedLimits.maxChanges),
+      maxBytes: Math.min(set.historyMaxBytes ?? Infinity, defaultSharedLimits.maxBytes),
+    };
+    history.olderLimits = {
+      maxChanges: set.historyMaxChanges ?? own?.maxChanges ?? defaultHistory.maxChanges,
+      maxBytes: set.historyMaxBytes ?? own?.maxBytes ?? defaultHistory.maxBytes,
+      maxAgeMs: set.historyMaxAgeMs ?? own?.maxAgeMs ?? defaultHistory.maxAgeMs,
+      maxHeapBytes: heapShares.historyBytes,
+    };
+    history.trim();
+  }
+}
