@@ -18,6 +18,8 @@ export class Machine {
   openWatch = this.map.openWatch.bind(this.map);
   nextWakeTime = this.map.nextWakeTime.bind(this.map);
   digest = this.map.digest.bind(this.map);
+  /** @type {import('@raft/core').MachineHooks} */
+  raftHooks = { onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)) };
 
   /** @param {import('./kv.mjs').Host} host @param {import('./kv.mjs').Run} run @param {import('./oracle.mjs').Oracle} oracle */
   constructor(host, run, oracle) {

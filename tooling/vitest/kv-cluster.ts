@@ -36,7 +36,7 @@ export class KvCluster {
       heartbeatIntervalMs: 50,
       electionTimeoutMinMs: 200,
       electionTimeoutMaxMs: 400,
-      ...this.options,
+      ...(typeof this.options === 'function' ? this.options(id) : this.options),
     });
     this.nodes.set(id, node);
     this.machines.set(id, stateMachine);

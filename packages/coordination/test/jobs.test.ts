@@ -37,7 +37,7 @@ describe('push', () => {
     const large = times(5, (i) => Buffer.alloc(300_000, i));
     expect(await one.jobs.pushMany(large)).toHaveLength(5);
     expect((await drain(one.jobs, 5)).every((value, i) => value.equals(large[i]))).toBe(true);
-    await one.kv.setLimits({ quotaBytes: 600_000 });
+    await one.kv.setLimits({ quotaBytes: 2_500_000 });
     const error = await outcomeOf(one.jobs.pushMany(times(2_500, (i) => i)));
     expect([error.code, error.details.ids.length, await one.jobs.size()]).toEqual([
       'RAFT_QUOTA_EXCEEDED',
@@ -373,7 +373,7 @@ it('above the quota, pushes are refused, and jobs are still worked off, failed, 
     await expect(jobs.push(1, options)).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
   }
   const first = outcomeOf(jobs.finished(ids[0]));
-  const worker = jobs.work(({ value }) => (value === 'ok' ? value : Promise.reject('e'.repeat(999))), quiet);
+  const worker = jobs.work(({ value }) => (value === 'ok' ? value.repeat(2_000) : Promise.reject('e'.repeat(999))), quiet);
   await outcomeOf(jobs.finished(ids[2]));
   await worker.stop();
   expect([(await first).details.reason, (await jobs.get(ids[1])).error.length]).toEqual(['dropped', 100]);

@@ -107,7 +107,7 @@ it('a cluster at version 2 works off jobs and rejects new options, and its worke
   await other.push('waits');
   await cluster.crash('c');
   await cluster.start('c');
-  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 3);
+  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion >= 3);
   expect(await jobs.finished(await jobs.push('grouped', { group: 'g' }))).toBe('grouped');
   expect(Math.abs((await other.status()).oldestAgeMs - (clock.now() - pushedAt))).toBeLessThan(1_000);
 });

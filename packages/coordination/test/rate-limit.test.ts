@@ -64,7 +64,7 @@ describe('a large rate limit', () => {
     await cluster.crash('c');
     expect(await remaining(kv, 10)).toBe(990);
     await cluster.start('c');
-    await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 3);
+    await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion >= 3);
     unaware.commands.version = async () => 2;
     expect([await remaining(kv, 600), await remaining(unaware, 1), await kv.count(prefix)]).toEqual([390, 389, 11]);
   });

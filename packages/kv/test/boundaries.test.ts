@@ -69,8 +69,8 @@ describe('the limits', () => {
     expect((await writeEtcd(map, txn([put('x'), range({ minModified: 1e9 })]))).succeeded).toBe(true);
   });
 
-  it('let a wake-up end no further lease after 50,000 keys', async () => {
-    const map = new LoneMap();
+  it('let a wake-up end no further lease after 50,000 keys, under application version 3', async () => {
+    const map = new LoneMap({ version: 3 });
     const [large, small] = [await map.kv.grant({ ttlMs: 10 }), await map.kv.grant({ ttlMs: 11 })];
     for (let i = 0; i < 50; i++)
       await map.kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`, 1, { lease: large.id })) });

@@ -1,3 +1,4 @@
+import { LoneMap, set, times } from './lone-map.ts';
 import { CommandRejected } from '@raft/core';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -133,4 +134,25 @@ it('a malformed request is rejected, and a query cannot write', () => {
   expect(() => write(deep)).toThrow(CommandRejected);
   expect(() => write({ ...put('a'), text: '{' })).toThrow(CommandRejected);
   expect(() => read(txn(put('a')))).toThrow('must not write');
+});
+
+async function withFolders(top: string, version?: number) {
+  const map = new LoneMap({ version });
+  await map.kv.txn({ then: times(1_000, (i) => set(`/${top}/${top}${100 + Math.floor(i / 10)}/${i % 10}`)) });
+  await map.kv.setLimits({ maxKeysVisited: 100 });
+  return async (request) => (await map.apply({ type: 'etcd', request })).value;
+}
+
+it.each(['städte', 'города', '都市', '🏙️'])('a range under /%s/ visits only the keys that it returns', async (top) => {
+  const write = await withFolders(top);
+  const folder = byteKey(`/${top}/${top}150`);
+  const page = await write(txn(put('x'), range(folder, '0', { limit: 5 })));
+  expect(page.outcomes[1]).toMatchObject({ count: 500, more: true, pairs: times(5, (i) => ({ key: `${folder}/${i}` })) });
+  expect(await write({ op: 'delete', key: `${folder}/`, end: `${folder}0`, previous: false })).toMatchObject({ count: 10 });
+});
+
+it('an entry of application version 3 that visited too many keys is still rejected when it is replayed', async () => {
+  const write = await withFolders('städte', 3);
+  const count = range(byteKey('/städte/a'), byteKey('/städte/b'), { countOnly: true });
+  expect(await write(txn(put('x'), count))).toEqual({ failure: 'limitExceeded' });
 });

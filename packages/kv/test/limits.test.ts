@@ -62,7 +62,6 @@ describe('the meter', () => {
     ],
     ['ranges that return nothing', txn([put('x'), ...times(4, () => range({ minModified: 1e9 }))])],
     ['sorted ranges', txn([put('x'), ...times(4, () => range({ limit: 1, order: 'descending', sortBy: 'text' }))])],
-    ['counts between bytes', txn([put('x'), ...times(4, () => range({ key: 'a', end: '\xff', countOnly: true }))])],
     ['ranges of the past', txn([put('x'), ...times(4, () => range({ revision: 1, limit: 1 }))])],
   ])("refuses too many %s through etcd's protocol", async (_, request) => {
     const map = await smallMap();

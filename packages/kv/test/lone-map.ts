@@ -10,7 +10,8 @@ export class LoneMap {
   time = 0;
   readonly kv = new KvClient(this, { clock });
 
-  constructor({ isUpgraded = true } = {}) {
+  constructor({ isUpgraded = true, version = undefined } = {}) {
+    if (version !== undefined) Object.assign(this.machine, { version });
     if (isUpgraded) this.upgrade();
   }
 

@@ -109,6 +109,7 @@ it('a member that restores a snapshot before every entry agrees with one that ne
     expect(commands.deliveries.length).toBeGreaterThan(10);
     await maps[0].kv.deleteRange({ prefix: '' });
     expect([maps[0].machine.queueFigures(0), maps[0].machine.nextWakeTime()]).toEqual([[], undefined]);
+    expect(maps[0].machine.quotaUsage().bytes).toBe(0);
   }
 });
 

@@ -278,8 +278,8 @@ it('after the restore of a backup, sequence numbers and the history start at its
   expect([map.machine.digest(), await map.kv.count('', { revision: restoredIndex })]).toEqual([digest, 1]);
 });
 
-it('a wake-up ends about a thousand leases, but all of one deadline', async () => {
-  const map = new LoneMap();
+it('a wake-up ends about a thousand leases, but all of one deadline, under application version 3', async () => {
+  const map = new LoneMap({ version: 3 });
   await map.kv.txn({ then: times(999, (i) => set(`a${i}`, 1, { ttlMs: 1 + i })) });
   await map.kv.txn({ then: [1_000, 1_000, 1_001].map((ttlMs, i) => set(`b${i}`, 1, { ttlMs })) });
   map.wakeAt(5_000);

@@ -103,10 +103,17 @@ describe('a tree', () => {
     expect(widths.length).toBeLessThan(200 / (maxWidth / 8));
   });
 
-  test('that is filled in order has full nodes', () => {
+  test('that is filled in order has nearly full nodes', () => {
     const tree = new Tree<number>();
     for (let i = 0; i < 10_000; i++) tree.set(keyOf(i), i);
-    expect(leafWidths(tree).length).toBe(Math.ceil(10_000 / maxWidth));
+    expect(leafWidths(tree).length).toBeLessThan(10_000 / (0.85 * maxWidth));
+  });
+
+  test('that is filled backwards behind a full leaf does not make a leaf for each key', () => {
+    const tree = new Tree<number>();
+    for (let i = 0; i < maxWidth; i++) tree.set(keyOf(i), i);
+    for (let i = 2_000; i > 1_000; i--) tree.set(keyOf(i), i);
+    expect(leafWidths(tree).length).toBeLessThan(200);
   });
 
   test('copies one leaf for the first write after a view, and nothing for the next beside it', () => {

@@ -87,7 +87,10 @@ export class Writing extends Reading {
 
   #step(step: Chosen<Read | Write>): Outcome {
     if (step.op === 'branch') return this.outcome({ held: step.held, outcomes: step.steps.map(this.#step, this) });
-    const place = this.#steps++;
+    return this.#leaf(step, this.#steps++);
+  }
+
+  #leaf(step: Read | Write, place: number): Outcome {
     switch (step.op) {
       case 'read':
         return this.outcome(this.#past?.get(step) ?? atOnce(this.read(step, this.#program)));

@@ -26,7 +26,7 @@ export class ElapsedClock {
   hasJumped = false;
 
   /** Call before each entry. */
-  advance({ term, clusterTime }: Pick<EntryContext, 'term' | 'clusterTime'>): void {
+  advance({ term = 0, clusterTime = 0 }: Partial<EntryContext>): void {
     if (this.hasJumped) this.offsetMs -= Math.floor(clusterTime - this.clusterTime);
     this.hasJumped = false;
     this.clusterTime = clusterTime;

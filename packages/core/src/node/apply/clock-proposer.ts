@@ -64,7 +64,8 @@ export class ClockProposer {
     const { low, high } = this.#agreed(time);
     this.#recorded = { term: replica.term, low, high };
     const dateOf = (offset: number): number | null => (Number.isFinite(offset) ? time.now + offset : null);
-    return { earliest: dateOf(low), latest: dateOf(high) };
+    // A wall clock is rounded down to a millisecond.
+    return { earliest: dateOf(low), latest: dateOf(high + 1) };
   }
 
   /** Recording the date must not be what prevents another member's rollback to a release without control entries. */

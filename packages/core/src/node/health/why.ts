@@ -205,6 +205,13 @@ const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
   return `follows ${replica.leader} and is catching up: ${entries} committed entries are not applied yet; wait`;
 };
 
+/** A restarted member applies its log again. A follower says so in `behind`. */
+const replaying: Explanation = ({ replica: { leadership, commit, log }, applied }) => {
+  if (leadership === null || commit < leadership.firstIndex || applied.current >= leadership.firstIndex - 1) return null;
+  const from = log.snapshot?.index ?? 0;
+  return `is the leader and is replaying its log: ${applied.current - from} of ${commit - from} entries are applied; wait`;
+};
+
 const learning: Explanation = ({ replica }) => {
   if (replica.isVoter(replica.id)) return null;
   return `follows ${replica.leader} as a learner: it has no vote until it is promoted`;
@@ -228,6 +235,7 @@ const explanations: readonly Explanation[] = [
   cutOff,
   stalled,
   diskLow,
+  replaying,
   leading,
   behind,
   learning,

@@ -59,7 +59,7 @@ export class QueueIndex {
     if (this.keys === 0) return;
     const { waiters, results, own, unknown } = this.#bytes;
     account.data += sign * (this.jobs.bytes + unknown);
-    account.recipes += sign * waiters;
+    account.recipes += sign * (waiters + this.jobs.leftoverBytes);
     account.results += sign * results;
     const cost = sign * queueCostOf(this.jobs.keyCost, own);
     if (this.jobs.bytes > 0) account.data += cost;

@@ -1,0 +1,126 @@
+import { describe, expect, it } from 'vitest';
+import { LoneMap, set, times } from './lone-map.ts';
+
+const MiB = 1024 * 1024;
+const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
+const bytesOf = (map) => map.machine.quotaUsage().bytes;
+const step = (action, fields = {}, queue = 'q') => ({ type: 'queue', queue, action, ...fields });
+
+async function mapWith(quotaBytes: number) {
+  const map = new LoneMap();
+  await map.kv.setLimits({ quotaBytes });
+  return map;
+}
+
+/** Repeats a step until the quota rejects it, and returns how often it fitted. */
+async function fill(map, stepOf): Promise<number> {
+  for (let count = 0; ; count++) {
+    const error = await map.kv.txn({ then: [stepOf(count)] }).then(() => null, (thrown) => thrown);
+    if (error === null) continue;
+    expect(error).toMatchObject(overQuota);
+    return count;
+  }
+}
+
+async function claim(map, count, queue = 'q', worker = 'w') {
+  const { results, index } = await map.kv.txn({ then: [step('claim', { count, ttlMs: 100, worker }, queue)] });
+  return results[0].jobs.map(({ id }) => ({ id, token: index }));
+}
+
+async function takeLock(map) {
+  const { id: lease } = await map.kv.grant({ ttlMs: 1_000 });
+  return map.kv.set('team/_coordination/lock/clean-up/1', 'me', { lease });
+}
+
+describe('a push pays for its failure', () => {
+  const backoff = { delayMs: 10, factor: 1.234_567_891_234_5, maxDelayMs: 1e12, jitter: 0.123_456_789_123_456 };
+  const kinds = {
+    plain: () => ({}),
+    'with every option': (i) => ({ group: `г${i}`.repeat(99), dedupeKey: `\0${i}`, priority: -1e9, attempts: 3, backoff }),
+    'in a queue with a long name': () => ({ queue: 'ü'.repeat(900) }),
+  };
+  const texts = ['x', '€', '\0', '💀'].map((character) => character.repeat(500));
+
+  it.each(Object.entries(kinds))('so jobs %s never grow a full map', async (_, optionsOf) => {
+    const map = await mapWith(400_000);
+    const { queue = 'q' } = optionsOf(0);
+    const count = await fill(map, (i) => ({ type: 'push', queue, value: i, ...optionsOf(i) }));
+    await fill(map, (i) => set(`${i}`));
+    const full = bytesOf(map);
+    await map.kv.txn({ then: [step('configure', { rate: { limit: 1e6, windowMs: 1e9 } }, queue)] });
+    for (const text of texts) {
+      for (const action of ['fail', 'nack', 'release', 'time out']) {
+        const jobs = await claim(map, count, queue, text);
+        expect(jobs).toHaveLength(count);
+        expect(bytesOf(map)).toBe(full);
+        if (action !== 'time out') await map.kv.txn({ then: jobs.map((job) => step(action, { ...job, error: text }, queue)) });
+        map.wakeAt(map.time + 1e7);
+        await map.kv.txn({ then: [step('retryAll', {}, queue)] });
+        expect(bytesOf(map)).toBe(full);
+      }
+    }
+    await expect(takeLock(map)).resolves.toMatchObject({ ok: true });
+  });
+
+  it('and long errors do not fill the room that is left', async () => {
+    const map = await mapWith(MiB);
+    await map.kv.txn({ then: times(300, (value) => ({ type: 'push', queue: 'q', value })) });
+    const jobs = await claim(map, 300);
+    await map.kv.txn({ then: jobs.map((job) => step('fail', { ...job, error: 'e'.repeat(2_000) })) });
+    const errorOf = ({ id }) => map.machine.query({ type: 'queue', read: 'job', queue: 'q', id }).error;
+    expect(errorOf(jobs[0])).toHaveLength(2_000);
+    expect(errorOf(jobs[299])).toHaveLength(100);
+    expect(bytesOf(map)).toBeLessThan(0.75 * MiB);
+  });
+});
+
+describe('results', () => {
+  async function finish(map, queue, count) {
+    await map.kv.txn({ then: times(count, (value) => ({ type: 'push', queue, value })) });
+    const jobs = await claim(map, count, queue);
+    await map.kv.txn({ then: jobs.map((job) => step('ack', { ...job, keepMs: 1e6, value: 'r'.repeat(2_000) }, queue)) });
+  }
+
+  it('give way before a write is rejected', async () => {
+    const [map, empty] = [await mapWith(MiB), await mapWith(MiB)];
+    for (let i = 0; i < 50; i++) await finish(map, `q${i}`, 20);
+    const value = (i) => set(`${i}`, 'v'.repeat(1_000));
+    expect(await fill(map, value)).toBe(await fill(empty, value));
+    expect(bytesOf(map)).toBeLessThanOrEqual(MiB);
+  });
+
+  it('of all queues share one budget, in which a quiet queue keeps its own', async () => {
+    const map = await mapWith(16 * MiB);
+    await finish(map, 'quiet', 1);
+    for (let i = 0; i < 10; i++) await finish(map, `q${i}`, 200);
+    expect(bytesOf(map)).toBeLessThanOrEqual(2 * MiB);
+    expect(await map.kv.count('_coordination/queue/quiet/results/')).toBe(1);
+  });
+});
+
+it.each([
+  ['idle workers', (i) => step('wait', { waiter: `w${i}`, count: 1 })],
+  ['queues with a worker', (i) => step('wait', { waiter: 'w', count: 1 }, `q${i}`)],
+  ['paused queues', (i) => step('configure', { paused: true }, `q${i}`)],
+  ['counters', (i) => ({ type: 'increment', key: `_coordination/counter/${i}/value` })],
+])('%s have a bounded reserve, and leave room for locks and accepted jobs', async (_, stepOf) => {
+  const map = await mapWith(50_000);
+  const count = await fill(map, (value) => ({ type: 'push', queue: 'jobs', value }));
+  expect(await fill(map, stepOf)).toBeGreaterThan(50);
+  expect(bytesOf(map)).toBeLessThanOrEqual(50_000 + MiB / 2);
+  await expect(takeLock(map)).resolves.toMatchObject({ ok: true });
+  expect(await claim(map, 1_000, 'jobs')).toHaveLength(count);
+});
+
+it.each([
+  ['keys with a TTL', (map, i) => map.kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`, 1, { ttlMs: 10 })) })],
+  ['other leases', (map) => Promise.all(times(1_000, () => map.apply({ type: 'grant', ttlMs: 10 })))],
+])("a lock's lease does not wait behind a backlog of %s", async (_, addThousand) => {
+  const map = new LoneMap();
+  for (let i = 0; i < 10; i++) await addThousand(map, i);
+  await takeLock(map);
+  map.wakeAt(2_000);
+  expect(await map.kv.count('team/')).toBe(0);
+  expect((await map.kv.usage()).leases).toBeGreaterThan(1_000);
+  expect(map.machine.nextWakeTime()).toBe(2_000);
+});
