@@ -60,13 +60,16 @@ const outages = {
 };
 
 describe.each(Object.entries(outages))('after a %s', (_, outage) => {
-  it.each([[['a']], [['a', 'b', 'c']]])('of %j, delays end on time, whatever downtime came before them', async (ids) => {
-    await using cluster = await KvCluster.start(ids);
-    await outages.restart(cluster, hour);
-    const delays = await startDelays(cluster);
-    await outage(cluster, 45_000);
-    await delays.expectOnTime();
-  });
+  it.each([[['a']], [['a', 'b', 'c']]])(
+    'of %j, delays end on time, whatever downtime came before them',
+    async (ids) => {
+      await using cluster = await KvCluster.start(ids);
+      await outages.restart(cluster, hour);
+      const delays = await startDelays(cluster);
+      await outage(cluster, 45_000);
+      await delays.expectOnTime();
+    },
+  );
 
   it('delays that have passed are over at the first read, and new ones are not shortened', async () => {
     await using cluster = await KvCluster.start(['a']);
@@ -104,7 +107,12 @@ it('an outage costs no lease and no claim', async () => {
 describe.each([hour, -hour])('a clock that is wrong by %i ms', (errorMs) => {
   async function withClocks(ids) {
     const errors = { a: 0, b: 0, c: 0 };
-    const clockOf = (id) => Object.assign(Object.create(clock), { wallNow: () => clock.wallNow() + errors[id] });
+    const clockOf = (id) => ({
+      now: () => clock.now(),
+      defer: clock.defer.bind(clock),
+      setTimer: clock.setTimer.bind(clock),
+      wallNow: () => clock.wallNow() + errors[id],
+    });
     return { errors, cluster: await KvCluster.start(ids, (id) => ({ clock: clockOf(id) })) };
   }
 

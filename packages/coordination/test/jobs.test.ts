@@ -373,7 +373,10 @@ it('above the quota, pushes are refused, and jobs are still worked off, failed, 
     await expect(jobs.push(1, options)).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
   }
   const first = outcomeOf(jobs.finished(ids[0]));
-  const worker = jobs.work(({ value }) => (value === 'ok' ? value.repeat(2_000) : Promise.reject('e'.repeat(999))), quiet);
+  const worker = jobs.work(
+    ({ value }) => (value === 'ok' ? value.repeat(2_000) : Promise.reject('e'.repeat(999))),
+    quiet,
+  );
   await outcomeOf(jobs.finished(ids[2]));
   await worker.stop();
   expect([(await first).details.reason, (await jobs.get(ids[1])).error.length]).toEqual(['dropped', 100]);

@@ -1,4 +1,3 @@
-import { LoneMap, set, times } from './lone-map.ts';
 import { CommandRejected } from '@raft/core';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -6,6 +5,7 @@ import { bytesOfText, textOfBytes } from '../src/etcd/bytes.ts';
 import { KvStateMachine } from '../src/index.ts';
 import { byteKey, storedKey } from '../src/store/byte-keys.ts';
 import { bytesOf, cut } from './helpers.ts';
+import { LoneMap, set, times } from './lone-map.ts';
 
 const put = (key: string, lease = '') => ({ op: 'put', key, text: '1', lease, previous: false });
 const range = (key: string, end: string, more = {}) => ({
@@ -147,8 +147,14 @@ it.each(['städte', 'города', '都市', '🏙️'])('a range under /%s/ vi
   const write = await withFolders(top);
   const folder = byteKey(`/${top}/${top}150`);
   const page = await write(txn(put('x'), range(folder, '0', { limit: 5 })));
-  expect(page.outcomes[1]).toMatchObject({ count: 500, more: true, pairs: times(5, (i) => ({ key: `${folder}/${i}` })) });
-  expect(await write({ op: 'delete', key: `${folder}/`, end: `${folder}0`, previous: false })).toMatchObject({ count: 10 });
+  expect(page.outcomes[1]).toMatchObject({
+    count: 500,
+    more: true,
+    pairs: times(5, (i) => ({ key: `${folder}/${i}` })),
+  });
+  expect(await write({ op: 'delete', key: `${folder}/`, end: `${folder}0`, previous: false })).toMatchObject({
+    count: 10,
+  });
 });
 
 it('an entry of application version 3 that visited too many keys is still rejected when it is replayed', async () => {

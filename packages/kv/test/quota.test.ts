@@ -15,7 +15,10 @@ async function mapWith(quotaBytes: number) {
 /** Repeats a step until the quota rejects it, and returns how often it fitted. */
 async function fill(map, stepOf): Promise<number> {
   for (let count = 0; ; count++) {
-    const error = await map.kv.txn({ then: [stepOf(count)] }).then(() => null, (thrown) => thrown);
+    const error = await map.kv.txn({ then: [stepOf(count)] }).then(
+      () => null,
+      (thrown) => thrown,
+    );
     if (error === null) continue;
     expect(error).toMatchObject(overQuota);
     return count;
@@ -36,7 +39,13 @@ describe('a push pays for its failure', () => {
   const backoff = { delayMs: 10, factor: 1.234_567_891_234_5, maxDelayMs: 1e12, jitter: 0.123_456_789_123_456 };
   const kinds = {
     plain: () => ({}),
-    'with every option': (i) => ({ group: `г${i}`.repeat(99), dedupeKey: `\0${i}`, priority: -1e9, attempts: 3, backoff }),
+    'with every option': (i) => ({
+      group: `г${i}`.repeat(99),
+      dedupeKey: `\0${i}`,
+      priority: -1e9,
+      attempts: 3,
+      backoff,
+    }),
     'in a queue with a long name': () => ({ queue: 'ü'.repeat(900) }),
   };
   const texts = ['x', '€', '\0', '💀'].map((character) => character.repeat(500));
@@ -53,7 +62,8 @@ describe('a push pays for its failure', () => {
         const jobs = await claim(map, count, queue, text);
         expect(jobs).toHaveLength(count);
         expect(bytesOf(map)).toBe(full);
-        if (action !== 'time out') await map.kv.txn({ then: jobs.map((job) => step(action, { ...job, error: text }, queue)) });
+        if (action !== 'time out')
+          await map.kv.txn({ then: jobs.map((job) => step(action, { ...job, error: text }, queue)) });
         map.wakeAt(map.time + 1e7);
         await map.kv.txn({ then: [step('retryAll', {}, queue)] });
         expect(bytesOf(map)).toBe(full);
@@ -78,7 +88,9 @@ describe('results', () => {
   async function finish(map, queue, count) {
     await map.kv.txn({ then: times(count, (value) => ({ type: 'push', queue, value })) });
     const jobs = await claim(map, count, queue);
-    await map.kv.txn({ then: jobs.map((job) => step('ack', { ...job, keepMs: 1e6, value: 'r'.repeat(2_000) }, queue)) });
+    await map.kv.txn({
+      then: jobs.map((job) => step('ack', { ...job, keepMs: 1e6, value: 'r'.repeat(2_000) }, queue)),
+    });
   }
 
   it('give way before a write is rejected', async () => {

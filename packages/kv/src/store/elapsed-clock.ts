@@ -27,7 +27,7 @@ export class ElapsedClock {
 
   /** Call before each entry. */
   advance({ term = 0, clusterTime = 0 }: Partial<EntryContext>): void {
-    if (this.hasJumped) this.offsetMs -= Math.floor(clusterTime - this.clusterTime);
+    if (this.hasJumped) this.offsetMs -= Math.ceil(clusterTime - this.clusterTime);
     this.hasJumped = false;
     this.clusterTime = clusterTime;
     if (term === this.term) return;

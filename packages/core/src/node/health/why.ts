@@ -207,7 +207,8 @@ const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
 
 /** A restarted member applies its log again. A follower says so in `behind`. */
 const replaying: Explanation = ({ replica: { leadership, commit, log }, applied }) => {
-  if (leadership === null || commit < leadership.firstIndex || applied.current >= leadership.firstIndex - 1) return null;
+  if (leadership === null || commit < leadership.firstIndex || applied.current >= leadership.firstIndex - 1)
+    return null;
   const from = log.snapshot?.index ?? 0;
   return `is the leader and is replaying its log: ${applied.current - from} of ${commit - from} entries are applied; wait`;
 };

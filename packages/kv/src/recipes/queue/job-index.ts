@@ -60,8 +60,6 @@ export class JobIndex {
 
   /** What the quota counts for all jobs. */
   bytes = 0;
-  /** The same for the keys of jobs without a value. */
-  leftoverBytes = 0;
 
   constructor(readonly keyCost: number) {}
 
@@ -93,7 +91,6 @@ export class JobIndex {
       job = new Job(flatCopy(id));
       this.#byId.set(job.id, job);
     } else if (moves) this.#place(job, false);
-    this.#charge(job, -job.cost);
     const bit = valueFolders.indexOf(folder as ValueFolder);
     if (bit >= 0) job.folders = record === undefined ? job.folders & ~(1 << bit) : job.folders | (1 << bit);
     else if (folder === 'meta') job.meta = metaOf(record);
@@ -106,13 +103,9 @@ export class JobIndex {
     const { keyCost } = this;
     if (bit >= 0) this.bytes += valueCostOf(keyCost, record) - valueCostOf(keyCost, previous);
     else job.sideBytes += sideCostOf(keyCost, record) - sideCostOf(keyCost, previous);
+    this.bytes -= job.cost;
     job.cost = isGone ? 0 : jobCostOf(keyCost, job);
-    this.#charge(job, job.cost);
-  }
-
-  #charge({ folders }: Job, bytes: number): void {
-    if (folders === 0) this.leftoverBytes += bytes;
-    else this.bytes += bytes;
+    this.bytes += job.cost;
   }
 
   #place(job: Job, isPresent: boolean): void {

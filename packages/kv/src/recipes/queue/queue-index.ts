@@ -58,8 +58,8 @@ export class QueueIndex {
   charge(account: Account, sign: 1 | -1): void {
     if (this.keys === 0) return;
     const { waiters, results, own, unknown } = this.#bytes;
-    account.data += sign * (this.jobs.bytes + unknown);
-    account.recipes += sign * (waiters + this.jobs.leftoverBytes);
+    account.data += sign * this.jobs.bytes;
+    account.recipes += sign * (waiters + unknown);
     account.results += sign * results;
     const cost = sign * queueCostOf(this.jobs.keyCost, own);
     if (this.jobs.bytes > 0) account.data += cost;
