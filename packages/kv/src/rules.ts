@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
 import { IndexedByteOrder } from './engine/byte-order.js';
+import { expireLeases, type Moment } from './engine/lease-times.js';
 import type { ByteOrder } from './engine/scan.js';
 import { MapQuota, type Quota, type QuotaParts } from './quota.js';
 import { isClaimKey } from './recipes/queue/layout.js';
 import type { Change } from './store/change.js';
-import { expireLeases, type Moment } from './store/lease-times.js';
 import type { KvRecord } from './store/record.js';
 import type { Store } from './store/store.js';
 

@@ -35,7 +35,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     defaults.snapshotThreshold,
   ),
   snapshot_min_bytes: key(
-    'The threshold is ignored until the log since the last snapshot exceeds this, and the size of that snapshot; from 8,192 batches on, each counts as 8 KiB at least. Twice as much triggers a snapshot by itself.',
+    'The threshold is ignored until the log since the last snapshot exceeds this, and the size of that snapshot; from 8,192 batches on, each counts as 8 KiB at least. Twice as much triggers a snapshot by itself, and so do entries that took 2 s to apply for each 64 MiB of that size.',
     size(),
     defaults.snapshotMinBytes,
   ),

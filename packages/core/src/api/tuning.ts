@@ -74,7 +74,8 @@ export interface RaftTuning {
   /**
    * `snapshotThreshold` is ignored until the log since the last snapshot is at least this large, and at least as large
    * as that snapshot. From 8,192 batches on, each counts as 8 KiB at least, so that single writes do not make a restart slow. At
-   * twice that size, a snapshot is taken regardless of the entry count. Default 64 MiB.
+   * twice that size, a snapshot is taken regardless of the entry count. So it is after entries that took 2 s to apply
+   * for each 64 MiB of that size. Default 64 MiB.
    */
   readonly snapshotMinBytes: number;
   /** A snapshot is also taken after this long, if there are new entries; 0 turns this off. Default 30 minutes. */

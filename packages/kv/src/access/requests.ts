@@ -1,6 +1,6 @@
 import { isObject } from '../checks/fields.js';
+import type { Moment } from '../engine/lease-times.js';
 import { Refusal } from '../engine/refusal.js';
-import type { Moment } from '../store/lease-times.js';
 import { ChangeFailed, changed } from './changes.js';
 import { checkUnconfined, type GuardedMap } from './guard.js';
 import type { AccessModel } from './model.js';

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
+import type { Moment } from '../engine/lease-times.js';
 import type { QuotaParts } from '../quota.js';
 import type { Rules } from '../rules.js';
-import type { Moment } from '../store/lease-times.js';
 import type { KvRecord } from '../store/record.js';
 import type { Store } from '../store/store.js';
 import { portableOf } from '../store/value.js';

@@ -3,9 +3,9 @@
 import type { JsonValue } from '../json.js';
 import type { Scale } from '../store/change.js';
 import type { KeyRange } from '../store/key-range.js';
-import type { Moment } from '../store/lease-times.js';
 import type { Pair } from '../store/record.js';
 import type { KvComparison, KvLeaseStatus } from '../txn-types.js';
+import type { Moment } from './lease-times.js';
 import type { Meter } from './meter.js';
 
 export type Keys =

@@ -1,8 +1,8 @@
 import { sequenceDigits } from '../checks/fields.js';
 import { byteKey, storedKey } from '../store/byte-keys.js';
-import { type Moment, newLeaseId, statusOf } from '../store/lease-times.js';
 import type { KvRecord, Pair } from '../store/record.js';
 import type { Store } from '../store/store.js';
+import { type Moment, newLeaseId, statusOf } from './lease-times.js';
 import type { Meter } from './meter.js';
 import {
   atOnce,

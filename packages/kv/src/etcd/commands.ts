@@ -1,8 +1,8 @@
 import { checkUnconfined } from '../access/guard.js';
+import type { Moment } from '../engine/lease-times.js';
 import { atOnce, type Outcome, type Write } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import type { MapState } from '../map-state.js';
-import type { Moment } from '../store/lease-times.js';
 import type { Store } from '../store/store.js';
 import { portableOf } from '../store/value.js';
 import { compile } from './compile.js';

@@ -2,9 +2,9 @@
 import { type Attachment, attachmentAt } from '@raft/core';
 import { isBase64, isObject } from '../checks/fields.js';
 import type { Condition, NumberField, Read, Step } from '../engine/operations.js';
-import { leastAttachedLength } from '../native/values.js';
 import { storedKey } from '../store/byte-keys.js';
 import { base64Mark, rawMark, storedOf } from '../store/value.js';
+import { leastAttachedLength } from '../values.js';
 import { isJsonText } from './bytes.js';
 import { maxTxnDepth } from './checks.js';
 import { keysOf } from './keys.js';

@@ -1,18 +1,18 @@
 import type { Attachment } from '@raft/core';
 import { checkUnconfined } from '../access/guard.js';
 import { type Fields, maxOperations } from '../checks/fields.js';
+import type { Moment } from '../engine/lease-times.js';
 import type { Meter } from '../engine/meter.js';
 import { atOnce, type Outcome, type Program } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import type { MapState } from '../map-state.js';
 import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
 import { applyRate } from '../recipes/rate/window.js';
-import type { Moment } from '../store/lease-times.js';
 import type { KvCommand, KvResult } from '../types.js';
+import { attachmentOf, entryOf } from '../values.js';
 import { compileSingleKey, compileTxn } from './compile.js';
 import { invalid, maxReadEntries, rejectionOf } from './errors.js';
 import { answerOf } from './queries.js';
-import { attachmentOf, entryOf } from './values.js';
 
 export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' | 'access' }>;
 type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etcd' | 'access'>];

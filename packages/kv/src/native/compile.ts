@@ -7,7 +7,7 @@ import { compileDelivery, compileQueueStep } from '../recipes/queue/compile.js';
 import { endingAt, keyAfter, rangeOf } from '../store/key-range.js';
 import type { KvExpiry } from '../txn-types.js';
 import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';
-import { storedValue } from './values.js';
+import { storedValue } from '../values.js';
 
 export const defaultLimit = 100;
 /** UTF-16 units of values after which a page ends: at most two bytes each. */

@@ -20,10 +20,10 @@ import { contains, type KeySelector, keyAfter, rangeOf, sharedPrefix } from '../
 import type { ReadableStore } from '../store/store.js';
 import { isBytes } from '../store/value.js';
 import type { KvAnswer, KvQuery } from '../types.js';
+import { entryOf, eventOf, leastUnparsedLength, textEntryOf } from '../values.js';
 import type { OpenCursor, Watches } from '../watch/watches.js';
 import { compileQuery } from './compile.js';
 import { readErrorOf } from './errors.js';
-import { entryOf, eventOf, leastUnparsedLength, textEntryOf } from './values.js';
 
 const leasesPerPage = 1_000;
 

@@ -1,7 +1,7 @@
 /** Compiles the conditions and steps of queues, which have been checked, to the engine's operations. */
 import type { Condition, Write } from '../../engine/operations.js';
-import { storedValue } from '../../native/values.js';
 import type { WireValue } from '../../protocol.js';
+import { storedValue } from '../../values.js';
 import { QueueEditor, type QueueHost } from './editor.js';
 import { queuePrefix } from './layout.js';
 import { acknowledgeable, push, runQueueStep } from './steps.js';

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
+import { type Moment, newLeaseId } from '../../engine/lease-times.js';
 import { Meter } from '../../engine/meter.js';
 import type { Quota } from '../../quota.js';
-import { type Moment, newLeaseId } from '../../store/lease-times.js';
 import type { KvRecord } from '../../store/record.js';
 import type { Settings } from '../../store/settings.js';
 import type { Store } from '../../store/store.js';

@@ -1,6 +1,6 @@
 /** What the state machine does for queues by itself: after each command that changes their keys, and when their time has come. */
 import { maxOperations } from '../../checks/fields.js';
-import type { Moment } from '../../store/lease-times.js';
+import type { Moment } from '../../engine/lease-times.js';
 import { QueueEditor, type QueueHost } from './editor.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Lapse } from './queues.js';

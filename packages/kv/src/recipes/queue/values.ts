@@ -1,7 +1,7 @@
 import { defineJsonText } from '@raft/core';
-import { leastUnparsedLength } from '../../native/values.js';
 import type { KvRecord } from '../../store/record.js';
 import { base64Of, isBytes } from '../../store/value.js';
+import { leastUnparsedLength } from '../../values.js';
 
 /** Adds a job's value in the form of an entry's: bytes as base64, and large JSON unparsed until it is read. */
 export function withValue<T extends object>(fields: T, { text }: KvRecord): T & { readonly value: unknown } {

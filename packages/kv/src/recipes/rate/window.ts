@@ -3,12 +3,18 @@
  * `batches` holds any number of calls in at most 65 batches, each as `[ms, cost]`: it leaves the window `ms` before that key's lease ends.
  */
 
-import { guardOf } from '../../access/guard.js';
-import type { Write } from '../../engine/operations.js';
-import type { MapState } from '../../map-state.js';
-import type { Moment } from '../../store/lease-times.js';
+import { type GuardedMap, guardOf } from '../../access/guard.js';
+import type { Moment } from '../../engine/lease-times.js';
+import type { Program, Write } from '../../engine/operations.js';
 import type { Store } from '../../store/store.js';
 import type { KvRateResult, RateCommand } from './command.js';
+
+/** The parts of the map that rate limits use. */
+interface RateHost extends GuardedMap {
+  readonly store: Store;
+  readonly rules: { leaseKind(key: string): 'ttl' | 'claim' };
+  run(program: Program, moment: Moment): unknown;
+}
 
 /** Calls that leave the window together, at a cluster time. */
 type Batch = readonly [leavesAt: number, cost: number];
@@ -23,7 +29,7 @@ const maxKeysRead = 256;
 const batchText = String.raw`\[(0|[1-9]\d{0,15}),[1-9]\d{0,15}\]`;
 const batchesText = new RegExp(String.raw`^\[${batchText}(,${batchText}){0,99}\]$`);
 
-export function applyRate(map: MapState, command: RateCommand, moment: Moment): KvRateResult {
+export function applyRate(map: RateHost, command: RateCommand, moment: Moment): KvRateResult {
   const { prefix, shared, limit, windowMs, cost } = command;
   const { store } = map;
   // The window is read without the engine, and its answer needs no write.

@@ -1,7 +1,7 @@
-import type { KvPrincipal } from '../access/types.js';
+import type { StatePrincipal } from '@raft/core';
 import { maxOperations } from '../checks/fields.js';
+import type { Store } from '../store/store.js';
 import type { KvLeaseStatus } from '../txn-types.js';
-import type { Store } from './store.js';
 
 /** The entry that is being applied. */
 export interface Moment {
@@ -9,7 +9,7 @@ export interface Moment {
   readonly clusterTime: number;
   readonly wallTime?: number | undefined;
   /** On whose behalf its command runs. Default: the command may do everything. */
-  readonly principal?: KvPrincipal | undefined;
+  readonly principal?: StatePrincipal | undefined;
 }
 
 /** A wake-up ends about this many leases and keys, and leaves the rest to the next, so that it does not block the node. */

@@ -1,10 +1,10 @@
 import { type Attachment, attachmentAt, defineJsonText } from '@raft/core';
-import { isBase64, isObject } from '../checks/fields.js';
-import { type JsonValue, jsonProblem } from '../json.js';
-import type { WireEntry, WireEvent, WireValue } from '../protocol.js';
-import type { Change } from '../store/change.js';
-import type { KvRecord } from '../store/record.js';
-import { base64Of, isBytes, rawMark, storedBytes } from '../store/value.js';
+import { isBase64, isObject } from './checks/fields.js';
+import { type JsonValue, jsonProblem } from './json.js';
+import type { WireEntry, WireEvent, WireValue } from './protocol.js';
+import type { Change } from './store/change.js';
+import type { KvRecord } from './store/record.js';
+import { base64Of, isBytes, rawMark, storedBytes } from './store/value.js';
 
 /** A shorter value is parsed at once, which costs less than putting it off. */
 export const leastUnparsedLength = 512;
