@@ -69,6 +69,34 @@ it('the folders of core import only from lower layers', () => {
   expectLayers('core', layers, (file) => posix.dirname(file).replace('node/health/checks', 'node/health'));
 });
 
+it('the parts of the map import only from lower layers', () => {
+  const rows = [
+    ['json.ts', 'tree'],
+    ['store'],
+    ['checks'],
+    ['messages'],
+    ['engine', 'values.ts'],
+    ['quota.ts', 'access'],
+    ['recipes', 'watch'],
+    ['recipes/queue', 'recipes/rate'],
+    ['rules.ts'],
+    ['compat'],
+    ['map-state.ts'],
+    ['native', 'snapshot'],
+    ['etcd'],
+    ['requests'],
+    ['state-machine.ts', 'client'],
+    ['entry points'],
+  ];
+  const partOf = (file) => {
+    if (/(^|\/)(index|internal)\.ts$/.test(file)) return 'entry points';
+    // The types of a feature's commands stand beside that feature, and need nothing of it.
+    if (/(types|protocol|rate\/command)\.ts$/.test(file)) return 'messages';
+    return file.includes('/') ? posix.dirname(file) : file;
+  };
+  expectLayers('kv', rows, partOf);
+});
+
 it('the recipes of coordination import only from lower layers', () => {
   const rows = [['.'], ['locks', 'queue', 'rate-limit'], ['cron'], ['index.ts']];
   // A file of compat/ is named for its recipe, and is in that recipe's layer.
@@ -87,20 +115,17 @@ it('each recipe of coordination reaches compat/ from one file', () => {
   ]);
 });
 
-it.each(readdirSync(join(root, 'packages')).filter((name) => name !== 'kv'))(
-  'the files of %s form no import cycle',
-  (name) => {
-    const imports = importsOf(name);
-    const visited = new Set();
-    const cyclesFrom = (file, path) => {
-      if (path.includes(file)) return [[...path.slice(path.indexOf(file)), file].join(' → ')];
-      if (visited.has(file)) return [];
-      visited.add(file);
-      return imports.get(file).flatMap((target) => cyclesFrom(target, [...path, file]));
-    };
-    expect([...imports.keys()].flatMap((file) => cyclesFrom(file, []))).toEqual([]);
-  },
-);
+it.each(readdirSync(join(root, 'packages')))('the files of %s form no import cycle', (name) => {
+  const imports = importsOf(name);
+  const visited = new Set();
+  const cyclesFrom = (file, path) => {
+    if (path.includes(file)) return [[...path.slice(path.indexOf(file)), file].join(' → ')];
+    if (visited.has(file)) return [];
+    visited.add(file);
+    return imports.get(file).flatMap((target) => cyclesFrom(target, [...path, file]));
+  };
+  expect([...imports.keys()].flatMap((file) => cyclesFrom(file, []))).toEqual([]);
+});
 
 it("only the map's layout spells the prefix of the recipes' keys", () => {
   const files = readdirSync(join(root, 'packages')).flatMap((name) =>
