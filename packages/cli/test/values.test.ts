@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { queue } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { readEtcd, writeEtcd } from '@raft/kv/etcd';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -150,4 +151,18 @@ describe('an export', () => {
     expect(await run(['import', '-', '--prefix', 'h/'], lines)).toMatchObject({ out: 'copied 1 key\n' });
     expect([await storedAt('h/a'), await storedAt('i/b')]).toEqual([1, undefined]);
   });
+});
+
+it.each([
+  ['younger', 1, 3_600_000, 'delayed'],
+  ['older', 1e12, 300, 'waiting'],
+])('delayed jobs from a %s cluster keep their dates', async (name, due, delayMs, state) => {
+  const jobs = queue(kv.namespace(`${name}/`), 'q');
+  await jobs.pushMany(Array(600).fill(1), { delayMs: 3_600_000 });
+  const { bytes } = await run(['export', `${name}/`]);
+  await kv.deleteRange({ prefix: `${name}/` });
+  const file = join(folder, name);
+  writeFileSync(file, `${bytes}`.replace(/"due":\d+,"dueAt":\d+/g, `"due":${due},"dueAt":${Date.now() + delayMs}`));
+  expect(await run(['import', file])).toMatchObject({ code: 0 });
+  await vi.waitFor(async () => expect(await jobs.counts()).toMatchObject({ [state]: 600 }), 20_000);
 });

@@ -13,5 +13,5 @@ export {
 export { lockGuard } from './client/lock-guard.js';
 export { inWaves, writeInParts } from './client/parts.js';
 export { kindPrefix, type RecipeKind, recipeName, recipePrefix } from './recipes/layout.js';
-export { isJobId, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
+export { isJobId, queueKeyOf, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
 export type { QueueStep } from './recipes/queue/types.js';

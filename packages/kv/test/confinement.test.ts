@@ -161,6 +161,7 @@ const tables = {
     names: casesOf('recipes/queue/checks.ts', 'queueQueryProblem'),
     send: 'read',
     cases: {
+      time: always({ type: 'queue', read: 'time' }),
       version: always({ type: 'queue', read: 'version' }),
       queues: ({ p }) => ['', 'b', p].map((after) => ({ type: 'queue', read: 'queues', namespace: p, now: 0, after })),
       ...Object.fromEntries([

@@ -7,6 +7,7 @@ import { keys, type MapUse, withMap } from '../map.js';
 import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
 import { firstLine, lastLine, type Pair, pairLine } from '../values/export-file.js';
+import { isExpiringQueueKey, unitsOf, withOwnDueTimes } from '../values/imported-jobs.js';
 
 /** A transaction holds this many keys, or about this many characters, unless one key is larger. */
 export const batchKeys = 500;
@@ -18,7 +19,7 @@ async function exportKeys({ kv, call, invocation: { io } }: MapUse, prefix: stri
   await io.outBytes(Buffer.from(firstLine(prefix, revision)));
   for await (const page of kv.commands.scanText({ prefix, revision, limit: 1_000, values: 'text' }, call)) {
     // Without its lease, a copy of a lock or a session would never end.
-    const permanent = page.filter(({ lease }) => lease === undefined);
+    const permanent = page.filter(({ key, lease }) => lease === undefined && !isExpiringQueueKey(key));
     await io.outBytes(Buffer.from(permanent.map(pairLine).join('')));
     exported += permanent.length;
     leased += page.length - permanent.length;
@@ -31,15 +32,16 @@ async function exportKeys({ kv, call, invocation: { io } }: MapUse, prefix: stri
 /** Only etcd's protocol can write such a key. */
 const isEtcdKey = (key: string): boolean => /\p{Surrogate}/u.test(key) || Buffer.byteLength(key) > 4_096;
 
-function* batchesOf(pairs: readonly Pair[]): Generator<readonly Pair[], void> {
-  let [batch, length] = [[] as Pair[], 0];
-  for (const pair of pairs) {
-    const own = isEtcdKey(pair.key) ? Number.POSITIVE_INFINITY : JSON.stringify(pair).length;
-    if (batch.length === batchKeys || (batch.length > 0 && length + own > batchLength)) {
+/** Each unit has at most a few keys. */
+function* batchesOf(units: readonly Pair[][]): Generator<readonly Pair[][], void> {
+  let [batch, length] = [[] as Pair[][], 0];
+  for (const unit of units) {
+    const own = isEtcdKey(unit[0]!.key) ? Number.POSITIVE_INFINITY : JSON.stringify(unit).length;
+    if (batch.length === batchKeys / 2 || (batch.length > 0 && length + own > batchLength)) {
       yield batch;
       [batch, length] = [[], 0];
     }
-    batch.push(pair);
+    batch.push(unit);
     length += own;
   }
   if (batch.length > 0) yield batch;
@@ -65,25 +67,28 @@ function commonPrefix(pairs: readonly Pair[]): string {
 }
 
 /** Writes the keys of a file that `raft kv export` wrote. */
-export async function importPairs(use: MapUse, pairs: readonly Pair[], source: string): Promise<undefined> {
+export async function importPairs(use: MapUse, exported: readonly Pair[], source: string): Promise<undefined> {
+  // The exports of release 0.2 have these keys.
+  const pairs = exported.filter(({ key }) => !isExpiringQueueKey(key));
   const { kv, call, invocation } = use;
   const what = `copy ${keys(pairs.length)} from ${source}`;
   if (await use.isDryWrite(what)) return;
   const existing = pairs.length === 0 ? 0 : await kv.count(commonPrefix(pairs), call);
   const overwrite = `${what} into a map that has ${keys(existing)} there, and replace those of the same name`;
   if (existing > 0 && !(await invocation.confirms(overwrite))) return;
+  const units = unitsOf(await withOwnDueTimes(use, pairs));
   let copied = 0;
   try {
-    for (const batch of batchesOf(pairs)) {
+    for (const batch of batchesOf(units)) {
       await writeInParts(batch, async (part) => {
-        await write(use, part);
-        copied += part.length;
+        await write(use, part.flat());
+        copied += part.flat().length;
       });
       invocation.io.progress(`${barOf(copied / pairs.length)}  ${copied} of ${keys(pairs.length)}`);
     }
   } catch (error) {
     invocation.io.progress('');
-    const place = `${copied} of ${keys(pairs.length)} were copied, up to the one before '${pairs[copied]?.key}'`;
+    const place = `${copied} of ${keys(pairs.length)} were copied, up to the one before '${units.flat()[copied]?.key}'`;
     invocation.io.noteLine(`${place}; the import can be repeated`);
     throw error;
   }

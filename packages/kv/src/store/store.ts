@@ -12,6 +12,7 @@ export interface ReadableStore
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
   readonly byBytes: Pick<Tree<KvRecord>, 'peek'>;
   readonly leases: Pick<Leases, 'size' | 'get' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
+  readonly clock: Readonly<Pick<ElapsedClock, 'at' | 'clusterTime'>>;
   readonly history: ReadableHistory;
   readonly clientUrls: ReadonlyMap<string, string>;
 }

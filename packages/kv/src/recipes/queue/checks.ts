@@ -127,6 +127,7 @@ export function queueQueryProblem(query: Fields): Problem {
   const date = Number.isFinite(now) ? undefined : 'now must be a number';
   switch (read) {
     case 'version':
+    case 'time':
       return undefined;
     case 'queues':
       return date ?? namespaceProblem(namespace) ?? optionalTextProblem('after', after);

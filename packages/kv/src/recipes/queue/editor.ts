@@ -8,7 +8,7 @@ import type { Store } from '../../store/store.js';
 import { flatKey } from '../../tree/flat-key.js';
 import { paidBytes } from './cost.js';
 import type { Job } from './job-index.js';
-import { type ValueFolder, valueFolders } from './layout.js';
+import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Queues } from './queues.js';
 import { type Meta, noMeta } from './records.js';
@@ -58,6 +58,14 @@ export class QueueEditor {
     const id = newLeaseId(this.store, this.moment, step);
     this.store.grant({ id, ttlMs, kind: 'claim' }, this.moment.clusterTime);
     return id;
+  }
+
+  /** An imported job has its id from another cluster's sequence, and must not be overwritten. */
+  newId(): string {
+    for (;;) {
+      const id = sortable(this.store.nextSequence(this.moment.clusterTime));
+      if (this.store.level < 4 || this.queue.jobs.get(id) === undefined) return id;
+    }
   }
 
   setMeta(id: string, changes: Meta): void {

@@ -34,10 +34,20 @@ export function queuePrefix({ queue, namespace = '' }: InNamespace & { readonly 
   return namespace + recipePrefix('queue', queue);
 }
 
+/** The parts of a queue's key, in any namespace; undefined for any other key. `name` is empty for `settings` and the like. */
+export function queueKeyOf(
+  key: string,
+): { readonly prefix: string; readonly folder: string; readonly name: string } | undefined {
+  const at = namespaceLength(key);
+  if (at < 0 || !key.startsWith(queuesPrefix, at)) return undefined;
+  const [queue, folder = '', name = ''] = key.slice(at + queuesPrefix.length).split('/');
+  return { prefix: `${key.slice(0, at)}${queuesPrefix}${queue}/`, folder, name };
+}
+
 /** Whether a worker holds this key. Workers of application version 2 write their claims with a plain `ttlMs`. */
 export function isClaimKey(key: string): boolean {
-  const at = namespaceLength(key);
-  return at >= 0 && key.startsWith(queuesPrefix, at) && /\/(?:claims|waiters)\/[^/]*$/.test(key);
+  const folder = queueKeyOf(key)?.folder;
+  return folder === 'claims' || folder === 'waiters';
 }
 
 export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);

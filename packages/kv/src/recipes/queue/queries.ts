@@ -30,6 +30,8 @@ export function answerQueue(map: QueriedMap, query: KvQueueQuery & InNamespace, 
   switch (query.read) {
     case 'version':
       return map.store.level;
+    case 'time':
+      return map.store.level < 4 ? null : map.store.clock.at(map.store.clock.clusterTime);
     case 'queues': {
       const prefix = (query.namespace ?? '') + queuesPrefix;
       guard?.prefix('read', prefix);

@@ -72,7 +72,7 @@ export function push(editor: QueueEditor, step: KvPushStep, value: string): { id
   const { delayMs = 0, priority, dedupeKey, group, attempts, backoff } = step;
   const twin = dedupeKey === undefined ? undefined : editor.queue.jobs.withDedupeKey(dedupeKey);
   if (twin !== undefined) return { id: twin.id, duplicate: true };
-  const id = sortable(editor.store.nextSequence(editor.moment.clusterTime));
+  const id = editor.newId();
   const folder = group === undefined ? 'jobs' : 'grouped';
   editor.put(`${delayMs > 0 ? 'delayed' : folder}/${id}`, value);
   const due = delayMs > 0 ? editor.dueAfter(delayMs) : undefined;

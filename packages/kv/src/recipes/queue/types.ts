@@ -159,6 +159,8 @@ export interface KvJobTrace {
  */
 export type KvQueueQuery =
   | { readonly read: 'version' }
+  /** The elapsed time at the last entry, on which due times are based. Null below application version 4. */
+  | { readonly read: 'time' }
   | { readonly read: 'queues'; readonly now: number; readonly after?: string | undefined }
   | { readonly read: 'status'; readonly queue: string; readonly now: number }
   | { readonly read: 'job' | 'trace'; readonly queue: string; readonly id: string }
