@@ -32,6 +32,14 @@ it('shares the member of a folder, however long its path, and passes it on with 
   expect([own.isHeld(), other.isHeld(), await tryLock(second.kv, 'other')]).toEqual([false, true, null]);
   await (await tryLock(second.kv, 'own')).release();
   await expect(first.kv.get('count')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
+  const third = await joinCluster({ dir });
+  const contenders = () => second.kv.count('_coordination/lock/other/');
+  const waiting = lock(third.kv, 'other', { ttlMs: 600_000 }).catch((error) => error);
+  await expect.poll(contenders, { timeout: 20_000 }).toBe(2);
+  // A place in a line is known to be unused, so even a stop without time releases it.
+  await third.stop({ timeoutMs: 0 });
+  expect(await waiting).toMatchObject({ code: 'RAFT_STOPPED' });
+  expect(await contenders()).toBe(1);
   await other.release();
   await second.stop();
   expect(existsSync(join(dir, 'local', 'member.sock'))).toBe(false);
