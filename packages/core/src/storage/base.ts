@@ -4,6 +4,7 @@ import { Ballast, type BallastOptions } from './ballast.js';
 import { diskSpaceAt } from './disk-space.js';
 import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
+import { StoreLocation } from './location.js';
 import { OpenEngine } from './open-engine.js';
 import { SessionStorage } from './session-storage.js';
 
@@ -45,10 +46,12 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   readonly sync: boolean;
   readonly diskSpace?: () => Promise<DiskSpace>;
   protected readonly logger: Logger;
+  readonly #path: string | undefined;
   readonly #ballast: Ballast | undefined;
 
   protected constructor({ errors, sync, logger, path, ballast }: BaseOptions) {
     super(errors);
+    this.#path = path;
     if (path !== undefined) this.diskSpace = () => this.#measure(path);
     if (path !== undefined && ballast !== undefined) this.#ballast = new Ballast(path, ballast);
     this.logger = toLogger(logger);
@@ -68,7 +71,10 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   compact(): Promise<void> {
-    return this.whileOpen((session) => session.write((engine) => this.#withRoom(async () => engine.compact?.())));
+    return this.whileOpen((session) => {
+      const compact = (): Promise<void> => this.#withRoom(async () => session.engine.compact?.());
+      return session.write(() => session.location?.whileReplacing(compact) ?? compact());
+    });
   }
 
   override async close(): Promise<void> {
@@ -84,7 +90,8 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   protected sessionOverEngine(engine: Engine): OpenEngine<Engine> {
-    const session = new OpenEngine(engine, this.errors, this.sync);
+    const location = this.#path === undefined ? undefined : new StoreLocation(this.#path, this.errors);
+    const session = new OpenEngine(engine, this.errors, this.sync, location);
     if (!this.sync)
       this.errors.warn(this.logger, 'writes are not synced to disk: a power cut can lose acknowledged writes');
     return session;
@@ -92,6 +99,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
 
   /** A node polls this every second, so only the stores of nodes have a ballast, and no write pays for it. */
   async #measure(path: string): Promise<DiskSpace> {
+    this.session?.location?.check();
     if (this.session !== undefined) await this.#ballast?.adjust();
     return diskSpaceAt(path);
   }

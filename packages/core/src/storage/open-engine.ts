@@ -5,6 +5,7 @@ import { checkBatch, checkKey, checkLimit, checkRange } from './arguments.js';
 import { checksum } from './checksum.js';
 import type { StorageEngine, StoredRecord } from './engine.js';
 import { hex, type StoreErrors } from './errors.js';
+import type { StoreLocation } from './location.js';
 import { chainResult, type MaybePromise, translateErrors } from './maybe-promise.js';
 import { SerialQueue } from './serial-queue.js';
 
@@ -22,6 +23,8 @@ const damage = ({ key }: StoredRecord): string =>
 /** An open engine. Runs operations one at a time, in order, and stops writing after a failed write. */
 export class OpenEngine<Engine extends StorageEngine> {
   readonly engine: Engine;
+  /** Undefined for a store without files. */
+  readonly location: StoreLocation | undefined;
   readonly #errors: StoreErrors;
   /** `false`: no write is synced. */
   readonly #mayFlush: boolean;
@@ -32,7 +35,8 @@ export class OpenEngine<Engine extends StorageEngine> {
   /** The error of a write whose outcome is unknown. */
   #failure: RaftError | undefined;
 
-  constructor(engine: Engine, errors: StoreErrors, mayFlush: boolean) {
+  constructor(engine: Engine, errors: StoreErrors, mayFlush: boolean, location?: StoreLocation) {
+    this.location = location;
     this.engine = engine;
     this.#errors = errors;
     this.#mayFlush = mayFlush;
@@ -79,7 +83,10 @@ export class OpenEngine<Engine extends StorageEngine> {
     return this.#queue.run(() => {
       if (this.#failure !== undefined) throw this.#errors.poisoned(this.#failure);
       return translateErrors(
-        () => task(this.engine),
+        () => {
+          this.location?.check();
+          return task(this.engine);
+        },
         (error) => this.#writeFailed(error),
       );
     });

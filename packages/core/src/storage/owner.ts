@@ -37,7 +37,7 @@ export async function own(
   try {
     const descriptor = lock(file, locks, errors);
     const end = (removes: boolean): void => {
-      if (removes) remove(file);
+      if (removes) remove(file, descriptor);
       closeSync(descriptor);
       claimed.release();
     };
@@ -56,10 +56,9 @@ async function loadLocks(importModule: (name: string) => Promise<unknown>): Prom
 
 function lock(file: string, locks: FileLocks | undefined, errors: StoreErrors): number {
   const descriptor = openSync(file, constants.O_RDWR | constants.O_CREAT, 0o600);
-  const isCurrent = (): boolean => fstatSync(descriptor).ino === statSync(file, { throwIfNoEntry: false })?.ino;
   try {
     // An owner removes the file before it unlocks it, so the locked one may no longer have the name.
-    if (!(isAlone(file, descriptor, locks) && isCurrent())) throw errors.inUse();
+    if (!(isAlone(file, descriptor, locks) && hasName(descriptor, file))) throw errors.inUse();
     return descriptor;
   } catch (error) {
     closeSync(descriptor);
@@ -80,9 +79,14 @@ function isAlone(file: string, descriptor: number, locks: FileLocks | undefined)
   return descriptorsOf(file).every((other) => other === descriptor);
 }
 
-function remove(file: string): void {
+function hasName(descriptor: number, file: string): boolean {
+  return fstatSync(descriptor).ino === statSync(file, { throwIfNoEntry: false })?.ino;
+}
+
+function remove(file: string, descriptor: number): void {
   try {
-    unlinkSync(file);
+    // In a directory that was replaced, the file belongs to another store.
+    if (hasName(descriptor, file)) unlinkSync(file);
   } catch {
     // A file that stays means nothing, as after a crash.
   }

@@ -19,6 +19,7 @@ export interface DiskReserveParts {
   /** Takes a snapshot, and drops the whole log before it. */
   compactLog(): Promise<void>;
   transferTo(id: string): void;
+  onFailure(error: RaftError): void;
 }
 
 const pollEveryMs = 1_000;
@@ -141,8 +142,10 @@ export class DiskReserve {
     this.polling = Promise.resolve()
       .then(() => storage.diskSpace!())
       .then((space) => this.measured(space, written))
-      // The health check reports a disk that cannot be measured.
-      .catch(() => {})
+      .catch((error: unknown) => {
+        // An idle node learns here that its files are gone. The health check reports any other error.
+        if (error instanceof RaftError && error.details.removed === true) this.parts.onFailure(error);
+      })
       .finally(() => {
         this.polling = null;
       });

@@ -134,6 +134,7 @@ function createRequests<C, R, Q, A>(
       later().nodeMonitor.peers.introduceAgain();
       loop.onHealthChanged();
     },
+    onFailure: loop.onFailure,
     compactLog: () => compactLog(later()),
     transferTo: (id) => {
       const { leaderService } = later();
