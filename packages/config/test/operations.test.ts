@@ -48,7 +48,7 @@ async function backingUp(directory: string, backup: object, security = {}) {
       stateMachine: { apply() {}, snapshot: () => Readable.from([Buffer.from('the state')]), restore() {} },
     },
   );
-  onTestFinished(() => node.stop().then(() => rmSync(directory, { recursive: true })));
+  onTestFinished(() => node.stop().then(() => rmSync(directory, { recursive: true, force: true })));
   await node.start();
   return node;
 }
@@ -81,3 +81,30 @@ it('scheduled backups are encrypted once there is a key; without one, the health
   expect(checks[0]?.level).not.toBe('degraded');
   expect(checks[1]).toMatchObject({ level: 'degraded', nextStep: expect.stringContaining('backup.encryption_key') });
 }, 20_000);
+
+it.each([
+  ['plain', {}],
+  ['encrypted', { encryption_key: key }],
+])(
+  'a member that has lost its data keeps the %s backups of its former cluster, and says so',
+  async (_, options) => {
+    const directory = newDirectory();
+    const backups = () => readdirSync(directory).filter((name) => name.endsWith('.backup'));
+    const eventually = (read) => expect.poll(read, { timeout: 15_000 });
+    const lost = await backingUp(directory, options);
+    await eventually(backups).toHaveLength(1);
+    await lost.stop();
+    const [precious] = backups();
+    const unreadable = 'c@a@1000000000000.backup';
+    writeFileSync(join(directory, unreadable), 'RAFTBAK9');
+
+    const empty = await backingUp(directory, { ...options, interval: '1s', retain: 1 });
+    await eventually(backups).toHaveLength(3);
+    const own = backups().at(-1);
+    await eventually(backups).not.toContain(own);
+    expect(backups().slice(0, 2)).toEqual([unreadable, precious]);
+    const check = (await empty.healthCheck()).checks.find(({ name }) => name === 'backup');
+    expect(check).toMatchObject({ level: 'degraded', message: expect.stringContaining(precious) });
+  },
+  60_000,
+);

@@ -158,6 +158,7 @@ export type {
   TransportStats,
 } from './contracts/transport.js';
 export { begun, startStream } from './disk/snapshot-format.js';
+export { birthOf } from './log/origin.js';
 export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
@@ -177,6 +178,7 @@ export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';
 export type { WatchBatch, WatchOptions } from './node/reads/watch.js';
 export { ClientSession, type SessionOptions } from './node/writes/client-session.js';
+export { clusterUuidOfBackup } from './offline/backup-format.js';
 export type { BootstrapOptions } from './offline/bootstrap.js';
 export type { ReadStoredLogOptions, StoredEntry, StoredNode } from './offline/inspect.js';
 export type { RecoverOptions, RecoveryReport } from './offline/recover.js';

@@ -1,14 +1,17 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { type Logger, RaftError, RaftNode } from '@raft/core';
+import { type HealthFinding, type Logger, RaftError, RaftNode } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
+import { BackupOwners, type Transform } from './backup-owners.js';
 import type { AnyConfiguredNode, Companion } from './companion.js';
 import { load } from './packages.js';
 
 const pollMs = 1_000;
 const retryMs = 60_000;
+/** How often the directory is listed while it holds another cluster's backups, to notice that they were moved. */
+const relistMs = 5_000;
 
 const unencrypted = {
   level: 'degraded',
@@ -16,7 +19,14 @@ const unencrypted = {
   nextStep: 'set backup.encryption_key and restart the node',
 } as const;
 
-type Transform = (backup: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+function otherClusterFinding(files: readonly string[]): HealthFinding {
+  return {
+    level: 'degraded',
+    message: `backup.directory holds backups of another cluster with the same name, the newest being ${files[0]}. This member may have started without its data`,
+    nextStep:
+      'check that the volume of storage.path is mounted, or restore that backup. If the new cluster is intended, move those backups elsewhere',
+  };
+}
 
 /** Without a key, both leave a backup as it is. */
 async function cipherOf({ backup }: ResolvedConfig): Promise<Record<'encrypt' | 'decrypt', Transform>> {
@@ -38,6 +48,9 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
   let running: Promise<void> | undefined;
   let failure: string | null = null;
   let dueAt = 0;
+  let otherCluster: HealthFinding | null = null;
+  const owners = new BackupOwners();
+  const warned = new Set<string>();
 
   const write = async (node: AnyConfiguredNode, path: string): Promise<void> => {
     const partial = join(directory, `${prefix}part`);
@@ -58,19 +71,45 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
     await folder.sync().finally(() => folder.close());
   };
 
-  const writeIfDue = async (node: AnyConfiguredNode): Promise<void> => {
-    await mkdir(directory, { recursive: true });
-    const now = Date.now();
-    const times = (await readdir(directory))
+  const warnOnce = (message: string): void => {
+    if (!warned.has(message)) logger.warn({ directory }, message);
+    warned.add(message);
+  };
+
+  /** The times of this cluster's backups by this node, newest first. Reports the other files with such names. */
+  const listOwn = async (node: AnyConfiguredNode): Promise<number[]> => {
+    const clusterUuid = node.configuration().configuration.origin;
+    const files = (await readdir(directory))
       .filter((name) => name.startsWith(prefix) && /^[1-9]\d{12}\.backup$/.test(name.slice(prefix.length)))
-      .map((name) => Number.parseInt(name.slice(prefix.length), 10))
-      .sort((a, b) => b - a);
-    dueAt = (times.find((time) => time <= now) ?? 0) + interval;
-    if (now < dueAt) return;
-    await write(node, pathOf(now));
-    dueAt = now + interval;
-    logger.info({ file: pathOf(now) }, 'wrote a backup');
-    for (const time of times.slice(retain - 1)) await rm(pathOf(time), { force: true });
+      .map((name) => join(directory, name))
+      .sort()
+      .reverse();
+    const { own, other, unknown } = await owners.group(files, clusterUuid, (await cipherOf(config)).decrypt);
+    otherCluster = other.length === 0 ? null : otherClusterFinding(other);
+    node.checkHealthSoon('backup');
+    if (otherCluster !== null) warnOnce(`${otherCluster.message}: ${otherCluster.nextStep}`);
+    if (unknown.length > 0) {
+      warnOnce(
+        `backups that this node cannot read are not rotated, the newest being ${unknown[0]}. They may need an earlier backup.encryption_key; check them with raft backup verify`,
+      );
+    }
+    return own.map((file) => Number.parseInt(basename(file).slice(prefix.length), 10));
+  };
+
+  const writeIfDue = async (node: AnyConfiguredNode): Promise<void> => {
+    // A member that is still joining does not know the UUID of its cluster yet.
+    await node.catchUp({ signal: stopped.signal });
+    await mkdir(directory, { recursive: true });
+    const times = await listOwn(node);
+    const now = Date.now();
+    const nextAt = (times.find((time) => time <= now) ?? 0) + interval;
+    dueAt = now < nextAt ? nextAt : now + interval;
+    if (otherCluster !== null) dueAt = Math.min(dueAt, now + relistMs);
+    if (now >= nextAt) {
+      await write(node, pathOf(now));
+      logger.info({ file: pathOf(now) }, 'wrote a backup');
+      for (const time of times.slice(retain - 1)) await rm(pathOf(time), { force: true });
+    }
     failure = null;
   };
 
@@ -85,7 +124,9 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
     const nextStep = 'check that backup.directory is writable and has room, and that the cluster has a leader';
     const isExposed = config.security.enable_encryption && config.backup.encryption_key === undefined;
     const usual = isExposed ? unencrypted : null;
-    node.addHealthCheck('backup', () => (failure === null ? usual : { level: 'degraded', message: failure, nextStep }));
+    node.addHealthCheck('backup', () =>
+      failure === null ? (otherCluster ?? usual) : { level: 'degraded', message: failure, nextStep },
+    );
     timer = setInterval(() => {
       if (node.state !== 'running' || node.leader === null || Date.now() < dueAt) return;
       running ??= writeIfDue(node)

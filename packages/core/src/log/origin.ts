@@ -30,7 +30,7 @@ export function restoredIndexAt({ index, configuration }: Pick<SnapshotMetadata,
   return restoredIndex <= index ? restoredIndex : 0;
 }
 
-/** The birth time in a cluster UUID; 0 if unknown. */
+/** @internal The birth time in a cluster UUID; 0 if unknown. */
 export function birthOf(origin: string | undefined): number {
   return Number(/@(\d+)$/.exec(origin ?? '')?.[1] ?? 0);
 }

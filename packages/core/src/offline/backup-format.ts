@@ -64,6 +64,14 @@ export async function withBackup<T>(
   }
 }
 
+/**
+ * The UUID of the cluster that made a backup. It reads only the header.
+ * @internal
+ */
+export function clusterUuidOfBackup(stream: AsyncIterable<Uint8Array>): Promise<string | undefined> {
+  return withBackup(stream, async ({ header }) => header.snapshot.configuration.origin);
+}
+
 async function checkMagic(reader: Reader): Promise<void> {
   const found = await reader.take(magic.length);
   if (found.equals(magic)) return;
