@@ -37,7 +37,10 @@ export function idOf(name: string): object {
 
 /** The map. Failures are thrown as etcd's errors. Without a principal nothing is checked, so services use it through a `Caller`. */
 export class Backend {
-  /** Since it was made, this member has once been as current as the leader. */
+  /**
+   * This member has once been as current as the leader. Until then its state may be that of an old snapshot, with
+   * permissions that it had revoked before its restart, or from before Auth was enabled.
+   */
   hasCaughtUp = false;
   readonly #map: KvNode;
   readonly #clusterId: object;
@@ -107,7 +110,6 @@ export class Backend {
   /** With the log index at which this node has that state. */
   async status(consistency: 'linearizable' | 'local'): Promise<EtcdResult<'status'> & { readonly index: number }> {
     const { value, index } = await this.#query({ op: 'status' }, consistency);
-    this.hasCaughtUp ||= consistency === 'linearizable';
     return { ...succeeded(value), index };
   }
 
@@ -120,7 +122,12 @@ export class Backend {
     const options = gate === undefined ? { consistency } : { consistency, gate };
     // A wrapper that hides the users may not know how a request names one either.
     const named = principal?.user === null && this.node.access === undefined ? undefined : principal;
-    return patiently(() => readEtcd(this.#map, request, options, named), mayPass);
+    const answer = patiently(() => readEtcd(this.#map, request, options, named), mayPass);
+    if (this.hasCaughtUp || consistency === 'local') return answer;
+    return answer.then((result) => {
+      this.hasCaughtUp = true;
+      return result;
+    });
   }
 }
 

@@ -79,7 +79,7 @@ class Server implements EtcdServer {
     const timer = setInterval(() => this.#router.check(), 1_000).unref();
     signal.addEventListener('abort', () => clearInterval(timer));
     const { advertiseUrl = ['0.0.0.0', '::'].includes(host) ? undefined : this.url } = this.settings;
-    if (advertiseUrl !== undefined) void advertise(this.backend, advertiseUrl, signal);
+    void advertise(this.backend, advertiseUrl, signal);
   }
 
   async #close(): Promise<void> {

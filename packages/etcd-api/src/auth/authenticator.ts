@@ -18,6 +18,9 @@ export interface Peer {
 /** No user has this name, so the map answers `invalid auth token`. */
 const nobody: KvPrincipal = { user: '', login: 0 };
 
+/** These calls show no keys, and operators need them most while a member cannot catch up. */
+const diagnostics = /^GET \/metrics$|\.(Maintenance\/(Status|Alarm)|Cluster\/MemberList|Health\/\w+)$/;
+
 /**
  * Finds out who makes a call. Two checks apply, and both must pass: the role of the certificate, if the port requires one, and the
  * permissions of the user, if there is one.
@@ -69,7 +72,8 @@ export class Authenticator {
     const principal = judge();
     // The token may be newer than this member's state, and a member that has just started may not know of a revocation.
     const isDoubtful = token ? principal?.login === undefined || principal === nobody : false;
-    if (!isDoubtful && (backend.hasCaughtUp || !principal?.user)) return caller(principal);
+    const needsNoUsers = principal === undefined || (principal.user === null && diagnostics.test(action));
+    if (!isDoubtful && (backend.hasCaughtUp || needsNoUsers)) return caller(principal);
     return backend.status('linearizable').then(() => caller(judge()));
   }
 

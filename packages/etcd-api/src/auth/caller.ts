@@ -133,6 +133,7 @@ export class Caller {
   #isRoot(view: AccessView | undefined): boolean {
     const { principal } = this;
     if (principal === undefined) return true;
+    if (!this.backend.hasCaughtUp) return false;
     if (principal.user === null) return view?.enabled !== true;
     return view?.users.get(principal.user)?.roles.includes(rootRole) === true;
   }

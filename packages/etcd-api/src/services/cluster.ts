@@ -24,15 +24,18 @@ export function clusterMethods(context: Context): Methods {
   };
 }
 
-/** Records this member's client URL in the cluster, for every member's list. Tries until it succeeds or `signal` aborts. */
-export async function advertise(backend: Backend, url: string, signal: AbortSignal): Promise<void> {
+/**
+ * Catches up, so that serializable reads outlast a later loss of the quorum, and records this member's client URL, if
+ * it has one, for every member's list. Tries until it succeeds or `signal` aborts.
+ */
+export async function advertise(backend: Backend, url: string | undefined, signal: AbortSignal): Promise<void> {
   const { node } = backend;
   const member = node.nodeId;
   while (!signal.aborted) {
     try {
       if (node.state === 'running' && node.leader !== null) {
         const { urls } = await backend.read({ op: 'clientUrls' }, 'linearizable');
-        if (new Map(urls).get(member) === url) return;
+        if (url === undefined || new Map(urls).get(member) === url) return;
         await backend.write({ op: 'advertise', member, url, members: node.clusterInfo().nodes.map(({ id }) => id) });
         return;
       }
