@@ -25,6 +25,10 @@ export class Dispatcher implements Channel, RouterListener {
   seen = 0;
   /** Set while `connect` waits. `isComplete`: every URL has responded or failed. */
   onProgress: ((isComplete: boolean) => void) | undefined;
+  /** Called when the connection, or what its node says about the cluster, has changed. */
+  onStatus: (() => void) | undefined;
+  /** Called when no node accepts this client any longer. */
+  onRejected: ((error: RaftError) => void) | undefined;
   private lastId = 0;
   private isAwake = false;
 
@@ -76,6 +80,7 @@ export class Dispatcher implements Channel, RouterListener {
     if (link !== null) for (const writes of [this.writes, this.urgentWrites]) writes.status(link, status);
     this.wake();
     this.onProgress?.(false);
+    this.onStatus?.();
   }
 
   restored(): void {
@@ -91,6 +96,7 @@ export class Dispatcher implements Channel, RouterListener {
   rejected(error: RaftError): void {
     this.pending.rejectAll(error);
     this.watches.failAll(error);
+    this.onRejected?.(error);
   }
 
   response(response: Response): void {

@@ -10,6 +10,8 @@ export abstract class Call<T = never> {
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
   deadline = 0;
+  /** The deadline has passed during a stall of this process, and was moved. That happens once. */
+  isExtended = false;
   signal: AbortSignal | undefined;
   /** As sent: a whole number. */
   timeoutMs = 0;
@@ -36,6 +38,10 @@ export abstract class Call<T = never> {
 
 /** Deadlines are checked at most this often, because a check visits every call. */
 const leastCheckMs = 10;
+/** A timer that is this late shows that the event loop was blocked. */
+const stallMs = 50;
+/** The most time that a call gets after a stall, to read a large response or to connect again. */
+const afterStallMs = 1_000;
 /** Urgent calls may exceed `maxPendingCalls` by this many. They are too small to count towards `maxPendingBytes`. */
 const urgentReserve = 10_000;
 export const longestTimerMs = 2 ** 31 - 1;
@@ -120,18 +126,27 @@ export class PendingCalls {
   private checkIn(delayMs: number): void {
     clearTimeout(this.timer);
     this.checkAt = performance.now() + delayMs;
-    this.timer = setTimeout(() => this.expire(), Math.min(delayMs, longestTimerMs)).unref();
+    const check = (): void => {
+      const now = performance.now();
+      const hasStalled = now - this.checkAt >= stallMs;
+      // Node runs timers before I/O, so responses that have arrived in time may still be unread.
+      setImmediate(() => this.expire(now, hasStalled));
+    };
+    this.timer = setTimeout(check, Math.min(delayMs, longestTimerMs)).unref();
   }
 
-  private expire(): void {
-    const now = performance.now();
+  private expire(now: number, hasStalled: boolean): void {
     let next = Number.POSITIVE_INFINITY;
     for (const call of this.calls) {
+      if (hasStalled && call.deadline <= now && !call.isExtended) {
+        call.isExtended = true;
+        call.deadline = performance.now() + Math.min(call.timeoutMs, afterStallMs);
+      }
       if (call.deadline <= now) this.reject(call, this.late(call));
       else next = Math.min(next, call.deadline);
     }
     this.checkAt = next;
-    if (this.calls.size > 0) this.checkIn(Math.max(leastCheckMs, next - now));
+    if (this.calls.size > 0) this.checkIn(Math.max(leastCheckMs, next - performance.now()));
   }
 }
 

@@ -161,6 +161,16 @@ export class Client implements RemoteNode {
     return this.#closing;
   }
 
+  /** Where the cluster is now, for a second connection to it. */
+  get endpoints(): readonly string[] {
+    return this.#dispatcher.router.endpoints;
+  }
+
+  /** Sets the one listener for each kind of change of the connection. */
+  observe(listeners: Partial<Pick<Dispatcher, 'onStatus' | 'onRejected'>>): void {
+    Object.assign(this.#dispatcher, listeners);
+  }
+
   /** Ends everything with this error, at once. */
   fail(error: RaftError): void {
     this.#closing ??= Promise.resolve();

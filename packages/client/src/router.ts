@@ -69,6 +69,11 @@ export class Router implements LinkListener {
     return this.cluster.isKnown;
   }
 
+  /** The configured and the advertised URLs, without those that lead to another cluster. */
+  get endpoints(): readonly string[] {
+    return this.urls.filter((url) => this.problems.get(url)?.code !== 'RAFT_CLUSTER_MISMATCH');
+  }
+
   /** Dials all known URLs, now and repeatedly until the leader is connected. The current one too: it may be a proxy. */
   search(): void {
     clearTimeout(this.timer);

@@ -9,6 +9,7 @@ import {
   type KvResult,
   KvStateMachine,
 } from '@raft/kv';
+import { exitIfUnhandled } from './member/exit.js';
 import { untilCurrent } from './member/until-current.js';
 import { checkStartOptions, type StartOptions } from './start-options.js';
 
@@ -24,14 +25,19 @@ export interface StartedNode extends AsyncDisposable {
 /**
  * Starts a member with the replicated map, gRPC and SQLite. Resolves once it has the cluster's current state: the first start waits
  * for all of `peers`, and later ones for a majority. It runs in the caller's event loop; `joinCluster` gives it a thread. If it fails
- * later, it sets `process.exitCode` to 1.
+ * later, the process exits with code 1, unless it handles `node.closed` or listens for `node.failed`.
  */
 export async function startNode(options: StartOptions): Promise<StartedNode> {
   checkStartOptions(options);
   const { logger, signal } = options;
   // A program that only calls `joinCluster` does not load the configuration in its own thread.
-  const [{ createNode }, { sourcesOf }] = await Promise.all([import('@raft/config'), import('./member/sources.js')]);
-  const sources = await sourcesOf({ ...options, hasLogger: logger !== undefined });
+  const [{ createNode }, { sourcesOf }, { DirectoryGuard }] = await Promise.all([
+    import('@raft/config'),
+    import('./member/sources.js'),
+    import('./directory/guard.js'),
+  ]);
+  const settings = { ...options, hasLogger: logger !== undefined };
+  const sources = await sourcesOf(settings);
   signal?.throwIfAborted();
   const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(sources, {
     stateMachine: new KvStateMachine(),
@@ -43,18 +49,25 @@ export async function startNode(options: StartOptions): Promise<StartedNode> {
     else if (node.config.observability.logging.level !== 'silent') process.stderr.write(`${why}\n`);
   };
   try {
-    await node.start();
+    const guard = new DirectoryGuard(node, settings, report);
+    await guard.start();
     await untilCurrent(node, report, signal);
+    guard.record();
   } catch (error) {
     await node.stop({ graceful: false });
     throw error;
   }
-  node.on('node.failed', ({ data }) => {
+  const ownListeners = node.listenerCount('node.failed') + 1;
+  node.on('node.failed', async ({ data }) => {
     // A leader also reports the members that it has lost contact with.
     if (data.nodeId !== node.nodeId) return;
     process.exitCode ||= 1;
+    const isHandled = node.listenerCount('node.failed') > ownListeners;
+    using _exit = isHandled ? undefined : exitIfUnhandled(node.failure!);
     // The admin API and the other ports would keep a process without a member alive.
-    node.stop().catch(() => {});
+    await node.stop().catch(() => {});
+    // Reading the property creates the promise, which rejects unhandled unless the application has a handler on it.
+    if (!isHandled) void node.closed;
   });
   return { kv: new KvClient(node), node, stop: (how) => node.stop(how), [Symbol.asyncDispose]: () => node.stop() };
 }

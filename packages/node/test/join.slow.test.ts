@@ -42,6 +42,18 @@ describe.each(forms)('as a %s', (form) => {
     await until('the lock is free', () => tryLock(cluster.kv, 'stall'), { timeoutMs: 5_000 });
   });
 
+  it('fails no call whose deadline passes while the event loop is blocked', async () => {
+    await using cluster = await joinCluster(options);
+    const [value, limit] = ['x'.repeat(500_000), { timeoutMs: 1_000 }];
+    await cluster.kv.set('large', value);
+    await new Promise(setImmediate);
+    const sent = cluster.kv.get('large', limit);
+    await new Promise(process.nextTick);
+    const unsent = cluster.kv.set('small', 1, limit);
+    block(1_200);
+    await Promise.all([expect(sent).resolves.toMatchObject({ value }), expect(unsent).resolves.toBeDefined()]);
+  });
+
   it('ends its loops at SIGTERM, releases everything with releaseAfterMs, and lets the process exit with 0', async () => {
     await using service = program(
       options,

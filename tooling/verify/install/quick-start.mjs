@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freeBaseFor } from '@raft/cli/launcher';
 import { until } from '../../processes/until.mjs';
@@ -12,7 +12,8 @@ const ids = ['a', 'b', 'c'];
 const maxLines = 10;
 
 /**
- * Runs the two programs of the README's quick start, each as three processes.
+ * Runs the two programs of the README's quick start, each as three processes. The cron job must outlast a rolling
+ * restart, and then a kill.
  * @param {Project} project
  */
 export async function runQuickStart(project) {
@@ -23,10 +24,23 @@ export async function runQuickStart(project) {
   });
   await withInstances(project, 'cron.mjs', async (instances) => {
     const ticks = () => instances.flatMap(({ output }) => output.match(/(?<=runs )\S+/g) ?? []);
-    await until('a run', () => ticks().length > 0);
-    await instances.find(({ output }) => output.includes('runs'))?.kill();
-    const before = ticks().length;
-    await until('a run after its instance was killed', () => ticks().length > before);
+    /** @param {string} when */
+    const twoRuns = (when) => {
+      const before = ticks().length;
+      return until(`two runs ${when}`, () => ticks().length >= before + 2);
+    };
+    await twoRuns('after the start');
+    for (const [i, id] of ids.entries()) {
+      const stopped = instances[i];
+      stopped?.signal('SIGTERM');
+      await until(`the exit of ${id}`, () => !stopped?.isRunning);
+      await stopped?.succeeds();
+      instances.push(project.start(`exec node cron.mjs ${id}`));
+      await until(`the restart of ${id}`, () => existsSync(join(project.folder, 'data', id, 'local', 'member.sock')));
+      await twoRuns(`after the restart of ${id}`);
+    }
+    await instances.find(({ isRunning, output }) => isRunning && output.includes('runs'))?.kill();
+    await twoRuns('after an instance was killed');
     if (new Set(ticks()).size !== ticks().length) throw new Error(`a tick ran twice: ${ticks()}`);
   });
 }
@@ -45,7 +59,7 @@ async function withInstances(project, name, check) {
     program.replace(/:700(\d)/g, (_, n) => `:${base + Number(n)}`),
   );
   rmSync(join(project.folder, 'data'), { recursive: true, force: true });
-  const instances = ids.map((id) => project.start(`node ${name} ${id}`));
+  const instances = ids.map((id) => project.start(`exec node ${name} ${id}`));
   try {
     await check(instances);
   } catch (error) {

@@ -271,7 +271,7 @@ export class Lifecycle<C, R, Q, A> {
     this.holdings.fail(this.stoppedError());
     this.health.stop();
     const isReported =
-      this.options.logger !== silentLogger || this.emitter.hasListener('node.failed') || this.ending.isAwaited;
+      this.options.logger !== silentLogger || this.emitter.listenerCount('node.failed') > 0 || this.ending.isAwaited;
     if (!isReported) warnOfFailure(this.nodeId, error);
     this.emitter.emit('node.failed', { nodeId: this.nodeId, error: error.message });
     this.shuttingDown = this.unlessItHangs(this.shutDown());

@@ -218,6 +218,11 @@ export abstract class ReportingNode {
     return this;
   }
 
+  /** @internal */
+  listenerCount(type: RaftEventType): number {
+    return this.parts.emitter.listenerCount(type);
+  }
+
   off<T extends RaftEventType>(type: T, listener: EventListener<T>): this {
     this.parts.emitter.off(type, listener);
     return this;

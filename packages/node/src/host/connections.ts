@@ -1,18 +1,37 @@
 /** Connects the application's thread: to the member of its folder, or to members on other machines. */
+
+import { clearInterval, setInterval } from 'node:timers';
 import { MessageChannel } from 'node:worker_threads';
 import { type Client, type LocalClient, localClient } from '@raft/client/carrier';
-import type { Codec } from '@raft/core';
+import type { Codec, Logger } from '@raft/core';
+import { fingerprintOf, type Profile } from '../directory/profile.js';
+import { readRecord } from '../directory/record.js';
 import type { JoinAsClient } from '../join-options.js';
 import { localDial, type OwnMember } from '../local/dial.js';
-import type { Credentials, MemberPlan } from '../thread/protocol.js';
+import { patientReport } from '../member/until-current.js';
+import type { MemberPlan, Route } from '../thread/protocol.js';
 import type { Thread } from './thread.js';
+
+/** The thread has to load the configuration for this, unless the directory has recorded the very same options. */
+export async function profileFor(plan: MemberPlan, thread: Thread): Promise<Profile | null> {
+  const recorded = readRecord(plan.dir);
+  if (recorded?.fingerprint === fingerprintOf(plan)) return recorded;
+  const { id, hasStateMachine } = plan.hello;
+  // A member that runs rejects these differences without a profile.
+  if (recorded && ((id ?? recorded.id) !== recorded.id || hasStateMachine === (recorded.module === null))) return null;
+  thread.send({ type: 'describe' });
+  return new Promise((resolve) => thread.once('described', resolve));
+}
 
 export function connectLocally(
   { dir, hello }: MemberPlan,
+  profile: Profile | null,
   thread: Thread,
   codec: Codec<unknown> | undefined,
+  logger: Logger | undefined,
 ): Pick<LocalClient, 'client' | 'connected'> {
   let isServing = false;
+  let obstacle: string | null = null;
   const own: OwnMember = {
     connect() {
       if (!isServing) return undefined;
@@ -21,6 +40,9 @@ export function connectLocally(
       return port2;
     },
     contend: () => thread.send({ type: 'contend' }),
+    waitsFor(why) {
+      obstacle = why;
+    },
     async prepare() {
       const isStopping = (): boolean => client.holdings.stopping.aborted;
       if (isStopping()) return false;
@@ -29,12 +51,25 @@ export function connectLocally(
       return !isStopping();
     },
   };
-  const { client, connected, redial } = localClient(`the member in ${dir}`, localDial(dir, hello, own), codec);
-  thread.once('serving', () => {
+  const dial = localDial(dir, { ...hello, ...(profile && { profile }), pid: process.pid }, own);
+  const { client, connected, redial } = localClient(`the member in ${dir}`, dial, codec);
+  thread.on('serving', () => {
     isServing = true;
     redial();
   });
-  return { client, connected };
+  thread.on('yielded', () => {
+    isServing = false;
+  });
+  // The thread reports its own waits, for the store and for the cluster.
+  const waiting = patientReport((why) => {
+    if (logger !== undefined) logger.warn({}, why);
+    else if (!profile?.isSilent) process.stderr.write(`${why}\n`);
+  });
+  const timer = setInterval(() => {
+    if (client.holdings.hasEnded) clearInterval(timer);
+    else if (obstacle !== null && !isServing) waiting(() => `waiting for the member in ${dir}: ${obstacle}`);
+  }, 500).unref();
+  return { client, connected: connected.finally(() => clearInterval(timer)) };
 }
 
 export async function connectRemotely(options: JoinAsClient, codec: Codec<unknown> | undefined): Promise<Client> {
@@ -52,7 +87,7 @@ export async function connectRemotely(options: JoinAsClient, codec: Codec<unknow
   return client as Client;
 }
 
-export function credentialsOf({ token, tls }: JoinAsClient): Credentials {
+export function routeOf({ endpoints }: Client, { token, tls }: JoinAsClient): Route {
   const current = tls !== undefined && 'current' in tls ? tls.current : tls;
   const fields = ['ca', 'cert', 'key', 'servername'] as const;
   // A `Buffer` would arrive as a `Uint8Array`.
@@ -60,5 +95,9 @@ export function credentialsOf({ token, tls }: JoinAsClient): Credentials {
     const value = current?.[name];
     return value === undefined ? [] : [[name, Buffer.isBuffer(value) ? value.toString() : value]];
   });
-  return { token: typeof token === 'function' ? token() : token, tls: current && Object.fromEntries(texts) };
+  return {
+    endpoints: endpoints.toSorted(),
+    token: typeof token === 'function' ? token() : token,
+    tls: current && Object.fromEntries(texts),
+  };
 }

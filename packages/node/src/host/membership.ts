@@ -2,8 +2,9 @@ import type { Client } from '@raft/client/carrier';
 import { type Logger, RaftError, type StopOptions, toLogger, type WatchBatch, type WatchOptions } from '@raft/core';
 import type { Renewer } from '@raft/kv';
 import { type JoinOptions, memberPlanOf, moduleUrlOf, type WithStateMachine } from '../join-options.js';
+import { exitIfUnhandled } from '../member/exit.js';
 import { loadCodec } from '../member/state-machine.js';
-import { connectLocally, connectRemotely, credentialsOf } from './connections.js';
+import { connectLocally, connectRemotely, profileFor, routeOf } from './connections.js';
 import { ThreadRenewer } from './renewer.js';
 import { Thread } from './thread.js';
 import { bundlerAdvice, threadFile } from './thread-file.js';
@@ -46,7 +47,9 @@ export class Membership {
   /** Each use makes a promise that the program must handle. */
   get closed(): Promise<void> {
     return this.#ended.then(() => {
-      if (this.#failure !== null) throw this.#failure;
+      if (this.#failure === null) return;
+      using _exit = exitIfUnhandled(this.#failure);
+      throw this.#failure;
     });
   }
 
@@ -79,19 +82,25 @@ export class Membership {
     const file = threadFile();
     const common = { maxStallMs, logger, ended: (error: RaftError | null) => this.#threadEnded(error) };
     if ('endpoints' in options) {
-      const { endpoints, followRestores } = options;
+      const { followRestores } = options;
       this.client = await connectRemotely(options, codec);
       if (file === undefined) warnOfBundle(logger);
-      else this.#thread = new Thread({ ...common, file, plan: { endpoints, followRestores } });
-      this.renewer = this.#thread && new ThreadRenewer(this.#thread, () => credentialsOf(options));
+      else this.#thread = new Thread({ ...common, file, plan: { followRestores } });
+      const renewer = this.#thread && new ThreadRenewer(this.#thread, () => routeOf(this.client, options));
+      this.client.observe({ onStatus: () => renewer?.passRoute() });
+      this.renewer = renewer;
       return { promise: Promise.resolve() };
     }
     if (file === undefined) throw new RaftError('RAFT_INVALID_CONFIG', bundlerAdvice);
     const plan = memberPlanOf(options, url, (codec?.remote ?? codec)?.encodesAnyValue === true);
     this.#thread = new Thread({ ...common, file, plan });
     this.renewer = new ThreadRenewer(this.#thread);
-    const { client, connected } = connectLocally(plan, this.#thread, codec);
+    const profile = await Promise.race([profileFor(plan, this.#thread), this.#ended]);
+    if (profile === undefined) throw this.#failure;
+    const { client, connected } = connectLocally(plan, profile, this.#thread, codec, logger);
     this.client = client;
+    // The directory now holds another cluster, or a member with other options. No call could succeed again.
+    client.observe({ onRejected: (error) => this.#threadEnded(error) });
     return { promise: connected };
   }
 
@@ -110,6 +119,8 @@ export class Membership {
 
   #threadEnded(error: RaftError | null): void {
     this.#failure ??= error;
+    // The thread reads the configuration before there is a client.
+    if (this.client === undefined) return void this.#thread?.stop({ graceful: false }).then(this.#onEnd);
     const message = error === null ? 'the member was stopped' : `the member has failed: ${error.message}`;
     this.client.fail(new RaftError('RAFT_STOPPED', message, { cause: error ?? undefined }));
     void this.stop({ graceful: false });

@@ -3,6 +3,7 @@ import { clearInterval, setInterval } from 'node:timers';
 import { pathToFileURL } from 'node:url';
 import { type MessagePort, Worker } from 'node:worker_threads';
 import { type Logger, RaftError, type StopOptions } from '@raft/core';
+import type { Profile } from '../directory/profile.js';
 import {
   received,
   setTime,
@@ -17,6 +18,9 @@ interface Events {
   online: [];
   prepared: [];
   serving: [];
+  yielded: [];
+  needsRoute: [];
+  described: [Profile];
   lost: [Extract<ToHost, { type: 'lost' }>];
 }
 
@@ -94,6 +98,7 @@ export class Thread extends EventEmitter<Events> {
     if (message.type === 'failed') this.options.ended(received(message.error));
     else if (message.type === 'stopped') this.options.ended(null);
     else if (message.type === 'lost') this.emit('lost', message);
+    else if (message.type === 'described') this.emit('described', message.profile);
     else if (message.type !== 'log') this.emit(message.type);
     else {
       Atomics.sub(this.#data.unreadLines, 0, 1);

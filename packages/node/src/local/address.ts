@@ -1,7 +1,7 @@
 /** Where the member of a folder listens for the other processes that share it. */
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { chmodSync, closeSync, mkdirSync, openSync, realpathSync, renameSync, rmSync } from 'node:fs';
+import { chmodSync, closeSync, mkdirSync, openSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { connect, type Server, Socket } from 'node:net';
 import { join } from 'node:path';
 
@@ -32,6 +32,15 @@ export function connectTo(dir: string): Socket {
     return connect(join(folder.path, socketName));
   } catch (error) {
     return new Socket().destroy(error as Error);
+  }
+}
+
+/** Whether the directory is missing or empty. */
+export function isRemoved(dir: string): boolean {
+  try {
+    return readdirSync(dir).length === 0;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOENT';
   }
 }
 

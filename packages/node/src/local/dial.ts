@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
-import { connectTo } from './address.js';
+import { connectTo, isRemoved } from './address.js';
 import { portWire } from './port.js';
 import { FramedSocket, type Hello, socketWire } from './socket.js';
 
@@ -13,14 +13,20 @@ export interface OwnMember {
   contend(): void;
   /** Gets ready to contend, and says whether it will. */
   prepare?(): Promise<boolean>;
+  /** Gets the reason why another process does not answer yet, or null if no process listens. */
+  waitsFor?(why: string | null): void;
 }
 
 /** How long the others leave the store to the process that has agreed to take over. */
-const headStartMs = 2_000;
+export const headStartMs = 2_000;
+
+const unresponsive =
+  'the process that runs it does not respond. If that process is suspended, as by Ctrl-Z or a debugger, resume or end it';
 
 /** Dials the member of a folder, in whichever process it runs. */
 export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'>, own: OwnMember): Dial {
   let contendFrom = 0;
+  let wasServed = false;
 
   const failureOf = (cause: NodeJS.ErrnoException | null): RaftError => {
     if (cause?.code === 'EACCES') {
@@ -28,6 +34,13 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
       return new RaftError('RAFT_FORBIDDEN', message, { cause });
     }
     if (cause === null) return new RaftError('RAFT_CONNECTION_FAILED', 'the connection was closed');
+    // A takeover would start an empty cluster where the data may be put back.
+    if (wasServed && isRemoved(dir)) {
+      const message =
+        'the directory was removed while it was in use. If it was moved, put it back before the next start';
+      return new RaftError('RAFT_CLUSTER_MISMATCH', message, { cause });
+    }
+    own.waitsFor?.(null);
     if (performance.now() >= contendFrom) own.contend();
     return new RaftError('RAFT_CONNECTION_FAILED', 'no process runs it at the moment', { cause });
   };
@@ -37,7 +50,13 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     if (port !== undefined) return portWire(port, events);
     const framed = new FramedSocket(connectTo(dir));
     framed.notify({ ...hello, type: 'hello', canTakeOver: own.prepare !== undefined });
-    framed.onNotice = ({ type }) => {
+    framed.socket.once('connect', () => own.waitsFor?.(unresponsive));
+    framed.socket.once('data', () => {
+      wasServed = true;
+    });
+    framed.onNotice = (notice) => {
+      const { type } = notice;
+      if (type === 'waiting') own.waitsFor?.(notice.why);
       if (type === 'moving') contendFrom = performance.now() + headStartMs;
       if (type === 'prepare') void own.prepare?.().then((isWilling) => framed.notify({ type: 'prepared', isWilling }));
     };

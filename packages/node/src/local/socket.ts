@@ -8,6 +8,7 @@ import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientConnection, ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import { GrpcReader, grpcPrefixBytes, writeGrpcPrefix } from '@raft/wire/grpc';
+import type { Profile } from '../directory/profile.js';
 
 /** The first frame of a client. */
 export interface Hello {
@@ -18,10 +19,15 @@ export interface Hello {
   readonly resultsInCodec: boolean;
   /** Whether the client answers `prepare`. */
   readonly canTakeOver: boolean;
+  /** Version 0.2.0 sends neither, and nor does a thread that renews leases. */
+  readonly profile?: Profile;
+  readonly pid?: number;
 }
 
 export type Notice =
   | Hello
+  /** The member runs, but does not answer before it has caught up with its cluster. */
+  | { readonly type: 'waiting'; readonly why: string }
   /** The member is about to stop, and asks this process to load what it needs to run the next. */
   | { readonly type: 'prepare' }
   | { readonly type: 'prepared'; readonly isWilling: boolean }

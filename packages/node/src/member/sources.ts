@@ -11,6 +11,8 @@ export interface MemberSettings {
   readonly secret?: string | undefined;
   readonly adminPort?: number | undefined;
   readonly config?: Partial<Config> | string | URL | undefined;
+  /** The URL of a module. */
+  readonly stateMachine?: string | undefined;
   readonly hasLogger: boolean;
 }
 

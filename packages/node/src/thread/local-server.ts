@@ -3,6 +3,8 @@ import { createServer, type Socket } from 'node:net';
 import type { MessagePort } from 'node:worker_threads';
 import { ClientServer } from '@raft/client-server';
 import { RaftError, type RaftNode } from '@raft/core';
+import { conflictWithRunning, servesMore } from '../directory/conflicts.js';
+import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';
 import { servePort } from '../local/port.js';
 import { FramedSocket, type Hello, serveSocket } from '../local/socket.js';
@@ -22,9 +24,12 @@ export class LocalServer {
   #removeFile = (): void => {};
 
   constructor(
-    node: RaftNode,
+    private readonly node: RaftNode,
     private readonly plan: MemberPlan,
     private readonly maxFrameBytes: number,
+    private readonly profile: Profile,
+    /** Called for a process that would serve more ports. `prepare` says whether that process is ready to take over. */
+    private readonly offer: (hello: Hello, prepare: () => Promise<boolean>) => Promise<void>,
   ) {
     this.#clients = new ClientServer(node, { maxFrameBytes });
   }
@@ -61,10 +66,14 @@ export class LocalServer {
     const signal = AbortSignal.timeout(prepareWithinMs);
     for (const [successor, { canTakeOver }] of [...this.#sharers].reverse()) {
       if (signal.aborted) return;
-      if (!canTakeOver || !this.#sharers.has(successor) || !(await isWilling(successor, signal))) continue;
-      for (const other of this.#sharers.keys()) if (other !== successor) other.notify({ type: 'moving' });
-      return;
+      if (canTakeOver && (await this.#appoint(successor, signal))) return;
     }
+  }
+
+  async #appoint(successor: FramedSocket, signal: AbortSignal): Promise<boolean> {
+    if (!this.#sharers.has(successor) || !(await isWilling(successor, signal))) return false;
+    for (const other of this.#sharers.keys()) if (other !== successor) other.notify({ type: 'moving' });
+    return true;
   }
 
   /** `holdsLock`: the store is still open, so the socket's file is this member's own. */
@@ -80,17 +89,37 @@ export class LocalServer {
     socket.on('close', () => this.#sharers.delete(framed));
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
-      const problem = mismatchOf(this.plan, hello);
+      const problem = mismatchOf(this.plan, hello) ?? this.#conflictWith(hello);
       if (problem !== null) return framed.reject(new RaftError('RAFT_INVALID_CONFIG', problem, { fatal: false }));
       this.#sharers.set(framed, hello);
-      this.#whenOpen(socket, () => {
-        try {
-          serveSocket(this.#clients, framed, { resultsInCodec: hello.resultsInCodec });
-        } catch (error) {
-          framed.reject(error);
-        }
-      });
+      if (this.#waiting !== null) {
+        framed.notify({
+          type: 'waiting',
+          why: `process ${process.pid} runs it, and is waiting for its cluster. ${this.node.why()}`,
+        });
+      }
+      this.#whenOpen(socket, () => void this.#serve(framed, hello));
     };
+  }
+
+  async #serve(framed: FramedSocket, hello: Hello): Promise<void> {
+    try {
+      // The other process must not report that it has joined before its ports are open.
+      if (hello.profile !== undefined && servesMore(this.profile, hello.profile)) {
+        await this.offer(hello, () => this.#appoint(framed, AbortSignal.timeout(prepareWithinMs)));
+      }
+      if (!framed.socket.destroyed) serveSocket(this.#clients, framed, { resultsInCodec: hello.resultsInCodec });
+    } catch (error) {
+      framed.reject(error);
+    }
+  }
+
+  #conflictWith({ profile }: Hello): string | null {
+    if (profile === undefined) return null;
+    const hasPeers = this.profile.hasPeers || this.node.clusterInfo().nodes.length > 1;
+    const conflict = conflictWithRunning({ ...this.profile, hasPeers }, profile);
+    const next = `Give the options of process ${process.pid}, which runs it. To change them, first stop all processes of this dir`;
+    return conflict && `it ${conflict}. ${next}`;
   }
 
   #whenOpen(connection: Socket | MessagePort, serve: () => void): void {

@@ -1,5 +1,6 @@
 /** The thread beside the application. It renews the application's leases, and runs the member if this process gets the store. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { LeaseConnection } from './lease-connection.js';
 import { LeaseKeeper } from './lease-keeper.js';
 import { sendable, type ThreadData, type ToHost, type ToThread } from './protocol.js';
 
@@ -10,7 +11,8 @@ const fail = (error: unknown): void => tell({ type: 'failed', error: sendable(er
 
 const { plan } = data;
 const member = 'dir' in plan ? new (await import('./member.js')).Member(plan, data, tell) : undefined;
-const leases = new LeaseKeeper(data, member, tell);
+const connection = new LeaseConnection(plan, member, () => tell({ type: 'needsRoute' }));
+const leases = new LeaseKeeper(data, connection, tell);
 
 async function stop(options: Extract<ToThread, { type: 'stop' }>['options']): Promise<void> {
   await leases.close();
@@ -27,8 +29,10 @@ host.on('message', (message: ToThread) => {
       return member?.contend();
     case 'prepare':
       return void member?.prepare().then(() => tell({ type: 'prepared' }), fail);
-    case 'credentials':
-      return leases.use(message.credentials);
+    case 'describe':
+      return void member?.describe().then((profile) => tell({ type: 'described', profile }), fail);
+    case 'route':
+      return connection.use(message.route);
     case 'renew':
       return leases.renew(message);
     case 'forget':

@@ -2,7 +2,10 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { ConfiguredNode } from '@raft/config';
 import { type LoggerLike, type StopOptions, silentLogger } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
-import type { OwnMember } from '../local/dial.js';
+import type { DirectoryGuard } from '../directory/guard.js';
+import { type Profile, profileOf } from '../directory/profile.js';
+import { headStartMs, type OwnMember } from '../local/dial.js';
+import type { Hello } from '../local/socket.js';
 import { loadStateMachine } from '../member/state-machine.js';
 import { untilCurrent } from '../member/until-current.js';
 import { contend } from './contention.js';
@@ -13,12 +16,13 @@ import { type MemberPlan, sendable, type ThreadData, type ToHost } from './proto
 
 /** A thread that only renews leases never loads these. */
 async function load() {
-  const [config, { sourcesOf }, { LocalServer }] = await Promise.all([
+  const [config, { sourcesOf }, { LocalServer }, { DirectoryGuard }] = await Promise.all([
     import('@raft/config'),
     import('../member/sources.js'),
     import('./local-server.js'),
+    import('../directory/guard.js'),
   ]);
-  return { createNode: config.createNode, createStorage: config.createStorage, sourcesOf, LocalServer };
+  return { ...config, sourcesOf, LocalServer, DirectoryGuard };
 }
 
 /** The member of this process, for the time that this process has the store. */
@@ -28,6 +32,10 @@ export class Member implements OwnMember {
   #contending: Promise<void> | undefined;
   #node: ConfiguredNode | undefined;
   #server: LocalServer | undefined;
+  #yielding: Promise<void> | undefined;
+  /** Each process is given the member once, so that two can never pass it back and forth. */
+  readonly #yieldedTo = new Set<string>();
+  #contendFrom = 0;
   #isTakeover = false;
   #isSilent = false;
 
@@ -51,6 +59,11 @@ export class Member implements OwnMember {
     else this.#server.accept(port);
   }
 
+  async describe(): Promise<Profile> {
+    const { loadConfig, sourcesOf } = await load();
+    return profileOf(this.plan, (await loadConfig(await sourcesOf(this.plan))).config);
+  }
+
   /** Loads all that a member needs, by creating one that is never started. */
   async prepare(): Promise<boolean> {
     this.#isTakeover = true;
@@ -59,7 +72,7 @@ export class Member implements OwnMember {
   }
 
   contend(): void {
-    if (this.#node !== undefined || this.#stopping.signal.aborted) return;
+    if (this.#node !== undefined || this.#stopping.signal.aborted || performance.now() < this.#contendFrom) return;
     this.#contending ??= this.#run()
       .catch((error: unknown) => {
         if (!this.#stopping.signal.aborted) this.tell({ type: 'failed', error: sendable(error) });
@@ -72,6 +85,7 @@ export class Member implements OwnMember {
   async stop(options: StopOptions): Promise<void> {
     this.#stopping.abort();
     await this.#contending;
+    await this.#yielding;
     const node = this.#node;
     if (node?.state === 'running' && options.graceful !== false) await this.#server?.findSuccessor();
     this.#server?.close(node?.state === 'running');
@@ -82,7 +96,7 @@ export class Member implements OwnMember {
     const { plan } = this;
     const { signal } = this.#stopping;
     const { createStorage, sourcesOf, LocalServer } = await load();
-    const node = await contend({
+    const started = await contend({
       dir: plan.dir,
       signal,
       isTakeover: this.#isTakeover,
@@ -90,10 +104,17 @@ export class Member implements OwnMember {
       storage: async () => (await createStorage(await sourcesOf(plan))).storage,
       report: (why) => this.#warn(why),
     });
-    if (node === null) return;
+    if (started === null) return;
+    const { node, guard } = started;
     this.#node = node;
     // Bytes take a third more in a frame.
-    const server = new LocalServer(node, plan, 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024));
+    const maxFrameBytes = 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024);
+    const server = new LocalServer(node, plan, maxFrameBytes, guard.profile, (hello, prepare) => {
+      this.#yielding ??= this.#yield(hello, prepare).finally(() => {
+        this.#yielding = undefined;
+      });
+      return this.#yielding;
+    });
     this.#server = server;
     this.tell({ type: 'serving' });
     void this.#watch(node, server);
@@ -104,15 +125,33 @@ export class Member implements OwnMember {
       });
     }
     await untilCurrent(node, (why) => this.#warn(why), signal);
+    guard.record();
     server.open();
   }
 
-  async #start(): Promise<ConfiguredNode> {
+  /** Passes the member to a process that serves more ports, and continues as one that shares it. */
+  async #yield({ pid, profile }: Hello, prepare: () => Promise<boolean>): Promise<void> {
+    const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
+    if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;
+    if (!(await prepare()) || node?.state !== 'running') return;
+    this.#yieldedTo.add(successor);
+    this.#server = undefined;
+    this.tell({ type: 'yielded' });
+    server.close(true);
+    // `#watch` reports a failure.
+    await node.stop().catch(() => {});
+    this.#contendFrom = performance.now() + headStartMs;
+    this.#node = undefined;
+  }
+
+  async #start(): Promise<{ readonly node: ConfiguredNode; readonly guard: DirectoryGuard }> {
+    const { DirectoryGuard } = await load();
     const node = await this.#create(this.#logger);
     this.#isSilent = node.config.observability.logging.level === 'silent';
     try {
-      await node.start();
-      return node;
+      const guard = new DirectoryGuard(node, this.plan, (why) => this.#warn(why));
+      await guard.start();
+      return { node, guard };
     } catch (error) {
       await node.stop({ graceful: false });
       throw error;
@@ -134,7 +173,7 @@ export class Member implements OwnMember {
       (): ToHost => ({ type: 'stopped' }),
       (error: unknown): ToHost => ({ type: 'failed', error: sendable(error) }),
     );
-    if (this.#stopping.signal.aborted && outcome.type === 'stopped') return;
+    if ((this.#stopping.signal.aborted || this.#server !== server) && outcome.type === 'stopped') return;
     server.close(false);
     this.tell(outcome);
   }

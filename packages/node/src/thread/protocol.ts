@@ -2,22 +2,22 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { ClientTls } from '@raft/client';
 import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
+import type { Profile } from '../directory/profile.js';
 import type { Hello } from '../local/socket.js';
 import type { MemberSettings } from '../member/sources.js';
 
 export interface MemberPlan extends MemberSettings {
-  /** The URL of a module. */
-  readonly stateMachine: string | undefined;
   readonly hello: Omit<Hello, 'type' | 'canTakeOver'>;
 }
 
-export interface Credentials {
+/** How the host reaches a cluster on other machines at the moment. */
+export interface Route {
+  readonly endpoints: readonly string[];
   readonly token: string | undefined;
   readonly tls: ClientTls | undefined;
 }
 
 export interface ClientPlan {
-  readonly endpoints: string | readonly string[];
   readonly followRestores: boolean | undefined;
 }
 
@@ -34,7 +34,8 @@ export type ToThread =
   | { readonly type: 'connect'; readonly port: MessagePort }
   | { readonly type: 'contend' }
   | { readonly type: 'prepare' }
-  | { readonly type: 'credentials'; readonly credentials: Credentials }
+  | { readonly type: 'route'; readonly route: Route }
+  | { readonly type: 'describe' }
   | {
       readonly type: 'renew';
       readonly id: string;
@@ -48,7 +49,8 @@ export type ToThread =
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error';
 
 export type ToHost =
-  | { readonly type: 'online' | 'prepared' | 'serving' | 'stopped' }
+  | { readonly type: 'online' | 'prepared' | 'serving' | 'yielded' | 'stopped' | 'needsRoute' }
+  | { readonly type: 'described'; readonly profile: Profile }
   | { readonly type: 'lost'; readonly id: string; readonly why: string; readonly cause: SentError | undefined }
   | { readonly type: 'log'; readonly level: LogLevel; readonly fields: string; readonly message: string }
   | { readonly type: 'failed'; readonly error: SentError };

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import { Program } from '../../../../tooling/processes/program.mjs';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-join-'));
@@ -25,3 +25,11 @@ export function program(options, text, flags = []) {
   const running = new Program(process.execPath, [...flags, '--input-type=module', '-e', source]);
   return Object.assign(running, { [Symbol.asyncDispose]: () => running.kill() });
 }
+
+/** A logger that keeps its warnings. */
+export function recordingLogger() {
+  const warnings = [];
+  return { warnings, trace() {}, debug() {}, info() {}, error() {}, warn: (_, message) => warnings.push(message) };
+}
+
+export const eventually = (read) => expect.poll(read, { timeout: 30_000 });

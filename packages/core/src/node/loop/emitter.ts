@@ -38,8 +38,8 @@ export class Emitter {
     this.listeners.get(type)?.delete(listener as Listener);
   }
 
-  hasListener(type: RaftEventType): boolean {
-    return (this.listeners.get(type)?.size ?? 0) > 0;
+  listenerCount(type: RaftEventType): number {
+    return this.listeners.get(type)?.size ?? 0;
   }
 
   emit<T extends RaftEventType>(type: T, data: RaftEvents[T]): void {

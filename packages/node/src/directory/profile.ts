@@ -1,0 +1,63 @@
+/** The settings of a process that decide whether it can run the member of a directory. */
+import { createHash } from 'node:crypto';
+import type { ResolvedConfig } from '@raft/config';
+import type { MemberSettings } from '../member/sources.js';
+
+/** It is stored, and sent to processes of other releases, so fields can only be added. */
+export interface Profile {
+  /** Equal for processes with the same options and `RAFT_…` variables. */
+  readonly fingerprint: string;
+  readonly id: string;
+  readonly clusterId: string;
+  readonly isEncrypted: boolean;
+  /** The name of the state machine's module; null for the map. */
+  readonly module: string | null;
+  /** It expects other members. */
+  readonly hasPeers: boolean;
+  /** The address of each of `peers`, by id. */
+  readonly addresses: Readonly<Record<string, string>>;
+  readonly transport: string;
+  readonly secretDigest: string | null;
+  readonly hasTls: boolean;
+  /** What the member serves if this process runs it. */
+  readonly ports: readonly ('peers' | 'admin' | 'etcd')[];
+  readonly isSilent: boolean;
+}
+
+/** Long enough to notice a mistake, and too short to identify a secret. */
+const digestOf = (value: unknown): string =>
+  createHash('sha256')
+    .update(JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part)))
+    .digest('hex')
+    .slice(0, 8);
+
+export function fingerprintOf(settings: MemberSettings): string {
+  const { id, peers, discovery, secret, adminPort, config, stateMachine } = settings;
+  const variables = Object.entries(process.env).filter(([name]) => name.startsWith('RAFT_'));
+  return digestOf([id, peers, discovery, secret, adminPort, config, stateMachine, variables.sort()]);
+}
+
+export function profileOf(settings: MemberSettings, config: ResolvedConfig): Profile {
+  const { node_id: id, peers, security, transport } = config;
+  const serves = { peers: transport.type !== 'memory', admin: config.admin_api.enabled, etcd: config.etcd_api.enabled };
+  return {
+    fingerprint: fingerprintOf(settings),
+    id,
+    clusterId: config.cluster_id,
+    isEncrypted: security.enable_encryption,
+    module: settings.stateMachine === undefined ? null : moduleNameOf(settings.stateMachine),
+    hasPeers: config.discovery.type !== 'static' || peers.some((peer) => peer.id !== id),
+    addresses: Object.fromEntries(peers.map((peer) => [peer.id, `${peer.address}:${peer.port}`])),
+    transport: transport.type,
+    secretDigest: security.cluster_secret === undefined ? null : digestOf(security.cluster_secret.reveal()),
+    hasTls: security.enable_tls,
+    ports: (['peers', 'admin', 'etcd'] as const).filter((port) => serves[port]),
+    isSilent: config.observability.logging.level === 'silent',
+  };
+}
+
+/** Leaves out what a deploy changes: `/releases/7/bank-v2.3fa9.js` and `/src/bank.ts` are both `bank`. */
+function moduleNameOf(url: string): string {
+  const stem = url.startsWith('file:') ? new URL(url).pathname.replace(/^.*\//, '').replace(/\..*/, '') : '';
+  return stem.replace(/^[\da-f]{8,}$|[-_](?=\w*[\dA-Z])\w+$|v?\d+$/, '');
+}

@@ -1,0 +1,25 @@
+/** The file in which a data directory records how its member was last run. */
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Profile } from './profile.js';
+
+export const recordFileOf = (dir: string): string => join(dir, 'member.json');
+
+/** Undefined for a directory that is new, restored or of an earlier release, and for a file that is not a record. */
+export function readRecord(dir: string): Profile | undefined {
+  try {
+    const record: Profile = JSON.parse(readFileSync(recordFileOf(dir), 'utf8'));
+    return Array.isArray(record.ports) && typeof record.addresses === 'object' ? record : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Call it only while holding the lock of the store. */
+export function writeRecord(dir: string, profile: Profile): void {
+  if (JSON.stringify(readRecord(dir)) === JSON.stringify(profile)) return;
+  mkdirSync(dir, { recursive: true, mode: 0o700 });
+  const file = recordFileOf(dir);
+  writeFileSync(`${file}.part`, `${JSON.stringify(profile, null, 2)}\n`, { mode: 0o600, flush: true });
+  renameSync(`${file}.part`, file);
+}

@@ -1,0 +1,104 @@
+import type { RemoteNode } from '@raft/client';
+import { localClient } from '@raft/client/carrier';
+import { type CallOptions, RaftError, type RaftErrorCode } from '@raft/core';
+import { KvClient, type KvNode } from '@raft/kv';
+import { localDial, type OwnMember } from '../local/dial.js';
+import type { Route, ThreadData } from './protocol.js';
+
+/** The errors that an outdated token, certificate or endpoint causes. */
+const outdated: readonly RaftErrorCode[] = [
+  'RAFT_UNAUTHENTICATED',
+  'RAFT_FORBIDDEN',
+  'RAFT_INVALID_CONFIG',
+  'RAFT_CLUSTER_MISMATCH',
+];
+
+interface Connection {
+  readonly node: Promise<RemoteNode>;
+  readonly closed: AbortController;
+}
+
+/** The thread's own connection to the cluster. It follows the endpoints and credentials of the host's connection. */
+export class LeaseConnection {
+  #current: Connection | undefined;
+  #route: Route | undefined;
+  readonly #awaitingRoute: (() => void)[] = [];
+
+  constructor(
+    private readonly plan: ThreadData['plan'],
+    private readonly member: OwnMember | undefined,
+    private readonly requestRoute: () => void,
+  ) {}
+
+  use(route: Route): void {
+    // A token may be new at every reading, so that alone is no reason to connect again.
+    if (route.endpoints.some((url) => !this.#route?.endpoints.includes(url))) void this.close();
+    this.#route = route;
+    for (const resume of this.#awaitingRoute.splice(0)) resume();
+  }
+
+  /** A rejection of the connection is final only if a new one, with the host's latest route, is rejected too. */
+  async keepAlive(id: string, options: CallOptions, mayRetry = !('dir' in this.plan)): Promise<void> {
+    options.signal?.throwIfAborted();
+    this.#current ??= this.#open();
+    const connection = this.#current;
+    try {
+      await new KvClient((await connection.node) as KvNode).keepAlive(id, options);
+    } catch (error) {
+      if (connection.closed.signal.aborted) return this.keepAlive(id, options, mayRetry);
+      if (!mayRetry || !outdated.includes(RaftError.from(error).code)) throw error;
+      await this.#nextRoute();
+      if (this.#current === connection) void this.close();
+      return this.keepAlive(id, options, false);
+    }
+  }
+
+  /** Renewals that were not aborted continue on a new connection. */
+  async close(): Promise<void> {
+    const connection = this.#current;
+    this.#current = undefined;
+    connection?.closed.abort();
+    await connection?.node.then((node) => node.close({ timeoutMs: 0 })).catch(() => {});
+  }
+
+  #nextRoute(): Promise<void> {
+    if (this.#awaitingRoute.length === 0) this.requestRoute();
+    return new Promise((resolve) => this.#awaitingRoute.push(resolve));
+  }
+
+  #open(): Connection {
+    const closed = new AbortController();
+    const node = this.#connect(closed.signal);
+    node.catch(() => {
+      if (this.#current?.node === node) this.#current = undefined;
+    });
+    return { node, closed };
+  }
+
+  async #connect(signal: AbortSignal): Promise<RemoteNode> {
+    const { plan } = this;
+    if (!('dir' in plan)) return this.#connectRemotely(plan.followRestores ?? false, signal);
+    const own = { connect: () => this.member!.connect(), contend: () => this.member!.contend() };
+    const { client, connected } = localClient(`the member in ${plan.dir}`, localDial(plan.dir, plan.hello, own));
+    // Calls wait for the connection, and get its errors.
+    connected.catch(() => {});
+    return client;
+  }
+
+  async #connectRemotely(followRestores: boolean, signal: AbortSignal): Promise<RemoteNode> {
+    const { connect } = await import('@raft/client');
+    if (this.#route === undefined) throw new RaftError('RAFT_CONNECTION_FAILED', 'the credentials cannot be read');
+    const route = (): Route => this.#route!;
+    return connect({
+      endpoints: route().endpoints,
+      followRestores,
+      signal,
+      token: () => route().token!,
+      tls: route().tls && {
+        get current() {
+          return route().tls!;
+        },
+      },
+    });
+  }
+}

@@ -1,0 +1,122 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { lock } from '@raft/coordination';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { joinCluster, startNode } from '../src/index.ts';
+import { eventually, newFolder, program, quiet, recordingLogger } from './support/setting.ts';
+
+const bank = new URL('support/bank.mjs', import.meta.url);
+const extendedMap = new URL('support/fragile-map.mjs', import.meta.url);
+const rejection = (text: string) => ({ code: 'RAFT_INVALID_CONFIG', message: expect.stringContaining(text) });
+
+describe('the directory of one of several members', async () => {
+  const ports = await freePorts(3);
+  const peersAt = (port: number) => `a=127.0.0.1:${port},b=127.0.0.1:${ports[1]}`;
+  const [a, b] = ['a', 'b'].map((id) => ({
+    id,
+    peers: peersAt(ports[0]),
+    dir: newFolder(),
+    secret: 'old-'.repeat(10),
+    config: quiet,
+  }));
+  const changes = { secret: 'new-'.repeat(10), peers: peersAt(ports[2]) };
+  const { dir } = a;
+  const omissions = [
+    ['neither peers nor discovery', { dir }],
+    ['has a secret', { ...a, secret: undefined }],
+  ];
+
+  describe('while its member runs', () => {
+    let members;
+    beforeAll(async () => {
+      members = await Promise.all([joinCluster(a), joinCluster(b)]);
+      await members[0].kv.set('greeting', 'hello');
+    }, 60_000);
+    afterAll(() => Promise.all(members.map(({ stop }) => stop())));
+
+    it.each([
+      ...omissions,
+      ['another secret', { ...a, secret: changes.secret }],
+      ['in peers', { ...a, peers: changes.peers }],
+      ['of the cluster', { ...a, config: { cluster_id: 'other' } }],
+    ])('rejects a process: %s', async (text, options) => {
+      await expect(joinCluster(options)).rejects.toMatchObject(rejection(text));
+    });
+
+    it('accepts the same settings in another form', async () => {
+      await using script = await joinCluster({
+        dir,
+        config: { peers: a.peers, security: { cluster_secret: a.secret } },
+      });
+      expect(await script.kv.count()).toBe(1);
+    });
+  });
+
+  it.each(omissions)('rejects a process while none runs, and writes nothing: %s', async (text, options) => {
+    const before = readFileSync(join(dir, 'raft.db'));
+    await expect(joinCluster(options)).rejects.toMatchObject(rejection(text));
+    expect(readFileSync(join(dir, 'raft.db')).equals(before)).toBe(true);
+  });
+
+  it('rejects startNode likewise', async () => {
+    await expect(startNode({ ...a, secret: undefined })).rejects.toMatchObject(rejection('has a secret'));
+  });
+
+  it('rejects a process without peers also if it has no record', async () => {
+    rmSync(join(b.dir, 'member.json'));
+    await expect(joinCluster({ dir: b.dir })).rejects.toMatchObject(rejection('one of several members'));
+  });
+
+  it('opens with a new secret and new addresses, and tells each of its processes whom it waits for', async () => {
+    const loggers = [recordingLogger(), recordingLogger()];
+    const joining = loggers.map((logger) => joinCluster({ ...a, ...changes, logger }));
+    for (const { warnings } of loggers) await eventually(() => warnings.join()).toContain('waiting for its cluster');
+    const members = await Promise.all([...joining, joinCluster({ ...b, ...changes })]);
+    expect(await members[0].kv.count()).toBe(1);
+    await Promise.all(members.map(({ stop }) => stop({ graceful: false })));
+  });
+});
+
+it('lets a state machine that extends the map replace the map, and no other replace that one', async () => {
+  const dir = newFolder();
+  const run = (stateMachine?: URL) =>
+    program({ dir, stateMachine }, 'await (await raft.joinCluster(options)).stop();').succeeds();
+  await run();
+  await expect(run(bank)).rejects.toThrow('runs the map, but');
+  await run(extendedMap);
+  await expect(run()).rejects.toThrow("runs the state machine 'fragile-map', but");
+  await expect(run(bank)).rejects.toThrow("has the state machine 'bank'");
+});
+
+it('passes the member from a script to a service that has an admin port, and back', async () => {
+  const [dir, [adminPort]] = [newFolder(), await freePorts(1)];
+  await using script = await joinCluster({ dir });
+  await using held = await lock(script.kv, 'migration', { ttlMs: 60_000 });
+  const service = await joinCluster({ dir, adminPort });
+  expect((await fetch(`http://127.0.0.1:${adminPort}/consensus/livez`)).status).toBe(200);
+  await service.stop();
+  expect(await script.kv.txn({ if: [held.guard], then: [] })).toMatchObject({ ok: true });
+});
+
+it('stops the idle processes of a directory that was removed, and does not create it again', async () => {
+  const dir = newFolder();
+  const owner = await joinCluster({ dir, config: quiet });
+  const sharer = await joinCluster({ dir, config: quiet });
+  const held = await lock(sharer.kv, 'billing', { ttlMs: 600_000 });
+  rmSync(dir, { recursive: true, maxRetries: 3 });
+  await Promise.all([owner, sharer].map(({ closed }) => expect(closed).rejects.toThrow('removed')));
+  expect(held.isHeld()).toBe(false);
+  expect(existsSync(dir)).toBe(false);
+});
+
+it('says that it waits for a suspended process, and joins when that one resumes', async () => {
+  const [dir, logger] = [newFolder(), recordingLogger()];
+  await using owner = program({ dir }, `await raft.joinCluster(options); console.log('ready');`);
+  await owner.prints(/ready/);
+  owner.signal('SIGSTOP');
+  const joining = joinCluster({ dir, logger });
+  await eventually(() => logger.warnings.join()).toContain('suspended');
+  owner.signal('SIGCONT');
+  await (await joining).stop();
+});

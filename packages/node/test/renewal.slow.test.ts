@@ -1,0 +1,59 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { lock } from '@raft/coordination';
+import { changeAccess, newUserToken } from '@raft/kv/access';
+import { expect, it, onTestFinished } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { joinCluster, startNode } from '../src/index.ts';
+import { newFolder, quiet } from './support/setting.ts';
+
+const ttlMs = 6_000;
+
+async function startMembers(ids: string[], admin_api = {}) {
+  const ports = await freePorts(2 * ids.length);
+  const peers = ids.map((id) => `${id}=127.0.0.1:${ports.pop()}`);
+  return Promise.all(
+    ids.map(async (id, i) => {
+      const member = await startNode({
+        id,
+        peers,
+        dir: newFolder(),
+        adminPort: ports[i],
+        config: { ...quiet, admin_api },
+      });
+      onTestFinished(() => member.stop({ graceful: false }));
+      return { ...member, endpoints: `127.0.0.1:${ports[i]}` };
+    }),
+  );
+}
+
+it('keeps a lock while its token is rotated, and loses it when the last token is revoked', async () => {
+  const [{ node, endpoints }] = await startMembers(['a'], { enable_auth: true, api_key: 'admin-'.repeat(7) });
+  const tokens = [newUserToken(), newUserToken()];
+  const user = 'app';
+  await changeAccess(node, [
+    { op: 'addUser', user },
+    { op: 'grantRole', user, role: 'root' },
+    ...tokens.map(({ hash }) => ({ op: 'addToken', user, hash })),
+  ]);
+  let [current] = tokens;
+  await using replica = await joinCluster({ endpoints, token: () => current.token });
+  const held = await lock(replica.kv, 'billing', { ttlMs });
+  await sleep(ttlMs / 2);
+  current = tokens[1];
+  await changeAccess(node, [{ op: 'removeToken', user, id: tokens[0].id }]);
+  await sleep(ttlMs);
+  expect(held.isHeld()).toBe(true);
+  await changeAccess(node, [{ op: 'removeToken', user, id: tokens[1].id }]);
+  await expect.poll(() => held.signal.aborted, { timeout: 2 * ttlMs }).toBe(true);
+});
+
+it('renews a lock through other members when the only configured endpoint is gone', async () => {
+  const [first] = await startMembers(['a', 'b', 'c']);
+  await using replica = await joinCluster({ endpoints: first.endpoints });
+  // The members learn each other's admin URLs in the background.
+  await sleep(2_000);
+  await first.stop();
+  await using held = await lock(replica.kv, 'billing', { ttlMs });
+  await sleep(ttlMs);
+  expect(held.isHeld()).toBe(true);
+});
