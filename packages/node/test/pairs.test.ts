@@ -1,0 +1,38 @@
+/** Every feature meets every event. Add a row in `pairs/features.ts`, or a column in `pairs/events.ts`. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { events } from './pairs/events.ts';
+import { features } from './pairs/features.ts';
+import { inVirtualTime, World } from './pairs/world.ts';
+
+const [rows, columns] = [Object.keys(features), Object.keys(events)];
+const cellOf = (row: string, column: string) => features[row].outcomes[column] ?? features[row].outcomes.usually;
+
+describe.each(rows)('%s', (row) => {
+  it.each(columns.map((column) => [column, cellOf(row, column)]))('with %s: %s', async (column, expected) => {
+    const { prefix = '', happen } = events[column];
+    const outcome = await inVirtualTime(async () => {
+      const world = new World(prefix);
+      try {
+        await world.start();
+        const observe = await features[row].use(world.app.kv, world);
+        await happen?.(world);
+        return await observe((await world.connect()).kv);
+      } finally {
+        await world.powerOff();
+      }
+    });
+    expect(outcome).toBe(expected);
+  });
+});
+
+it('the manual shows the same table', () => {
+  const line = (cells: string[]) => `| ${cells.join(' | ')} |`;
+  const table = [
+    line(['feature', ...columns]),
+    `|${'---|'.repeat(columns.length + 1)}`,
+    ...rows.map((row) => line([row, ...columns.map((column) => cellOf(row, column))])),
+  ];
+  const page = readFileSync(new URL('../../../docs/guarantees.md', import.meta.url), 'utf8');
+  expect(page.split('\n\n').find((block) => block.startsWith('| feature |'))).toBe(table.join('\n'));
+});
