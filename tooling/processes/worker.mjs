@@ -5,6 +5,7 @@ import { Program } from './program.mjs';
  * @typedef {import('./serve.mjs').Methods} Methods
  * @typedef {import('./serve.mjs').Failure} Failure
  * @typedef {object} WorkerOptions
+ * @property {string} [execPath] of Node. Default: this process's
  * @property {string[]} [execArgv]
  * @property {Record<string, string>} [env] is added to this process's
  * @property {number} [log] a file descriptor for its output. Default: this process's output
@@ -26,8 +27,8 @@ export class Worker extends Program {
   #pending = new Map();
 
   /** @param {string} name for messages @param {URL} program @param {WorkerOptions} [options] */
-  constructor(name, program, { execArgv = [], env = {}, log } = {}) {
-    super(process.execPath, [...execArgv, fileURLToPath(program)], {
+  constructor(name, program, { execPath = process.execPath, execArgv = [], env = {}, log } = {}) {
+    super(execPath, [...execArgv, fileURLToPath(program)], {
       env: { ...process.env, ...env },
       stdio: ['ignore', log ?? 'inherit', log ?? 'inherit', 'ipc'],
     });

@@ -81,8 +81,10 @@ extraVolumeMounts: []
 # true: the pods run no node, so that `raft restore` and `raft recover` can work on their volumes.
 maintenance: false
 
+# A pod needs 256 MiB and eight times the map's quota, so 1Gi gives a quota of 96 MiB. A member sizes itself by `limits.memory`,
+# which defaults to the request.
 resources:
-  requests: { cpu: 250m, memory: 512Mi }
+  requests: { cpu: 250m, memory: 1Gi }
 runAsUser: 1000
 
 # Longer than `autopilot.stabilization_time`, so that a pod that returned as a learner votes before an update stops the next.

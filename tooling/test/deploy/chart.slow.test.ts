@@ -61,6 +61,14 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     );
   });
 
+  it.each([
+    [{}, '1Gi'],
+    [{ requests: { memory: '4Gi' } }, '4Gi'],
+    [{ limits: { memory: '2Gi' } }, '2Gi'],
+  ])('limits the memory, by which a member sizes its map, for the resources %j', async (resources, memory) => {
+    expect(containerIn(await render({ resources })).resources.limits).toEqual({ memory });
+  });
+
   it('restarts no pod when only the number of replicas changes', async () => {
     const [three, five] = [await render(), await render('replicas=5')].map((all) => all['StatefulSet/orders'].spec);
     expect([three.replicas, five.replicas]).toEqual([3, 5]);

@@ -118,7 +118,11 @@ spec:
           lifecycle:
             preStop:
               sleep: { seconds: {{ .Values.preStopSeconds }} }
-          resources: {{ toJson .Values.resources }}
+          {{- $resources := deepCopy (.Values.resources | default dict) }}
+          {{- with ($resources.requests).memory }}
+          {{- $resources = merge $resources (dict "limits" (dict "memory" .)) }}
+          {{- end }}
+          resources: {{ toJson $resources }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -1,6 +1,6 @@
-import { getHeapStatistics } from 'node:v8';
 import { RaftError } from '../contracts/errors.js';
 import type { Gate } from '../contracts/gate.js';
+import { heapBytes } from './heap-limit.js';
 
 /** @internal */
 export interface ByteLimits {
@@ -46,15 +46,6 @@ const afterPauseShare = 0.25;
 const backloggedShare = 0.85;
 /** If nobody could be served for this long, the connections that have not read their answers meanwhile are ended. */
 const starvedMs = 2_000;
-
-/**
- * The size of the heap for long-lived objects. V8's limit also counts 48 MiB for young ones.
- *
- * @internal
- */
-export function heapBytes(): number {
-  return Math.max(16 * MiB, getHeapStatistics().heap_size_limit - 48 * MiB);
-}
 
 /**
  * About what parsed JSON takes on the heap, which for many small objects is twenty times its text.

@@ -1,0 +1,50 @@
+import { totalmem } from 'node:os';
+import { getHeapStatistics } from 'node:v8';
+import { getEnvironmentData, resourceLimits, setEnvironmentData } from 'node:worker_threads';
+
+const MiB = 1024 * 1024;
+
+/** A process is resident with up to twice its member's heap, plus this. See the sizing rule in docs/limits.md. */
+const residentBaseBytes = 256 * MiB;
+
+// V8's flags hold for all threads, but a worker with an `execArgv` of its own cannot see them. So each thread passes them on.
+const flagsKey = '@raft/core.flags';
+const processFlags = String(getEnvironmentData(flagsKey) ?? [process.env.NODE_OPTIONS, ...process.execArgv].join(' '));
+setEnvironmentData(flagsKey, processFlags);
+
+/**
+ * The heap that this thread can fill with long-lived objects: V8's old space, or less if the machine or the container has no room
+ * for that. Every default limit on memory is a share of it.
+ *
+ * @internal
+ */
+export function heapBytes(): number {
+  const memory = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  // A container too small for the rule still gets a usable map.
+  const affordable = Math.max((memory - residentBaseBytes) / 2, memory / 8);
+  return Math.floor(Math.max(16 * MiB, Math.min(oldSpaceBytes(memory), affordable)));
+}
+
+/** V8 reports only the sum of the old and the young generation. The young one has three semi-spaces, each a power of two. */
+function oldSpaceBytes(memory: number): number {
+  const total = getHeapStatistics().heap_size_limit;
+  const given = flagBytes('max-old-space-size');
+  // A percentage overrides the size. A size beyond the total was put into NODE_OPTIONS after the start.
+  if (given !== undefined && given < total && flagBytes('max-old-space-size-percentage') === undefined) return given;
+  return total - 3 * 2 ** Math.ceil(Math.log2(flagBytes('max-semi-space-size') ?? defaultSemiSpaceBytes(memory)));
+}
+
+function defaultSemiSpaceBytes(memory: number): number {
+  const heap = flagBytes('max-heap-size');
+  const { maxYoungGenerationSizeMb } = resourceLimits;
+  if (heap === undefined && maxYoungGenerationSizeMb !== undefined) return (maxYoungGenerationSizeMb * MiB) / 3;
+  // V8 derives it from the heap, which by default is half the memory. After Node 22 it became four times as large.
+  const factor = Number.parseInt(process.versions.node, 10) > 22 ? 4 : 1;
+  return factor * Math.min(16 * MiB, (heap ?? memory / 2) / 128);
+}
+
+/** The last value of a flag counts, and 0 means the default. */
+function flagBytes(name: string): number | undefined {
+  const matches = processFlags.replaceAll('_', '-').matchAll(new RegExp(`-${name}[= ]"?([\\d.]+)`, 'g'));
+  return Number([...matches].at(-1)?.[1]) * MiB || undefined;
+}
