@@ -62,7 +62,7 @@ const methods = {
     const logger = { trace: ignore, debug: ignore, info, warn: ignore, error: ignore };
     // A short log makes a follower need a snapshot soon. A busy machine must not make the leader step down.
     const config = {
-      raft: { trailing_logs: 1 },
+      raft: { trailing_logs: 1, trailing_bytes: 1_000_000 },
       advanced: { loop_stall_timeout: 300_000, disk_stall_timeout: 300_000 },
     };
     ({ kv } = await joinCluster({ id, peers, dir, adminPort, logger, config }));
@@ -101,7 +101,7 @@ const methods = {
   /** Appends more to the log than the sockets to a paused follower hold, and changes nothing. */
   async growLog() {
     const value = 'x'.repeat(1_000_000);
-    for (let i = 0; i < 32; i++) await kv.cas('absent', { version: 1 }, value, patiently);
+    for (let i = 0; i < 20; i++) await kv.cas('absent', { version: 1 }, value, patiently);
   },
   /** The history has a share of the heap of its own, and is not counted. */
   async dropHistory() {

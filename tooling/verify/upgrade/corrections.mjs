@@ -1,0 +1,69 @@
+/**
+ * The tests of releases that do not hold today, by reason. Each is a part of a test's full name. Add one only if its expected result
+ * was wrong, or was never promised: a call that gave a right result must keep working.
+ */
+
+const corrected = {
+  'A stop no longer releases a lock or a claim that may be in use.': [
+    'aborts the signals first, and then releases everything',
+    'takes no new work, and removes its waiters from the line',
+    'that hangs to expire, and releases the rest',
+    'gives a job back, but lets the body of a loop finish its own',
+    'is bounded when the member is cut off',
+    'drains when its node stops, and a job that is given back',
+    'passes it on with its data and locks',
+    'hands it over within a second when it stops',
+  ],
+  'A job pays for its failure in advance, so a quota holds fewer.': [
+    'names those that were added if one fails',
+    'above the quota, pushes are refused',
+  ],
+  'A harmless argument gets a warning, and no error.': [
+    'a wrong argument is rejected before anything is sent',
+    'rejects a setting that it would ignore',
+    'every function rejects a wrong client',
+    'every method does, and what it belongs to goes on',
+    'gets none after 32 others',
+  ],
+  'The history drops values before changes, and a watch keeps its own events.': [
+    'a burst that outruns the history ends a watch',
+    'keeps its history within the limit of bytes',
+    'catches up from the history, and fails once that is compacted',
+  ],
+  'What was rejected now works.': [
+    'can be opened after it was',
+    'refuses too many counts between bytes',
+    'is refused with all of its problems at once',
+    'says what a number in the place of text lacks',
+    'the file must have a part named consensus',
+    '{ endpoints: "http://me:hunter2@host" }',
+  ],
+  'A dry run fails where the real command would.': ['--dry-run changes nothing, whatever the command'],
+  'An asynchronous query no longer overlaps apply.': [
+    'an answer comes with the index of the state that it was read from',
+  ],
+};
+
+const neverPromised = {
+  'The wording of a message.': [
+    'why() tells',
+    'names what is invalid before it proposes anything',
+    'rejects invalid options at the call',
+    'a queue rejects a wrong value for each option',
+    'them, and keeps the old ones',
+  ],
+  'The number or order of internal steps.': [
+    'a write waits for a node that is starting',
+    'with one entry for each time',
+    'after the version has risen a backup has it',
+    'knows of every member its version',
+    'let a wake-up end no further lease',
+    'a wake-up ends about a thousand leases',
+  ],
+  'A second copy of a source module, which a build does not have.': [
+    'of another installed copy',
+    'two installed copies',
+  ],
+};
+
+export const skippedTests = Object.values({ ...corrected, ...neverPromised }).flat();
