@@ -1,11 +1,12 @@
 /** Every route and every message of the client protocol, for a user who is confined to `a/`. A new one fails here until it has a case. */
+
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { bytePrefixRange, changeAccess, newUserToken } from '@raft/kv/access';
 import { accessControl, tokenAuthenticator } from '@raft/security';
-import { clientProtocol } from '@raft/wire/client';
+import { clientProtocol, encodeBinaryFrame } from '@raft/wire/client';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { adminApi, adminServer } from '../src/index.js';
@@ -193,6 +194,7 @@ describe('a connection of a user', () => {
     ws.on('message', (data) => received.push(...JSON.parse(String(data))));
     await once(ws, 'open');
     return {
+      ws,
       received,
       send: (...messages) => ws.send(JSON.stringify(messages)),
       next: (type, id) =>
@@ -209,7 +211,11 @@ describe('a connection of a user', () => {
   it('reaches nothing outside its prefix with any message', async () => {
     const frames = readFileSync(new URL('../../client-server/src/frames.ts', import.meta.url), 'utf8');
     const types = [...frames.matchAll(/(?:case|type ===) '(\w+)'/g)].map(([, type]) => type);
+    const forged = { type: 'as', principal: { user: 'b' }, request: set('b/ws') };
+    const commands = [set('a/ws'), set('b/ws'), forged].map((command) => Buffer.from(JSON.stringify(command)));
     const messages = [
+      ['session', 'binary', 0, node.term],
+      ['commands', 50, 1, 5_000, { lengths: commands.map(({ length }) => length) }],
       ['session', 's', 0, node.term],
       ...['a/', 'b/'].flatMap((p, i) => [
         ['apply', 10 + i, 1 + i, 5_000, [set(`${p}ws`)]],
@@ -220,17 +226,28 @@ describe('a connection of a user', () => {
     ];
     expect(new Set(messages.map(([type]) => type))).toEqual(new Set(types));
     using client = await connect('a');
-    client.send(...messages);
+    client.ws.send(encodeBinaryFrame(JSON.stringify(messages), commands));
+    await client.next('result', 50);
+    expect((await client.next('error', 52))[2].code).toBe('RAFT_COMMAND_REJECTED');
     await Promise.all([
       client.next('result', 10),
       client.next('result', 20),
       client.next('batch', 30),
       client.next('index', 40),
     ]);
-    for (const id of [11, 21, 31]) expect((await client.next('error', id))[2].code).toBe('RAFT_FORBIDDEN');
+    for (const id of [11, 21, 31, 51]) expect((await client.next('error', id))[2].code).toBe('RAFT_FORBIDDEN');
     expect([JSON.stringify(client.received).includes('secret'), await kv.get('b/ws')]).toEqual([false, null]);
     expect(audit).toContainEqual(
-      expect.objectContaining({ who: 'a', changes: ['set "a/ws"', 'set "b/ws" (RAFT_FORBIDDEN)'] }),
+      expect.objectContaining({
+        who: 'a',
+        changes: [
+          'set "a/ws"',
+          'set "b/ws" (RAFT_FORBIDDEN)',
+          'set "b/ws" (RAFT_COMMAND_REJECTED)',
+          'set "a/ws"',
+          'set "b/ws" (RAFT_FORBIDDEN)',
+        ],
+      }),
     );
     expect(audit.filter(({ what }) => /^client connection: .* may not read the prefix "b\/"/.test(what))).toHaveLength(
       2,

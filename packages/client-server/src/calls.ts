@@ -3,8 +3,11 @@ import type { ByteAccount } from '@raft/core/internal';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
 import type { StateCalls } from './contracts.js';
 
+/** What the node needs for a pending call, besides its message. */
+export const callOverheadBytes = 1_024;
+
 export type Message<T> = Extract<ClientMessage, { readonly 0: T }>;
-export type Result = ApplyResult<unknown> | ReadResult<unknown>;
+export type Result = (ApplyResult<unknown> | ReadResult<unknown>) & { readonly json?: string | undefined };
 
 /** What the calls of one connection need. */
 export interface CallContext {
@@ -13,18 +16,6 @@ export interface CallContext {
   readonly codec: Codec<unknown>;
   readonly account: ByteAccount;
   readonly signal: AbortSignal;
-}
-
-export function apply(
-  { node, codec, signal }: CallContext,
-  [, id, acknowledged, term, inOrder = false]: Message<'session'>,
-  [, , sequence, timeoutMs, command, fields]: Message<'apply'>,
-): Promise<Result> {
-  const session = { id, sequence, acknowledged, inOrder };
-  // Most commands have no fields, and a spread is slow.
-  const options =
-    fields === undefined ? { term, session, timeoutMs, signal } : { term, ...fields, session, timeoutMs, signal };
-  return node.apply(decodeValue(command, codec), options);
 }
 
 export function read(
@@ -43,7 +34,9 @@ export function read(
 export function resultText(id: number, result: Result, codec: Codec<unknown> | undefined): string {
   const term = 'term' in result ? result.term : 0;
   try {
-    return `["result",${id},${result.index},${term},${encodeProperty('result', result, codec)}]`;
+    const isReady = result.json !== undefined && codec?.encodesAnyValue !== true;
+    const value = isReady ? `[${result.json}]` : encodeProperty('result', result, codec);
+    return `["result",${id},${result.index},${term},${value}]`;
   } catch (cause) {
     const { message, details } = RaftError.from(cause);
     const what = term === 0 ? message : `the command was applied as entry ${result.index}, but ${message}`;

@@ -1,11 +1,13 @@
 import { type Codec, heapSizeOf, RaftError, type WatchBatch } from '@raft/core';
 import type { ByteAccount, ByteBudget, Pacer } from '@raft/core/internal';
 import { type ClientMessage, clientWindows, decodeValue, encodeValue, type NodeStatus } from '@raft/wire/client';
-import { apply, type CallContext, type Message, type Result, read, resultDropped, resultText } from './calls.js';
+import { type Batch, batchesOf } from './batch.js';
+import { type CallContext, callOverheadBytes, type Message, read } from './calls.js';
 import type { AnyNode, Carrier, Permit } from './contracts.js';
-import { malformed, parseFrame } from './frames.js';
+import { type Frame, parseFrame } from './frames.js';
 import { IncomingFrame } from './incoming-frame.js';
 import { Outbox } from './outbox.js';
+import { Responses, smallLength } from './responses.js';
 import { type WatchCount, Watches } from './watches.js';
 
 /** What the connections of a server share. */
@@ -23,29 +25,12 @@ export interface Host {
   describe(error: unknown): string;
 }
 
-/** A command or query, from its arrival until its response leaves the outbox. */
-interface Call {
-  readonly id: number;
-  /** What the budget counts for it. */
-  bytes: number;
-}
-
-interface Command {
-  readonly call: Call;
-  readonly session: Message<'session'>;
-  readonly message: Message<'apply'>;
-}
-
 /** More than a client's windows, because it does not count the attempts that it has given up. */
 const maxOutstanding = 4 * (clientWindows.applies + clientWindows.reads);
 /** A client pings every second. */
 const maxSilentChecks = 60;
 /** A socket gains nothing from more. */
 const maxUnsentBytes = 1024 * 1024;
-/** What the node needs for a pending call, besides its message. */
-const callOverheadBytes = 1_024;
-/** A frame or a result up to this length is never put off or dropped. */
-const smallLength = 8 * 1024;
 const pingFrame = '[["ping"]]';
 
 /** Serves one remote client. */
@@ -56,7 +41,7 @@ export class Connection {
   /** Ends the calls that are pending when the connection closes. */
   private readonly closed = new AbortController();
   private readonly context: CallContext;
-  private outstanding = 0;
+  private readonly responses: Responses;
   /** Frames that wait to be parsed. */
   private unparsed = 0;
   private readonly incoming: IncomingFrame;
@@ -70,6 +55,7 @@ export class Connection {
     private readonly permit: Permit,
     /** Set if results are to be encoded by the node's codec. */
     private readonly resultCodec: Codec<unknown> | undefined,
+    private readonly carriesBytes: boolean,
   ) {
     const { codec, node: unchecked } = host;
     const node = permit.calls ?? unchecked;
@@ -80,10 +66,21 @@ export class Connection {
     });
     this.context = { node, codec, account: this.account, signal: this.closed.signal };
     this.outbox = new Outbox(carrier, this.account, () => this.regulate());
+    this.responses = new Responses({
+      account: this.account,
+      resultCodec,
+      send: (encode) => this.send(encode),
+      hasUnsent: () => this.outbox.length > 0,
+      describe: host.describe,
+      closeIfStopped: () => {
+        if (host.node.state !== 'running') this.close(notRunning(host.node));
+        return this.closed.signal.aborted;
+      },
+    });
     this.watches = new Watches(node, host.watches, {
       gate: this.account,
       batch: (id, batch, sent) => this.send(() => this.batchText(id, batch, sent)),
-      error: (id, error) => this.fail({ id, bytes: 0 }, error),
+      error: (id, error) => this.responses.failed(id, 0, error),
     });
     this.sendStatus();
   }
@@ -91,7 +88,7 @@ export class Connection {
   sendStatus(): void {
     if (this.isStatusQueued) return;
     this.isStatusQueued = true;
-    const text = JSON.stringify(['status', this.host.status()]);
+    const text = JSON.stringify(['status', { ...this.host.status(), ...(this.carriesBytes && { takesBytes: true }) }]);
     this.send(() => {
       this.isStatusQueued = false;
       return text;
@@ -133,18 +130,18 @@ export class Connection {
     if (!this.closed.signal.aborted) this.incoming.grow(bytes);
   }
 
-  receive(text: string): void {
+  receive(frame: string | Uint8Array): void {
     const { account } = this;
     if (this.closed.signal.aborted) return;
     this.silentChecks = 0;
     const reserved = this.incoming.complete();
-    if (text === pingFrame || (text.length <= smallLength && this.unparsed === 0)) {
+    if (frame === pingFrame || (frame.length <= smallLength && this.unparsed === 0)) {
       account.answered(reserved);
-      return this.parse(text);
+      return this.parse(frame);
     }
     // Only what the frame has turned out to need stays counted.
-    const kept = Math.min(reserved, text.length);
-    const held = text.length - kept;
+    const kept = Math.min(reserved, frame.length);
+    const held = frame.length - kept;
     account.answered(reserved - kept);
     this.unparsed++;
     account.hold(held);
@@ -152,7 +149,7 @@ export class Connection {
       this.unparsed--;
       account.release(held);
       account.answered(kept);
-      this.parse(text);
+      this.parse(frame);
     });
     this.regulate();
   }
@@ -177,57 +174,52 @@ export class Connection {
   }
 
   private send(encode: () => string): void {
+    this.responses.endGathering();
     if (!this.closed.signal.aborted) this.outbox.add(encode);
   }
 
-  private parse(text: string): void {
+  private parse(frame: string | Uint8Array): void {
     if (this.closed.signal.aborted) return;
     try {
-      this.dispatch(parseFrame(text));
+      this.dispatch(parseFrame(frame));
       this.regulate();
     } catch (error) {
       this.close(error);
     }
   }
 
-  private dispatch(messages: readonly ClientMessage[]): void {
+  private dispatch(frame: Frame): void {
+    const { messages } = frame;
     if (messages.some(needsRead)) this.permit.checkRead();
-    const sizes = messages.map(sizeOf);
+    const batches = batchesOf(frame, this.context, this.responses);
+    const sizes = messages.map(sizeOfRead);
+    const batchBytes = batches.reduce((sum, { count, bytesEach }) => sum + count * bytesEach, 0);
     // The calls of a frame are taken or refused together, so that the one which crosses the limit does not cut the rest off.
-    const hasRoom = this.account.receive(sizes.reduce((sum, size) => sum + size, 0));
-    const commands: Command[] = [];
-    let session: Message<'session'> | undefined;
+    const hasRoom = this.account.receive(sizes.reduce((sum, size) => sum + size, batchBytes));
     for (const [i, message] of messages.entries()) {
-      if (message[0] === 'session') session = message;
-      else if (!isCall(message)) this.handle(message);
-      else if (message[0] === 'apply' && session === undefined) throw malformed('a command without a session');
-      else {
-        const call = this.admit(message[1], hasRoom ? sizes[i]! : null);
-        if (call === null) continue;
-        if (message[0] === 'read') void this.start(call, () => read(this.context, message));
-        else commands.push({ call, session: session!, message });
-      }
+      if (message[0] !== 'read') this.handle(message);
+      else if (this.admit(message[1], 1, hasRoom ? sizes[i]! : 0)) void this.read(message, sizes[i]!);
     }
-    if (commands.length > 0) this.applyInTurn(commands);
-  }
-
-  private applyInTurn(commands: readonly Command[]): void {
-    const isUrgent = ({ message }: Command): boolean => message[5]?.urgent === true;
-    const others = commands.some(isUrgent) ? commands.filter((command) => !isUrgent(command)) : commands;
-    if (others !== commands) this.applyAll(commands.filter(isUrgent));
+    const [urgent, others]: [Batch[], Batch[]] = [[], []];
+    for (const batch of batches) {
+      if (this.admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0))
+        (batch.options.urgent ? urgent : others).push(batch);
+    }
+    if (urgent.length > 0) this.applyAll(urgent);
     if (others.length > 0) this.host.commands.run(() => this.applyAll(others));
   }
 
-  /** Null if the call is refused. `bytes` is null if the budget had no room for it. */
-  private admit(id: number, bytes: number | null): Call | null {
-    const call = { id, bytes: bytes ?? 0 };
-    if (bytes !== null) this.outstanding++;
-    if (bytes !== null && this.outstanding <= maxOutstanding) return call;
-    this.fail(call, bytes === null ? this.host.budget.refusal() : tooManyCalls());
-    return null;
+  /** Counts calls with consecutive ids, or rejects them. `bytesEach` is 0 if the budget had no room for them. */
+  private admit(id: number, count: number, bytesEach: number): boolean {
+    const { responses } = this;
+    if (bytesEach > 0) responses.outstanding += count;
+    if (bytesEach > 0 && responses.outstanding <= maxOutstanding) return true;
+    const error = bytesEach === 0 ? this.host.budget.refusal() : tooManyCalls();
+    for (let i = 0; i < count; i++) responses.failed(id + i, bytesEach, error);
+    return false;
   }
 
-  private handle(message: Exclude<ClientMessage, Message<'session' | 'apply' | 'read'>>): void {
+  private handle(message: ClientMessage): void {
     switch (message[0]) {
       case 'watch':
         return this.watch(message);
@@ -243,19 +235,20 @@ export class Connection {
       }
       case 'ping':
         return this.sendStatus();
+      default:
+        return;
     }
   }
 
-  private applyAll(commands: readonly Command[]): void {
+  private applyAll(batches: readonly Batch[]): void {
     if (this.closed.signal.aborted) return;
     try {
       this.permit.write(
-        commands.length,
-        () =>
-          commands.map(({ call, session, message }) => this.start(call, () => apply(this.context, session, message))),
+        batches.reduce((sum, { count }) => sum + count, 0),
+        () => batches.map((batch) => batch.propose()),
         (error) => {
           if (RaftError.from(error).code !== 'RAFT_FORBIDDEN') this.close(error);
-          else for (const { call } of commands) this.fail(call, error);
+          else for (const batch of batches) for (let i = 0; i < batch.count; i++) batch.reject(i, error);
         },
       );
     } catch (error) {
@@ -267,60 +260,15 @@ export class Connection {
     try {
       this.watches.open(id, decodeValue(query, this.host.codec), fields);
     } catch (error) {
-      this.fail({ id, bytes: 0 }, error);
+      this.responses.failed(id, 0, error);
     }
   }
 
-  /** The promise has no result, so that whoever waits for the other calls of the frame does not keep this one's in memory. */
-  private start(call: Call, begin: () => Promise<Result>): Promise<void> {
-    let outcome: Promise<Result>;
+  private async read(message: Message<'read'>, bytes: number): Promise<void> {
     try {
-      outcome = begin();
+      this.responses.read(message[1], bytes, await read(this.context, message));
     } catch (error) {
-      outcome = Promise.reject(error);
-    }
-    const ended = outcome.then((result) => this.succeed(call, result));
-    ended.catch((error: unknown) => this.fail(call, error));
-    return ended;
-  }
-
-  private succeed(call: Call, result: Result): void {
-    if (!('term' in result)) return this.respond(call, () => this.resultOrError(call.id, result));
-    // A command cannot wait until there is room for its result, so that is counted as soon as it is there.
-    const text = this.resultOrError(call.id, result);
-    const { length } = text;
-    if (length > smallLength && this.account.isOverdrawn) return this.fail(call, resultDropped(result));
-    this.account.hold(length);
-    // One that has to wait does so outside the heap.
-    const kept = length > smallLength && this.outbox.length > 0 ? Buffer.from(text) : text;
-    this.respond(call, () => {
-      this.account.release(length);
-      return kept.toString();
-    });
-  }
-
-  private fail(call: Call, error: unknown): void {
-    if (this.host.node.state !== 'running') this.close(notRunning(this.host.node));
-    else this.respond(call, () => this.errorText(call.id, error));
-  }
-
-  private respond({ bytes }: Call, encode: () => string): void {
-    this.send(() => {
-      if (bytes > 0) this.outstanding--;
-      this.account.answered(bytes);
-      return encode();
-    });
-  }
-
-  private errorText(id: number, error: unknown): string {
-    return `["error",${id},${this.host.describe(error)}]`;
-  }
-
-  private resultOrError(id: number, result: Result): string {
-    try {
-      return resultText(id, result, this.resultCodec);
-    } catch (error) {
-      return this.errorText(id, error);
+      this.responses.failed(message[1], bytes, error);
     }
   }
 
@@ -331,17 +279,14 @@ export class Connection {
       return text;
     } catch (error) {
       this.watches.cancel(id);
-      return this.errorText(id, RaftError.from(error, 'RAFT_INVALID_COMMAND'));
+      return this.responses.errorText(id, RaftError.from(error, 'RAFT_INVALID_COMMAND'));
     }
   }
 }
 
 const needsRead = ([type]: ClientMessage): boolean => type === 'read' || type === 'watch';
-const sizeOf = (message: ClientMessage): number => (isCall(message) ? callOverheadBytes + heapSizeOf(message) : 0);
-
-function isCall(message: ClientMessage): message is Message<'apply' | 'read'> {
-  return message[0] === 'apply' || message[0] === 'read';
-}
+const sizeOfRead = (message: ClientMessage): number =>
+  message[0] === 'read' ? callOverheadBytes + heapSizeOf(message) : 0;
 
 function tooManyCalls(): RaftError {
   const message = `${maxOutstanding} calls of this connection are pending; nothing happened, try again later`;

@@ -17,9 +17,10 @@ export interface Carrier {
 }
 
 /** What a connection needs of a node for its commands, queries and watches. */
-export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> & {
-  watch(query: unknown, options: WatchOptions): AsyncGenerator<WatchBatch<unknown>>;
-};
+export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> &
+  Partial<Pick<RaftNode, 'applyFrame'>> & {
+    watch(query: unknown, options: WatchOptions): AsyncGenerator<WatchBatch<unknown>>;
+  };
 
 /** What a client may do. It is asked at every use, because credentials can be revoked while a connection is open. */
 export interface Permit {
@@ -36,11 +37,13 @@ export interface ConnectionOptions {
   readonly permit?: Permit;
   /** Whether results and events are encoded by the node's codec. Default false. */
   readonly resultsInCodec?: boolean;
+  /** Whether the carrier passes a frame whose first byte is 0 to `receive` as bytes, which makes writes cheaper. Default false. */
+  readonly carriesBytes?: boolean;
 }
 
 /** What a carrier tells the server about its client. */
 export interface ClientConnection {
-  receive(frame: string): void;
+  receive(frame: string | Uint8Array): void;
   /** More bytes have arrived for a frame that is not complete. They count towards the budget until the next `receive`. */
   arriving(bytes: number): void;
   /** The connection has ended. Idempotent. */

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import type { ClientMessage } from '@raft/wire/client';
+import { type ClientMessage, clientWindows, decodeBinaryFrame } from '@raft/wire/client';
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
@@ -13,6 +13,8 @@ function isMessage(message: unknown): message is ClientMessage {
   if (!isCount(first)) return false;
   switch (type) {
     case 'apply':
+    case 'commands':
+      if (type === 'commands' && !areLengths(Object(fourth).lengths)) return false;
       return isCount(second) && isCount(third) && isObject(fourth) && (fifth === undefined || isApplyFields(fifth));
     case 'read':
       return isCount(second) && isObject(third) && isObject(fourth);
@@ -23,6 +25,10 @@ function isMessage(message: unknown): message is ClientMessage {
     default:
       return type === 'cancel' || type === 'index';
   }
+}
+
+function areLengths(lengths: unknown): boolean {
+  return Array.isArray(lengths) && lengths.length > 0 && lengths.every(isCount);
 }
 
 function isApplyFields(fields: unknown): boolean {
@@ -37,14 +43,34 @@ export function malformed(what: string): RaftError {
   return new RaftError('RAFT_VALIDATION', message, { fatal: false });
 }
 
+export interface Frame {
+  readonly messages: readonly ClientMessage[];
+  /** The bytes of its `commands` messages. */
+  readonly commands: Buffer;
+}
+
+const noCommands = Buffer.alloc(0);
+
 /** @throws {RaftError} `RAFT_VALIDATION` unless all of the frame is valid */
-export function parseFrame(text: string): readonly ClientMessage[] {
-  let frame: unknown;
+export function parseFrame(frame: string | Uint8Array): Frame {
+  let messages: unknown;
+  let commands: Buffer;
   try {
-    frame = JSON.parse(text);
+    const parts = typeof frame === 'string' ? { text: frame, commands: noCommands } : decodeBinaryFrame(frame);
+    messages = JSON.parse(parts.text);
+    commands = parts.commands;
   } catch {
     throw malformed('a frame that is not JSON');
   }
-  if (!Array.isArray(frame) || !frame.every(isMessage)) throw malformed('a malformed message');
-  return frame;
+  if (!Array.isArray(messages) || !messages.every(isMessage)) throw malformed('a malformed message');
+  let [count, bytes] = [0, 0];
+  for (const message of messages) {
+    if (message[0] !== 'commands') continue;
+    count += message[4].lengths.length;
+    for (const length of message[4].lengths) bytes += length;
+  }
+  if (bytes !== commands.length) throw malformed('commands that do not fill their frame');
+  // Urgent commands have a window of their own.
+  if (count > 2 * clientWindows.applies) throw malformed('too many commands in one frame');
+  return { messages, commands };
 }

@@ -72,10 +72,13 @@ export class ClientServer {
   }
 
   /** Throws if the node is not running, the server is closed, or it has too many connections. */
-  accept(carrier: Carrier, { permit = everything, resultsInCodec = false }: ConnectionOptions = {}): ClientConnection {
+  accept(
+    carrier: Carrier,
+    { permit = everything, resultsInCodec = false, carriesBytes = false }: ConnectionOptions = {},
+  ): ClientConnection {
     this.checkRoom();
     const { node, codec } = this.#host;
-    const connection = new Connection(this.#host, carrier, permit, resultsInCodec ? codec : undefined);
+    const connection = new Connection(this.#host, carrier, permit, resultsInCodec ? codec : undefined, carriesBytes);
     if (this.#connections.size === 0) {
       this.#timer = setInterval(() => this.#check(), 1_000).unref();
       for (const type of statusEvents) node.on(type, this.#announce);

@@ -32,6 +32,7 @@ export function dial(url: string, settings: Settings, events: WireEvents): Wire 
       return socket?.bytesRead ?? 0;
     },
     send: (frame) => ws?.send(frame),
+    sendBytes: (frame) => ws?.send(frame),
     terminate: () => ws?.terminate(),
   };
 }

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import type { NodeMessage, NodeStatus } from '@raft/wire/client';
+import { encodeBinaryFrame, type NodeMessage, type NodeStatus } from '@raft/wire/client';
 import type { Settings } from './options.js';
 
 /** Moves frames to one node, reliably and in order. It does not keep the process alive. */
@@ -7,6 +7,8 @@ export interface Wire {
   /** Grows whenever something arrives, even a part of a frame. */
   readonly bytesRead: number;
   send(frame: string): void;
+  /** Absent if the carrier moves only text. */
+  sendBytes?(frame: Uint8Array): void;
   terminate(): void;
 }
 
@@ -50,6 +52,7 @@ export class Link {
   private isClosed = false;
   private frame = '';
   private bytes = 0;
+  private commands: Uint8Array[] = [];
 
   constructor(
     readonly url: string,
@@ -62,6 +65,10 @@ export class Link {
 
   get isLeader(): boolean {
     return this.status !== null && this.status.leader === this.status.nodeId;
+  }
+
+  get takesBytes(): boolean {
+    return this.status?.takesBytes === true && this.wire.sendBytes !== undefined;
   }
 
   /** It has been open for a second. */
@@ -95,8 +102,16 @@ export class Link {
     this.bytes += bytes + 1;
   }
 
+  /** Adds a command for a `commands` message of this frame. */
+  attach(command: Uint8Array): void {
+    this.commands.push(command);
+  }
+
   flush(): void {
-    if (this.frame !== '' && !this.isClosed) this.wire.send(`${this.frame}]`);
+    if (this.frame === '') return;
+    if (this.isClosed) this.commands = [];
+    else if (this.commands.length === 0) this.wire.send(`${this.frame}]`);
+    else this.wire.sendBytes!(encodeBinaryFrame(`${this.frame}]`, this.commands.splice(0)));
     this.frame = '';
     this.bytes = 0;
   }

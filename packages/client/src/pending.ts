@@ -19,12 +19,13 @@ export abstract class Call<T = never> {
   readonly bytes: number;
 
   constructor(
-    /** The JSON text of the command or query, and of its options. Emptied when the call settles. */
+    /** The JSON text of the query and its options, or of a command's options. Emptied when the call settles. */
     public text: string,
     readonly resolve: (value: T) => void,
     readonly reject: (error: unknown) => void,
+    commandBytes = 0,
   ) {
-    this.bytes = Buffer.byteLength(text) + 96;
+    this.bytes = commandBytes + Buffer.byteLength(text) + 96;
   }
 
   /** The error for the caller when the call ends for `reason`. */

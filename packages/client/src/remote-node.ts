@@ -2,6 +2,7 @@ import {
   type ApplyOptions,
   type ApplyResult,
   type Codec,
+  type MachineHooks,
   RaftError,
   type ReadOptions,
   type ReadResult,
@@ -9,8 +10,8 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
-import { Holdings } from '@raft/core/internal';
-import { encodeBytes, encodeValue } from '@raft/wire/client';
+import { Holdings, toLogForm } from '@raft/core/internal';
+import { encodeValue } from '@raft/wire/client';
 import type { Dispatcher } from './dispatcher.js';
 import { checkIndex, closedError, invalid } from './errors.js';
 import { longestTimerMs } from './pending.js';
@@ -56,11 +57,11 @@ export interface CloseOptions {
 }
 
 /** A larger command is not urgent, as on a node. */
-const maxUrgentLength = 1_024;
+const maxUrgentLength = 1_022;
 
-function commandText(command: unknown, codec: Codec<unknown> | undefined): string {
+function encodeCommand(command: unknown, codec: Codec<unknown> | undefined, hooks: MachineHooks): Buffer {
   if (codec === undefined) {
-    if (command !== undefined && !(command instanceof Uint8Array)) return encodeValue('command', command, undefined);
+    if (command !== undefined && !(command instanceof Uint8Array)) return toJsonCommand(command, hooks);
     const options = { details: { path: 'command' } };
     throw new RaftError(
       'RAFT_INVALID_COMMAND',
@@ -69,8 +70,18 @@ function commandText(command: unknown, codec: Codec<unknown> | undefined): strin
     );
   }
   const encoded = codec.encode(command);
-  if (encoded instanceof Uint8Array) return encodeBytes(encoded);
+  if (encoded instanceof Uint8Array) return Buffer.from(encoded);
   throw new RaftError('RAFT_INVALID_COMMAND', 'encode() of the codec must return a Uint8Array');
+}
+
+function toJsonCommand(command: unknown, hooks: MachineHooks): Buffer {
+  try {
+    return toLogForm(command, hooks);
+  } catch (error) {
+    // This throws the same error with the advice for a client.
+    encodeValue('command', command, undefined);
+    throw error;
+  }
 }
 
 /** The optional last element of an `apply` message. */
@@ -89,6 +100,8 @@ function fieldsText({ term, forward, trace, requestId, urgent }: ApplyOptions): 
 export class Client implements RemoteNode {
   readonly #dispatcher: Dispatcher;
   readonly holdings = new Holdings();
+  /** A `KvClient` sets `attachmentsOf`, so that its commands leave in the form that the log needs. */
+  readonly commandHooks: MachineHooks = {};
   #closing: Promise<void> | undefined;
 
   constructor(dispatcher: Dispatcher) {
@@ -209,10 +222,16 @@ export class Client implements RemoteNode {
     return new Promise((resolve, reject) => {
       const dispatcher = this.#open();
       const { codec, applyTimeoutMs } = dispatcher.settings;
-      const text = commandText(command, codec);
-      const isUrgent = options?.urgent === true && text.length <= maxUrgentLength;
+      const bytes = encodeCommand(command, codec, this.commandHooks);
+      const isUrgent = options?.urgent === true && bytes.length <= maxUrgentLength;
       const fields = options?.urgent === true && !isUrgent ? { ...options, urgent: false } : options;
-      const call = new WriteCall(fields === undefined ? text : text + fieldsText(fields), resolve, reject);
+      const call = new WriteCall(
+        bytes,
+        codec !== undefined,
+        fields === undefined ? '' : fieldsText(fields),
+        resolve,
+        reject,
+      );
       call.isUrgent = isUrgent;
       if (options?.session !== undefined) {
         const numbering = numberingOf(Object(options.session), offset);

@@ -1,7 +1,10 @@
 import { type ApplyOptions, type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
-import { isGeneratedId, openingNumbers } from '@raft/core/internal';
+import { fromLogForm, isGeneratedId, openingNumbers } from '@raft/core/internal';
+import { encodeBytes } from '@raft/wire/client';
 import { Call } from './pending.js';
 import { Session } from './session.js';
+
+const nothing = Buffer.alloc(0);
 
 /** One `apply`, through all of its attempts. */
 export class WriteCall extends Call<ApplyResult<unknown>> {
@@ -18,6 +21,41 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   inOrder = false;
   /** The caller's own restrictions, whose errors are not retried. */
   restrictions: Pick<ApplyOptions, 'term' | 'forward'> | undefined;
+
+  #value: string | undefined;
+
+  constructor(
+    /** In the log's form, or with `inCodec` as the client's codec wrote it. Emptied when the call settles. */
+    public command: Buffer,
+    readonly inCodec: boolean,
+    fields: string,
+    resolve: (result: ApplyResult<unknown>) => void,
+    reject: (error: unknown) => void,
+  ) {
+    super(fields, resolve, reject, command.length);
+  }
+
+  /** The command as the text of a `WireValue`, for a node that takes no binary frames. */
+  get value(): string {
+    this.#value ??= this.inCodec ? encodeBytes(this.command) : JSON.stringify([fromLogForm(this.command).command]);
+    return this.#value;
+  }
+
+  /** An upper bound of what it adds to a frame. */
+  bytesIn(isBinary: boolean): number {
+    return isBinary ? this.bytes : this.bytes - this.command.length + Buffer.byteLength(this.value);
+  }
+
+  /** Whether it can follow `previous` in one `commands` message. */
+  continues(previous: WriteCall): boolean {
+    const isNext = this.session === previous.session && this.sequence === previous.sequence + 1;
+    return (
+      isNext &&
+      this.inOrder === previous.inOrder &&
+      this.timeoutMs === previous.timeoutMs &&
+      this.text === previous.text
+    );
+  }
 
   override errorFor(reason: unknown, isAbort: boolean): unknown {
     if (!this.isInFlight && !this.isInDoubt) return reason;
@@ -36,6 +74,8 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   }
 
   override release(isResolved: boolean): void {
+    this.command = nothing;
+    this.#value = undefined;
     if (!(this.session instanceof Session)) return;
     this.session.isOpen ||= isResolved;
     this.session.settle(this.sequence, isResolved || !(this.isInFlight || this.isInDoubt));

@@ -50,28 +50,60 @@ export class Writes {
     if (this.isBusy && (!keepsOrder || this.expired.length > 0)) return;
     if (this.expired.length > 0) this.rewind();
     let previous: WriteCall | null = null;
-    for (let call = this.nextCall(maxFrameBytes); call !== null; call = this.nextCall(maxFrameBytes)) {
-      const fits = link.fits(call.bytes);
+    const isBinary = link.takesBytes;
+    const next = (): WriteCall | null => this.nextCall(maxFrameBytes, isBinary);
+    for (let call = next(); call !== null; call = next()) {
+      const fits = link.fits(call.bytesIn(isBinary));
       if (!fits && previous !== null && !keepsOrder) break;
       if (!fits) link.flush();
       if (!fits || previous?.session !== call.session || previous.inOrder !== call.inOrder)
         this.announce(link, call, term);
-      const id = this.channel.nextId();
-      link.append(`["apply",${id},${call.sequence},${call.timeoutMs},${call.text}]`, call.bytes);
-      call.isInFlight = true;
-      this.queue.dropFirst();
-      this.inFlight.set(id, call);
-      this.bytesInFlight += call.bytes;
+      if (isBinary) this.appendBatch(link, call, next);
+      else
+        link.append(
+          `["apply",${this.begin(call)},${call.sequence},${call.timeoutMs},${call.value}${call.text}]`,
+          call.bytesIn(false),
+        );
       previous = call;
     }
   }
 
+  /** Adds one message for `first` and for the commands that can share its options. */
+  private appendBatch(link: Link, first: WriteCall, next: () => WriteCall | null): void {
+    const lengths: number[] = [];
+    let [bytes, lastId] = [0, 0];
+    for (let call: WriteCall | null = first; call !== null; ) {
+      lastId = this.begin(call);
+      link.attach(call.command);
+      lengths.push(call.command.length);
+      bytes += call.bytes;
+      const following = next();
+      call = following?.continues(call) === true && link.fits(bytes + following.bytes) ? following : null;
+    }
+    const commands = `{"lengths":[${lengths}]${first.inCodec ? ',"inCodec":true' : ''}}`;
+    link.append(
+      `["commands",${lastId - lengths.length + 1},${first.sequence},${first.timeoutMs},${commands}${first.text}]`,
+      bytes,
+    );
+  }
+
+  /** Starts an attempt for the first command of the queue, and returns its id. */
+  private begin(call: WriteCall): number {
+    const id = this.channel.nextId();
+    call.isInFlight = true;
+    this.queue.dropFirst();
+    this.inFlight.set(id, call);
+    this.bytesInFlight += call.bytes;
+    return id;
+  }
+
   /** The first command of the queue, with its session; null if none may be sent now. */
-  private nextCall(maxFrameBytes: number): WriteCall | null {
+  private nextCall(maxFrameBytes: number, isBinary: boolean): WriteCall | null {
     if (this.inFlight.size >= clientWindows.applies || this.bytesInFlight >= maxBytesInFlight) return null;
     for (let call = this.queue.first; call !== undefined; call = this.queue.first) {
-      if (call.bytes + frameOverhead <= maxFrameBytes) return this.sessionOf(call) === null ? null : call;
-      this.channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
+      const bytes = call.bytesIn(isBinary) + frameOverhead;
+      if (bytes <= maxFrameBytes) return this.sessionOf(call) === null ? null : call;
+      this.channel.pending.reject(call, tooLarge(bytes, maxFrameBytes));
     }
     return null;
   }

@@ -4,7 +4,10 @@
  * @module
  */
 export { birthOf } from './log/origin.js';
+export { AttachedValue, decodeAsAttached } from './node/config/attachments.js';
+export { fromLogForm, type ReceivedCommand, toLogForm } from './node/config/log-form.js';
 export { type Holding, Holdings } from './node/holdings.js';
+export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js';
 export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
 export { type ByteAccount, ByteBudget, type ByteLimits } from './util/byte-budget.js';
 export { OptionRules } from './util/option-rules.js';

@@ -15,7 +15,7 @@ import {
 import { principalProblem } from './access/checks.js';
 import { applyAccess, isRequestAs } from './access/requests.js';
 import type { KvPrincipal } from './access/types.js';
-import { isObject, keyProblem, type Problem } from './checks/fields.js';
+import { isObject, type Problem } from './checks/fields.js';
 import { checkOptions } from './checks/options.js';
 import { ReleasedHooks } from './compat/released-hooks.js';
 import type { Moment } from './engine/lease-times.js';
@@ -24,8 +24,8 @@ import { applyEtcd } from './etcd/commands.js';
 import { answerEtcd } from './etcd/queries.js';
 import { watchAll } from './etcd/watches.js';
 import { MapState } from './map-state.js';
-import { applyNative, applySet } from './native/commands.js';
-import { EncodedSet } from './native/encoded-set.js';
+import { applyNative } from './native/commands.js';
+import { decodeCommand } from './native/decode.js';
 import { invalid } from './native/errors.js';
 import { answerNative, watchKeys } from './native/queries.js';
 import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
@@ -64,9 +64,9 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   /** What a node needs of the map beyond a state machine's methods. A state machine that wraps the map passes it on. */
   readonly raftHooks: MachineHooks<KvCommand> = {
     ...mapHooks(() => this.#map),
-    // A subclass's own `apply` gets plain objects.
-    decodeCommand: (bytes) =>
-      this.apply === ownApply && this.versionOf === ownVersionOf ? EncodedSet.of(bytes) : undefined,
+    // The `apply` of a subclass or a wrapper gets plain values, and may have results of its own.
+    decodeCommand: (bytes, machine) => (this.#isPlainMap(machine) ? decodeCommand(bytes) : undefined),
+    digestCoversResults: (machine) => this.#isPlainMap(machine),
     onClock: (entry) => this.#onClock(entry),
   };
   /** @internal */
@@ -96,12 +96,7 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   /** Throws `CommandRejected` for an invalid command. */
   apply(entry: AppliedEntry<KvCommand>): KvResult {
     this.#advance(entry);
-    let outer: unknown = entry.command;
-    if (outer instanceof EncodedSet) {
-      const { key, text } = outer;
-      if (keyProblem(key) === undefined) return applySet(this.#map, key, text, entry);
-      outer = outer.toJSON();
-    }
+    const outer: unknown = entry.command;
     const as = isRequestAs(outer) ? outer : undefined;
     const given = withoutPayload(as === undefined ? outer : as.request);
     const problem = (as && principalProblem(as.principal)) ?? commandProblem(given);
@@ -223,6 +218,10 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
       if (count % blocksPerTurn === 0) await nextTurn();
     }
     return hash.digest('hex');
+  }
+
+  #isPlainMap(machine: object | undefined): boolean {
+    return machine === this && this.apply === ownApply && this.versionOf === ownVersionOf;
   }
 
   #run(command: MapCommand, moment: Moment): object {

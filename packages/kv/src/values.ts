@@ -1,5 +1,5 @@
 import { type Attachment, attachmentAt, defineJsonText } from '@raft/core';
-import { isBase64, isObject } from './checks/fields.js';
+import { type Fields, isBase64, maxOperations } from './checks/fields.js';
 import { type JsonValue, jsonProblem } from './json.js';
 import type { WireEntry, WireEvent, WireValue } from './protocol.js';
 import type { Change } from './store/change.js';
@@ -21,14 +21,31 @@ export function storedValue(holder: WireValue, encoding: WireValue['encoding'] |
     : JSON.stringify(holder.value);
 }
 
-/** The value of a step, if it is valid and worth attaching. `apply` trusts an attachment. */
-export function attachmentOf(holder: unknown, path: Attachment['path'], encoding: unknown): Attachment[] {
-  if (!isObject(holder)) return [];
-  const { value } = holder;
-  const isLong = roughLength(value) >= leastAttachedLength;
-  const isValid =
-    isLong && (encoding === undefined ? jsonProblem(value) === undefined : encoding === 'base64' && isBase64(value));
-  return isValid ? [{ path: [...path, 'value'], form: encoding === undefined ? 'json' : 'base64' }] : [];
+/** The command has not been checked. */
+export function nativeAttachments(command: Fields, path: Attachment['path']): Attachment[] {
+  if (command.type === 'set' || command.type === 'cas') {
+    return attachedFormOf(command.value, undefined) === undefined ? [] : [{ path: [...path, 'value'], form: 'json' }];
+  }
+  if (command.type !== 'txn') return [];
+  const attachments: Attachment[] = [];
+  for (const name of ['if', 'then', 'else']) {
+    const list: unknown = command[name];
+    if (!Array.isArray(list) || list.length > maxOperations) continue;
+    for (const [i, item] of (list as (Fields | null)[]).entries()) {
+      // A condition needs its JSON parsed, and the result of a job is read to see whether there is one.
+      const mayAttach = name === 'if' ? item?.encoding !== undefined : item?.type !== 'queue';
+      const form = mayAttach ? attachedFormOf(item?.value, item?.encoding) : undefined;
+      if (form !== undefined) attachments.push({ path: [...path, name, i, 'value'], form });
+    }
+  }
+  return attachments;
+}
+
+/** Undefined unless a value is valid and worth attaching. `apply` trusts an attachment. */
+function attachedFormOf(value: unknown, encoding: unknown): Attachment['form'] | undefined {
+  if (roughLength(value) < leastAttachedLength) return undefined;
+  if (encoding === undefined) return jsonProblem(value) === undefined ? 'json' : undefined;
+  return encoding === 'base64' && isBase64(value) ? 'base64' : undefined;
 }
 
 /** About the length of a value's JSON, counted only until it is worth attaching. */

@@ -52,6 +52,7 @@ export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | J
     holdings: client.holdings,
     ...(renewer && { renewer }),
   };
-  if (options.stateMachine === undefined) return { ...joined, kv: new KvClient(node as KvNode) };
+  if (options.stateMachine === undefined)
+    return { ...joined, kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode) };
   return { ...joined, ...node, watch: membership.watch };
 }

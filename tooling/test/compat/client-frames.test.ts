@@ -43,9 +43,11 @@ describe.each(releasesWith('client-frames.json'))('the client protocol of releas
     const ws = new WebSocket(`${server.url}/client`, protocol);
     onTestFinished(() => ws.terminate());
     const incoming = on(ws, 'message');
-    const received: Message[] = [];
+    let received: Message[] = [];
     for (const { from, text } of frames) {
       if (from === 'client') {
+        // A status that the node sent unasked is no response to the ping.
+        if (text.includes('"ping"')) received = received.filter(([type]) => type !== 'status');
         ws.send(text);
         continue;
       }

@@ -76,6 +76,10 @@ export function counted(dial: Dial): Dial {
         end.link.toServer++;
         wire.send(frame);
       },
+      sendBytes(frame) {
+        end.link.toServer++;
+        wire.sendBytes(frame);
+      },
       terminate() {
         ends.delete(end);
         wire.terminate();

@@ -8,7 +8,14 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
+import type { CommandBatch } from '@raft/core/internal';
 import type { Identities, Identity } from './identify.js';
+
+/** Notes the changes of one command. `failed` returns the error for the caller. */
+interface Audit {
+  succeeded(result: ApplyResult<unknown>): void;
+  failed(error: unknown): unknown;
+}
 
 /** The way of one caller to the state machine. It names the caller in each request of a user, and notes changes for the audit log. */
 export class StateCalls {
@@ -32,19 +39,50 @@ export class StateCalls {
   }
 
   async apply(command: unknown, options: ApplyOptions = {}): Promise<ApplyResult<unknown>> {
-    const { node } = this.identities;
-    const [changes, changesOf] = [this.#changes, node.access?.describe(command) ?? (() => [])];
-    const place = changes.push([]) - 1;
+    const audit = this.#audit(command);
     try {
-      const result = await node.apply(this.#named(command), this.#inOwnSession(options));
-      changes[place] = changesOf(result.value);
+      const result = await this.identities.node.apply(this.#named(command), this.#inOwnSession(options));
+      audit.succeeded(result);
       return result;
-    } catch (thrown) {
-      const error = asForbidden(thrown);
-      const { code, indeterminate } = RaftError.from(error);
-      changes[place] = changesOf().map((change) => `${change} (${indeterminate ? 'outcome unknown' : code})`);
-      throw error;
+    } catch (error) {
+      throw audit.failed(error);
     }
+  }
+
+  /** Checks, names and audits each command as `apply` does. */
+  applyFrame(batch: CommandBatch): void {
+    const audits: (Audit | undefined)[] = [];
+    this.identities.node.applyFrame({
+      count: batch.count,
+      options: this.#inOwnSession(batch.options),
+      commandAt: (i) => {
+        const received = batch.commandAt(i);
+        audits[i] = this.#audit(received.command);
+        const command: unknown = this.#named(received.command);
+        return command === received.command ? received : { command };
+      },
+      resolve(i, result) {
+        audits[i]?.succeeded(result);
+        batch.resolve(i, result);
+      },
+      reject: (i, error) => batch.reject(i, audits[i]?.failed(error) ?? error),
+    });
+  }
+
+  #audit(command: unknown): Audit {
+    const [changes, changesOf] = [this.#changes, this.identities.node.access?.describe(command) ?? (() => [])];
+    const place = changes.push([]) - 1;
+    return {
+      succeeded({ value }) {
+        changes[place] = changesOf(value);
+      },
+      failed(thrown) {
+        const error = asForbidden(thrown);
+        const { code, indeterminate } = RaftError.from(error);
+        changes[place] = changesOf().map((change) => `${change} (${indeterminate ? 'outcome unknown' : code})`);
+        return error;
+      },
+    };
   }
 
   read(query: unknown, options?: ReadOptions): Promise<ReadResult<unknown>> {
@@ -78,7 +116,7 @@ export class StateCalls {
    * A session keeps the results of its commands, and its id is the client's choice. So each user has its own ids, and can neither get
    * the results of another's session nor disturb it.
    */
-  #inOwnSession(options: ApplyOptions): ApplyOptions {
+  #inOwnSession<Options extends ApplyOptions>(options: Options): Options {
     const { session } = options;
     if (!this.identity.isUser || session === undefined || !('sequence' in session)) return options;
     const hash = createHash('sha256').update(`${this.identity.name}\0${session.id}`).digest('base64url');

@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { type Carrier, ClientServer, type ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import type { ByteBudget } from '@raft/core/internal';
-import { clientProtocol } from '@raft/wire/client';
+import { clientProtocol, isBinaryFrame } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';
 import { basePathOf, defaultBodyBytes, reworded } from '../api.js';
@@ -94,9 +94,9 @@ export class ClientGateway {
       close: () => ws.close(1_001),
       terminate: () => ws.terminate(),
     };
-    const connection = this.clients.accept(carrier, options);
+    const connection = this.clients.accept(carrier, { ...options, carriesBytes: true });
     socket.prependListener('data', (chunk: Buffer) => connection.arriving(chunk.length));
-    ws.on('message', (data) => connection.receive(data.toString()));
+    ws.on('message', (data: Buffer) => connection.receive(isBinaryFrame(data) ? data : data.toString()));
     // `ws` closes the connection itself after an invalid or oversized frame.
     ws.on('error', () => connection.ended());
     ws.on('close', () => connection.ended());

@@ -97,6 +97,11 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     return this.#observation.follow(options, (traced) => super.apply(command, traced));
   }
 
+  /** @internal */
+  protected override get interceptsApply(): boolean {
+    return this.#observation.isTracing || this.apply !== ConfiguredNode.prototype.apply;
+  }
+
   /**
    * The metrics in the Prometheus format, or as OpenMetrics if the `Accept` header asks for it. Undefined if
    * `observability.metrics` is disabled.

@@ -54,6 +54,10 @@ export class Observation implements Companion {
     return this.#instrumentation?.metrics(accept);
   }
 
+  get isTracing(): boolean {
+    return this.#commands !== undefined;
+  }
+
   /** Runs `apply` in the command's trace, if tracing is enabled. */
   follow<T>(options: ApplyOptions | undefined, apply: (options?: ApplyOptions) => Promise<T>): Promise<T> {
     return this.#commands === undefined ? apply(options) : this.#commands.follow(options ?? {}, apply);

@@ -36,8 +36,9 @@ export interface MachineHooks<C = unknown> {
   attachmentsOf?(command: C): readonly Attachment[];
   /**
    * With the JSON codec: a faster way to the command that `apply` gets. Undefined leaves it to the codec.
+   * `machine` is the node's state machine, which may wrap the owner of the hooks.
    */
-  decodeCommand?(bytes: Uint8Array): unknown;
+  decodeCommand?(bytes: Uint8Array, machine?: object): unknown;
   /**
    * Whether a command may have twice the size of others, while `maxCommandBytes` has its default.
    * etcd's protocol allows larger requests.
@@ -54,6 +55,8 @@ export interface MachineHooks<C = unknown> {
    * application version shows that every member is newer.
    */
   onClock?(entry: EntryContext & ClockContext): void;
+  /** Whether `digest` reveals every difference between members that a result could, so that results need no hash. */
+  digestCoversResults?(machine: object): boolean;
   /** The state machine's own metrics, which core only passes on. Ages are counted up to the date `wallNow`. */
   metrics?(wallNow: number): unknown;
   /** The state machine's users. Without it, servers reject the credentials of users. */

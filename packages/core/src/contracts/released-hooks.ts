@@ -31,7 +31,7 @@ export interface JobFigures {
 }
 
 /** @internal */
-export interface ReleasedHooks<C> extends Omit<MachineHooks<C>, 'onClock' | 'metrics'> {
+export interface ReleasedHooks<C> extends Omit<MachineHooks<C>, 'onClock' | 'digestCoversResults' | 'metrics'> {
   jobFigures?(wallNow: number): JobFigures;
 }
 

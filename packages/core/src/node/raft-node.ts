@@ -47,6 +47,7 @@ import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
 import { traceField } from './telemetry/trace-field.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
+import { applyOneByOne, type CommandBatch } from './writes/command-batch.js';
 import { checkCommand, encodeCommand } from './writes/commands.js';
 import { ApplyCall } from './writes/proposal.js';
 import { SessionCalls } from './writes/session-proposer.js';
@@ -182,6 +183,17 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       call.version = checkCommand(command, data, this.options);
       runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     });
+  }
+
+  /** @internal How a server applies the commands of one frame. */
+  applyFrame(batch: CommandBatch): void {
+    if (this.interceptsApply) applyOneByOne(this, batch);
+    else this.sessionCalls.applyBatch(batch);
+  }
+
+  /** @internal Whether every command must pass through `apply`, because a subclass has its own. */
+  protected get interceptsApply(): boolean {
+    return this.apply !== ownApply;
   }
 
   /**
@@ -463,6 +475,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 }
 
+const ownApply = RaftNode.prototype.apply;
 const defaults: ReadOptions = Object.freeze({});
 const nobody: Queryable<undefined, undefined> = { query: () => undefined };
 

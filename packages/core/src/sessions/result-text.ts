@@ -1,6 +1,7 @@
 import type { ApplyResult } from '../api/types.js';
 import type { Codec } from '../contracts/state-machine.js';
 import { defineJsonText, stringify } from '../util/json-text.js';
+import type { Outcome } from './session.js';
 
 /** A codec of results. `isJson` promises that it writes plain `JSON.stringify`, and reads that with `JSON.parse`. */
 export interface ResultCodec<R> extends Codec<R> {
@@ -36,4 +37,23 @@ export function applyResultOf<R>(text: string, index: number, term: number, code
   const result = { value: undefined as R, index, term };
   defineJsonText(result, 'value', isAscii(text) ? text : Buffer.from(text, 'latin1').toString());
   return result;
+}
+
+/** A result as its session keeps it. A server passes its `json` on, and so never parses it. */
+export class CachedResult<R> implements ApplyResult<R> {
+  readonly index: number;
+  readonly term: number;
+  readonly json: string | undefined;
+  readonly #decoded: R | undefined;
+
+  constructor({ index, term, data }: Outcome, codec: ResultCodec<R>) {
+    this.index = index;
+    this.term = term;
+    if (codec.isJson !== true || data.charCodeAt(0) === 0) this.#decoded = resultFromText(data, codec);
+    else this.json = isAscii(data) ? data : Buffer.from(data, 'latin1').toString();
+  }
+
+  get value(): R {
+    return this.json === undefined ? (this.#decoded as R) : JSON.parse(this.json);
+  }
 }

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
-import { lengthOf, type Outcome, Session } from './session.js';
+import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';
 import { Tombstones } from './tombstones.js';
 
 /**
@@ -139,6 +139,8 @@ export class SessionTable {
     if (sequence <= session.acknowledged && !session.hasSkipped(sequence)) return { type: 'forgotten' };
     if (holder !== 0 && holder !== session.holder) return { type: 'resumed' };
     if (request.inOrder === true && sequence < session.highest) return { type: 'overtaken' };
+    // The commands of one frame acknowledge the same number, so only the first has something to drop.
+    if (acknowledged <= session.acknowledged) return null;
     this.count(session, -1);
     session.acknowledge(acknowledged);
     this.count(session, 1);
@@ -148,9 +150,9 @@ export class SessionTable {
   /** Caches the response to a newly applied command. */
   record({ id, sequence }: SessionRequest, outcome: Outcome): void {
     const session = this.sessions.get(id)!;
-    this.count(session, -1);
     session.keep(sequence, outcome);
-    this.count(session, 1);
+    this.sessionBytes += outcomeBytes;
+    this.responseBytes += outcome.data.length;
     this.makeRoom();
   }
 

@@ -45,7 +45,7 @@ function offHeap({ index, term, holder, fingerprint, kind }: Outcome, bytes: Buf
 
 /** Approximate memory of a session and of a cached response, without their strings. */
 const sessionBytes = 300;
-const outcomeBytes = 150;
+export const outcomeBytes = 150;
 
 /** More than a client has in flight at a time. */
 const skippedNumbers = 2 ** 20;

@@ -81,8 +81,11 @@ export function keysProblem({ prefix, start, end }: Fields): Problem {
 
 /** A misspelt field must not silently change what a command does. */
 export function unknownFieldProblem(what: string, fields: Fields, known: readonly string[]): Problem {
-  const name = Object.keys(fields).find((one) => !known.includes(one) && fields[one] !== undefined);
-  return name === undefined ? undefined : `${what} has no field '${name}': its fields are ${known.join(', ')}`;
+  for (const name of Object.keys(fields)) {
+    if (!known.includes(name) && fields[name] !== undefined)
+      return `${what} has no field '${name}': its fields are ${known.join(', ')}`;
+  }
+  return undefined;
 }
 
 export function isObject(value: unknown): value is Fields {

@@ -1,4 +1,5 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
 import { isUint8Array } from 'node:util/types';
 import {
   type ApplyOptions,
@@ -25,6 +26,7 @@ import type {
   KvRange,
   KvResult,
 } from '../types.js';
+import { nativeAttachments } from '../values.js';
 import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { MapCommands } from './commands.js';
@@ -118,6 +120,8 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
+    if (node.commandHooks !== undefined)
+      node.commandHooks.attachmentsOf = (command) => nativeAttachments(Object(command), []);
     this.prefix = node.inNamespace?.prefix ?? '';
     this.commands = new MapCommands(node, this);
     this.holdings = node.holdings ?? new Holdings();

@@ -1,6 +1,7 @@
 import {
   type ApplyOptions,
   type ApplyResult,
+  type MachineHooks,
   RaftError,
   type RaftNode,
   type ReadOptions,
@@ -25,6 +26,8 @@ export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
     readonly holdings?: Holdings;
     /** @internal */
     readonly renewer?: Renewer;
+    /** @internal Of a connection that encodes commands for the log. */
+    readonly commandHooks?: MachineHooks;
     /** @internal Set if it adds `prefix` to the keys, and passes the calls on to `of`. */
     readonly inNamespace?: { readonly prefix: string; readonly of: KvNode };
   };

@@ -1,6 +1,4 @@
-import type { Attachment } from '@raft/core';
 import { checkUnconfined } from '../access/guard.js';
-import { type Fields, maxOperations } from '../checks/fields.js';
 import type { Moment } from '../engine/lease-times.js';
 import type { Meter } from '../engine/meter.js';
 import { atOnce, type Outcome, type Program } from '../engine/operations.js';
@@ -9,7 +7,7 @@ import type { MapState } from '../map-state.js';
 import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation } from '../protocol.js';
 import { applyRate } from '../recipes/rate/window.js';
 import type { KvCommand, KvResult } from '../types.js';
-import { attachmentOf, entryOf } from '../values.js';
+import { entryOf } from '../values.js';
 import { compileSingleKey, compileTxn } from './compile.js';
 import { invalid, maxReadEntries, rejectionOf } from './errors.js';
 import { answerOf } from './queries.js';
@@ -21,16 +19,6 @@ type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etc
 export function applyNative(map: MapState, command: NativeCommand, moment: Moment): NativeResult {
   try {
     return resultOf(map, command, moment);
-  } catch (error) {
-    throw rejectionOf(error);
-  }
-}
-
-/** A `set` whose value is JSON text already. Throws `CommandRejected`. */
-export function applySet(map: MapState, key: string, value: string, moment: Moment): KvResult {
-  try {
-    const { count } = map.run({ root: { op: 'put', key, value, expiry: '' } }, moment);
-    return { ok: true, version: moment.index, existed: count > 0 };
   } catch (error) {
     throw rejectionOf(error);
   }
@@ -139,20 +127,4 @@ function stepResultOf(operation: WireOperation, outcome: Outcome, version: numbe
     default:
       return atOnce(answerOf(operation.type, outcome, meter));
   }
-}
-
-/** The command has not been checked. */
-export function nativeAttachments(command: Fields, path: Attachment['path']): Attachment[] {
-  if (command.type === 'set' || command.type === 'cas') return attachmentOf(command, path, undefined);
-  if (command.type !== 'txn') return [];
-  return ['if', 'then', 'else'].flatMap((name) => {
-    const list: unknown = command[name];
-    if (!Array.isArray(list) || list.length > maxOperations) return [];
-    // A condition needs its JSON parsed, and the result of a job is read to see whether there is one.
-    const isAttached = (item: Fields | null): boolean =>
-      name === 'if' ? item?.encoding !== undefined : item?.type !== 'queue';
-    return list.flatMap((item: Fields | null, i) =>
-      isAttached(item) ? attachmentOf(item, [...path, name, i], item?.encoding) : [],
-    );
-  });
 }

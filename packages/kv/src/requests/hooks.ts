@@ -3,10 +3,10 @@ import { isRequestAs } from '../access/requests.js';
 import { isObject } from '../checks/fields.js';
 import { etcdAttachments } from '../etcd/compile.js';
 import type { MapState } from '../map-state.js';
-import { nativeAttachments } from '../native/commands.js';
 import type { MapCommand } from '../protocol.js';
 import { qualifiedName } from '../recipes/layout.js';
 import { statusOf } from '../recipes/queue/queries.js';
+import { nativeAttachments } from '../values.js';
 import { mapAccess } from './map-access.js';
 
 /** A smaller map fits every heap, so members put nothing about theirs into the log. */

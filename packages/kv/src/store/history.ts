@@ -1,4 +1,5 @@
 import type { Change, Scale } from './change.js';
+import { ChangeList } from './change-list.js';
 import { OldValues } from './old-values.js';
 import { PagedReads } from './paged-reads.js';
 import { droppedRecord, recordOverheadBytes } from './record.js';
@@ -74,12 +75,8 @@ export class History {
   limits = defaultSharedLimits;
   /** Null keeps no older changes, as application versions 1 and 2 have it. */
   olderLimits: OlderLimits | null = null;
-  #changes: Change[] = [];
-  /** The `sharedSizeOf` each of them. When a change stops being shared, its key and values have long left the processor's cache. */
-  #sizes: number[] = [];
-  /** The position of `#changes[0]`, of the oldest change, and of the oldest shared change. */
-  #offset = 0;
-  #first = 0;
+  readonly #changes = new ChangeList();
+  /** The position of the oldest shared change. */
   #firstShared = 0;
   #sharedBytes = 0;
   #changeBytes = 0;
@@ -97,16 +94,16 @@ export class History {
   }
 
   get first(): number {
-    return this.#first;
+    return this.#changes.first;
   }
 
   /** The position of the next change. */
   get end(): number {
-    return this.#offset + this.#changes.length;
+    return this.#changes.end;
   }
 
   get length(): number {
-    return this.end - this.#first;
+    return this.end - this.#changes.first;
   }
 
   /** Of the replaced values. */
@@ -125,12 +122,12 @@ export class History {
   }
 
   at(position: number): Change {
-    return this.#changes[position - this.#offset]!;
+    return this.#changes.at(position);
   }
 
   /** The position of the first change at or above a revision. */
   find(scale: Scale, revision: number): number {
-    let low = this.#first;
+    let low = this.#changes.first;
     let high = this.end;
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
@@ -141,13 +138,13 @@ export class History {
   }
 
   sharedChanges(): readonly Change[] {
-    return this.#changes.slice(this.#firstShared - this.#offset);
+    return this.#changes.slice(this.#firstShared, this.end);
   }
 
   /** The newest `count` of the older changes. */
   olderChanges(count: number): readonly Change[] {
-    const from = Math.max(this.#first, this.#firstShared - count);
-    return this.#changes.slice(from - this.#offset, this.#firstShared - this.#offset);
+    const from = Math.max(this.#changes.first, this.#firstShared - count);
+    return this.#changes.slice(from, this.#firstShared);
   }
 
   add(change: Change): void {
@@ -167,12 +164,12 @@ export class History {
   trim(): void {
     const { maxChanges, maxBytes } = this.limits;
     while (this.end - this.#firstShared > maxChanges || this.#sharedBytes > maxBytes) {
-      const oldest = this.at(this.#firstShared);
-      if (oldest.version === this.at(this.end - 1).version) break;
-      while (this.at(this.#firstShared).version === oldest.version) this.#unshare();
-      raise(this.shared, oldest.version, oldest.version + 1, 0);
+      const oldest = this.#changes.versionAt(this.#firstShared);
+      if (oldest === this.#changes.versionAt(this.end - 1)) break;
+      while (this.#changes.versionAt(this.#firstShared) === oldest) this.#unshare();
+      raise(this.shared, oldest, oldest + 1, 0);
     }
-    if (this.#first < this.#firstShared) this.#trimOlder();
+    if (this.#changes.first < this.#firstShared) this.#trimOlder();
   }
 
   /** Forgets the states before `revision`. */
@@ -184,7 +181,7 @@ export class History {
   /** Forgets the changes below a change number. That can split an entry, whose revision can then be read but not watched. */
   compactNumber(number: number): void {
     const position = this.find('number', number);
-    const last = position === this.#first ? undefined : this.at(position - 1);
+    const last = position === this.#changes.first ? undefined : this.at(position - 1);
     this.#dropBefore(position);
     this.raiseStart(last?.version ?? 0, last === undefined ? 0 : last.version + 1, number);
   }
@@ -198,14 +195,12 @@ export class History {
     if (change.record !== undefined && change.record !== droppedRecord) change.record.position = this.end;
     this.#changes.push(change);
     this.#changeBytes += changeOverheadBytes + 2 * change.key.length;
-    const size = sharedSizeOf(change);
-    this.#sizes.push(size);
-    return size;
+    return sharedSizeOf(change);
   }
 
   #unshare(): void {
     const change = this.at(this.#firstShared);
-    this.#sharedBytes -= this.#sizes[this.#firstShared - this.#offset]!;
+    this.#sharedBytes -= sharedSizeOf(change);
     if (change.number > 0) raise(this.shared, 0, 0, change.number + 1);
     if (change.previous !== undefined) this.#values.add(this.#firstShared);
     this.#firstShared++;
@@ -214,49 +209,34 @@ export class History {
   #trimOlder(): void {
     const { maxChanges = 0, maxBytes = 0, maxHeapBytes = 0 } = this.olderLimits ?? {};
     while (
-      this.#first < this.#firstShared &&
-      (this.length > maxChanges || this.#first < this.#firstRecent || this.#changeBytes > maxHeapBytes)
+      this.#changes.first < this.#firstShared &&
+      (this.length > maxChanges || this.#changes.first < this.#firstRecent || this.#changeBytes > maxHeapBytes)
     ) {
-      const { version } = this.at(this.#first);
-      while (this.#first < this.#firstShared && this.at(this.#first).version === version) this.#dropFirst();
+      const version = this.#changes.versionAt(this.#changes.first);
+      while (this.#changes.first < this.#firstShared && this.#changes.versionAt(this.#changes.first) === version)
+        this.#dropFirst();
     }
     const maxValueBytes = Math.min(maxBytes, maxHeapBytes - this.#changeBytes);
     while (this.#values.bytes > 0 && this.bytes > maxValueBytes) this.#dropValue(this.#values.take());
   }
 
-  /** Changes are replaced and not modified, because watches and snapshots may hold them. */
   #dropValue(position: number): void {
-    const change = this.at(position);
-    const written = change.previous!.position;
-    this.#changes[position - this.#offset] = withRecords(change, change.record, droppedRecord);
-    raisePast(this.complete, change);
-    if (written < this.#first) return;
-    const writer = this.at(written);
-    this.#changes[written - this.#offset] = withRecords(writer, droppedRecord, writer.previous);
+    raisePast(this.complete, this.at(position));
+    this.#changes.dropPrevious(position);
   }
 
   #dropBefore(position: number): void {
     while (this.#firstShared < position) this.#unshare();
-    while (this.#first < position) this.#dropFirst();
+    while (this.#changes.first < position) this.#dropFirst();
   }
 
   #dropFirst(): void {
-    const change = this.at(this.#first);
-    if (change.previous !== undefined && change.previous !== droppedRecord) this.#values.removeOldest(this.#first);
+    const change = this.at(this.#changes.first);
+    if (change.previous !== undefined && change.previous !== droppedRecord)
+      this.#values.removeOldest(this.#changes.first);
     this.#changeBytes -= changeOverheadBytes + 2 * change.key.length;
     raisePast(this.reach, change);
     raisePast(this.complete, change);
-    this.#changes[this.#first++ - this.#offset] = removed;
-    if (this.#first - this.#offset <= this.length) return;
-    this.#changes = this.#changes.slice(this.#first - this.#offset);
-    this.#sizes = this.#sizes.slice(this.#first - this.#offset);
-    this.#offset = this.#first;
+    this.#changes.shift();
   }
 }
-
-function withRecords({ key, version, number }: Change, record: Change['record'], previous: Change['record']): Change {
-  return { key, version, number, record, previous };
-}
-
-/** Takes the place of a change that has left the history, which releases its values at once. */
-const removed: Change = { key: '', version: 0, number: 0, record: undefined, previous: undefined };

@@ -1,4 +1,4 @@
-/** The client protocol between two threads. A frame is a string, and `null` confirms a large one. */
+/** The client protocol between two threads. A frame is a string or bytes, and `null` confirms a large one. */
 import type { MessagePort } from 'node:worker_threads';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientServer, ConnectionOptions } from '@raft/client-server';
@@ -11,6 +11,7 @@ export function portWire(port: MessagePort, events: WireEvents): Wire {
   const wire = {
     bytesRead: 0,
     send: (frame: string): void => port.postMessage(frame),
+    sendBytes: (frame: Uint8Array): void => port.postMessage(frame),
     terminate: (): void => port.close(),
   };
   port.on('message', (frame: string) => {
@@ -27,7 +28,7 @@ export function portWire(port: MessagePort, events: WireEvents): Wire {
 export function servePort(server: ClientServer, port: MessagePort, options: ConnectionOptions): void {
   const unconfirmed: (() => void)[] = [];
   /** A port cannot be paused, but the client's windows bound what it sends. */
-  const held: string[] = [];
+  const held: (string | Uint8Array)[] = [];
   let isPaused = false;
   const deliver = (): void => {
     while (!isPaused && held.length > 0) connection.receive(held.shift()!);
@@ -49,9 +50,9 @@ export function servePort(server: ClientServer, port: MessagePort, options: Conn
       close: () => port.close(),
       terminate: () => port.close(),
     },
-    options,
+    { ...options, carriesBytes: true },
   );
-  port.on('message', (frame: string | null) => {
+  port.on('message', (frame: string | Uint8Array | null) => {
     if (frame === null) return unconfirmed.shift()?.();
     held.push(frame);
     deliver();

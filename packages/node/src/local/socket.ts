@@ -1,12 +1,14 @@
 /**
  * The client protocol between the processes that share a folder. Each frame has the length prefix of gRPC. A frame of the client
- * protocol is a JSON array, and a JSON object is a notice of this carrier. Releases run side by side here during a deploy, so
+ * protocol is a JSON array or binary, and a JSON object is a notice of this carrier. Releases run side by side here during a deploy, so
  * unknown notices and fields are ignored.
  */
+
 import type { Socket } from 'node:net';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientConnection, ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
+import { isBinaryFrame } from '@raft/wire/client';
 import { GrpcReader, grpcPrefixBytes, writeGrpcPrefix } from '@raft/wire/grpc';
 import type { Profile } from '../directory/profile.js';
 
@@ -36,6 +38,7 @@ export type Notice =
 
 export class FramedSocket {
   onFrame: (frame: string) => void = () => {};
+  onBytes: (frame: Buffer) => void = () => void this.socket.destroy(new Error('a binary frame was not expected'));
   onNotice: (notice: Notice) => void = () => {};
 
   constructor(
@@ -46,16 +49,17 @@ export class FramedSocket {
       if (bytes > maxBytes) socket.destroy(new Error(`a frame of ${bytes} bytes is too large`));
       return bytes <= maxBytes;
     });
-    socket.on('data', (chunk: Buffer) => reader.push(chunk, (message) => this.#receive(message.toString())));
+    socket.on('data', (chunk: Buffer) => reader.push(chunk, (message) => this.#receive(message)));
     // Every error is followed by `close`.
     socket.on('error', () => {});
   }
 
-  send(frame: string, sent?: () => void): void {
+  send(frame: string | Uint8Array, sent?: () => void): void {
     const bytes = Buffer.byteLength(frame);
     const buffer = Buffer.allocUnsafe(grpcPrefixBytes + bytes);
     writeGrpcPrefix(buffer, bytes);
-    buffer.write(frame, grpcPrefixBytes);
+    if (typeof frame === 'string') buffer.write(frame, grpcPrefixBytes);
+    else buffer.set(frame, grpcPrefixBytes);
     this.socket.write(buffer, sent);
   }
 
@@ -69,7 +73,9 @@ export class FramedSocket {
     this.socket.end();
   }
 
-  #receive(text: string): void {
+  #receive(message: Buffer): void {
+    if (isBinaryFrame(message)) return this.onBytes(message);
+    const text = message.toString();
     if (text.startsWith('[')) return this.onFrame(text);
     let notice: Notice;
     try {
@@ -95,6 +101,7 @@ export function socketWire(
       return socket.bytesRead;
     },
     send: (frame) => framed.send(frame),
+    sendBytes: (frame) => framed.send(frame),
     terminate: () => void socket.destroy(),
   };
 }
@@ -110,8 +117,8 @@ export function serveSocket(server: ClientServer, framed: FramedSocket, options:
       close: () => void socket.end(),
       terminate: () => void socket.destroy(),
     },
-    options,
+    { ...options, carriesBytes: true },
   );
-  framed.onFrame = (frame) => connection.receive(frame);
+  framed.onFrame = framed.onBytes = connection.receive;
   socket.on('close', () => connection.ended());
 }

@@ -4,6 +4,7 @@
  * @module
  */
 
+export { decodeBinaryFrame, encodeBinaryFrame, isBinaryFrame } from './binary-frame.js';
 export {
   type ApplyFields,
   type ClientMessage,

@@ -27,6 +27,18 @@ export type ClientMessage =
    */
   | readonly [type: 'session', session: string, acknowledged: number, term: number, inOrder?: boolean]
   | readonly [type: 'apply', id: number, sequence: number, timeoutMs: number, command: WireValue, fields?: ApplyFields]
+  /**
+   * Only in a binary frame, whose next bytes are commands of these lengths: in the log's form, or with `inCodec` as the
+   * client's codec wrote them. Their ids and sequence numbers count up from those given.
+   */
+  | readonly [
+      type: 'commands',
+      id: number,
+      sequence: number,
+      timeoutMs: number,
+      commands: { readonly lengths: readonly number[]; readonly inCodec?: boolean },
+      fields?: ApplyFields,
+    ]
   | readonly [type: 'read', id: number, timeoutMs: number, query: WireValue, fields: ReadFields]
   | readonly [type: 'watch', id: number, query: WireValue, fields: WatchFields]
   | readonly [type: 'credit', id: number, batches: number]
@@ -64,6 +76,8 @@ export interface NodeStatus {
   readonly maxFrameBytes: number;
   /** As a follower too, the node keeps the order of any number of commands, and repeats a lost one by itself. Older ones do not. */
   readonly keepsOrder?: boolean;
+  /** The node and its carrier accept binary frames. */
+  readonly takesBytes?: boolean;
   /** See `ClusterInfo.restoredIndex`. */
   readonly restoredIndex?: number;
 }

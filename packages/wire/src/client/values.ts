@@ -49,9 +49,11 @@ function encodeJson(name: string, holder: { readonly value: unknown }): string {
 }
 
 /** @throws {RaftError} `RAFT_INVALID_COMMAND` if the value is malformed, or `codec` cannot decode it */
-export function decodeValue(value: WireValue, codec: Codec<unknown> | undefined): unknown {
+export function decodeValue(value: WireValue | Buffer, codec: Codec<unknown> | undefined): unknown {
   if (Array.isArray(value)) return value[0];
   try {
+    // A copy, because a codec may keep or modify its input.
+    if (Buffer.isBuffer(value)) return codec!.decode(Buffer.from(value));
     if ('bytes' in value && typeof value.bytes === 'string') return Buffer.from(value.bytes, 'base64');
     if (!('encoded' in value) || typeof value.encoded !== 'string') throw new Error('its format is unknown');
     if (codec === undefined) throw new Error('there is no codec');

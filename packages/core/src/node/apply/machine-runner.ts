@@ -36,9 +36,12 @@ export class MachineRunner<C, R> {
   version = 1;
   /** The state machine's `nextWakeTime` at the applied index. */
   wakeTime: number | undefined;
-  readonly outcomes = new Outcomes();
+  readonly outcomes: Outcomes;
 
-  constructor(private readonly options: MachineOptions<C, R>) {}
+  constructor(private readonly options: MachineOptions<C, R>) {
+    const { stateMachine, hooks } = options;
+    this.outcomes = new Outcomes(hooks.digestCoversResults?.(stateMachine) !== true);
+  }
 
   /** Throws if this node's code is too old for `version`. */
   setVersion(version: number): void {
@@ -58,7 +61,7 @@ export class MachineRunner<C, R> {
     this.appliedCommands++;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
     try {
-      const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data) as C | undefined);
+      const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data, stateMachine) as C | undefined);
       const command = decoded ?? codec.decode(data);
       // A member with older code does not know the command's version, and may have proposed it.
       const needed = stateMachine.versionOf?.(command) ?? 1;

@@ -40,6 +40,7 @@ export class OutcomeCheck {
   poll(now: number): void {
     const { replica, peerRpc, applied } = this.parts;
     const { leader } = replica;
+    if (!this.parts.outcomes.hashesResults) return;
     if (leader === null || leader === replica.id || now < this.nextAt || applied.current <= this.comparedTo) return;
     this.nextAt = now + compareEveryMs;
     const range = this.known({ from: this.comparedTo + 1, to: applied.current });
@@ -52,6 +53,7 @@ export class OutcomeCheck {
   }
 
   private known({ from, to }: Range): Range {
+    if (!this.parts.outcomes.hashesResults) return { from: to + 1, to };
     return { from: Math.max(from, this.parts.outcomes.first), to: Math.min(to, this.parts.applied.current) };
   }
 

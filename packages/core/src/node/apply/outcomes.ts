@@ -72,6 +72,8 @@ export class Outcomes {
   private start = 1;
   private last = 0;
 
+  constructor(readonly hashesResults = true) {}
+
   get first(): number {
     return Math.max(this.start, this.last - capacity + 1);
   }
@@ -90,7 +92,7 @@ export class Outcomes {
 
   /** Call at once: a later command may change an object that this one returned. */
   result(index: number, value: unknown): void {
-    this.ring[index % capacity] = this.hasher.hash(value) | (1 << 31);
+    this.ring[index % capacity] = (this.hashesResults ? this.hasher.hash(value) : 0) | (1 << 31);
   }
 
   rejection(index: number): void {

@@ -18,81 +18,133 @@ type Holder = Record<string | number, unknown>;
 const headerAt = 5;
 
 const shortMark = 1;
+const closingBrace = 0x7d;
 const shortSeparator = Buffer.from(',"value":');
 
 /** A shorter command in the short form is parsed at once, which costs less than putting it off. */
 const leastUnparsedBytes = 1_024;
 
+/**
+ * An attachment as it is in the log: text, or one character per byte for the form `base64`.
+ * @internal
+ */
+export class AttachedValue {
+  constructor(
+    readonly form: Attachment['form'],
+    readonly data: string,
+  ) {}
+}
+
 /** By the object that has the property. No command has two attachments in one object. */
-const attached = new WeakMap<
-  object,
-  { readonly name: string | number; readonly form: string; readonly data: string }
->();
+const attached = new WeakMap<object, { readonly name: string | number; readonly value: AttachedValue }>();
 
 export const hasAttachments = (bytes: Uint8Array): boolean => bytes[0] === 0 || bytes[0] === shortMark;
 
-/** Turns the JSON of a command into the short form, if it has one. */
-export function markShortForm(json: Uint8Array, command: object, attachments: readonly Attachment[]): boolean {
+/** Whether these attachments allow the short form. */
+export function hasShortForm(command: object, attachments: readonly Attachment[]): boolean {
   const [{ path, form }] = attachments as [Attachment];
   if (attachments.length > 1 || form !== 'json' || path.length > 1 || path[0] !== 'value') return false;
   const names = Object.keys(command);
   if (names.pop() !== 'value' || names.length === 0) return false;
   // The separator cannot be within a string, whose quotes are escaped.
-  if (!names.every((name) => typeof (command as Holder)[name] === 'string')) return false;
-  // A `toJSON` method can leave the value out.
-  if (separatorIn(json) < 0) return false;
-  json[0] = shortMark;
-  return true;
+  return names.every((name) => typeof (command as Holder)[name] === 'string');
 }
 
-export function encodeWithAttachments(command: unknown, attachments: readonly Attachment[]): Buffer {
-  const copies = new Set<unknown>();
-  const copied = (original: unknown): Holder => {
-    if (copies.has(original)) return original as Holder;
-    const copy: object = Array.isArray(original) ? [...original] : { ...(original as object) };
-    copies.add(copy);
-    return copy as Holder;
-  };
-  const root = copied(command);
-  const parts: Buffer[] = [];
-  const listed = attachments.map(({ path, form, prefix = '' }): Listed => {
-    let holder = root;
-    for (const name of path.slice(0, -1)) holder = holder[name] = copied(holder[name]);
-    const value = holder[path.at(-1)!];
+/** Turns the JSON of a command that `hasShortForm` into that form. A `toJSON` method can have left the value out. */
+export function markShortForm(json: Uint8Array): void {
+  if (separatorIn(json) >= 0) json[0] = shortMark;
+}
+
+/** The text of an attachment, without its prefix. */
+export function textOf(command: unknown, { path, form, prefix = '' }: Attachment): string {
+  const value: unknown = path.reduce(ownProperty, command as Holder);
+  return form === 'json' ? JSON.stringify(value) : (value as string).slice(prefix.length);
+}
+
+/** `texts` are those of the attachments, and `toJson` writes the rest of the command. */
+export function encodeWithAttachments(
+  command: unknown,
+  attachments: readonly Attachment[],
+  texts = attachments.map((attachment) => textOf(command, attachment)),
+  toJson: (rest: unknown) => string = JSON.stringify,
+): Buffer {
+  const copyOf = (original: unknown): Holder =>
+    (Array.isArray(original) ? [...original] : { ...(original as object) }) as Holder;
+  const root = copyOf(command);
+  let length = headerAt;
+  const listed = attachments.map(({ path, form, prefix = '' }, i): Listed => {
+    let [holder, original] = [root, command as Holder];
+    for (const name of path.slice(0, -1)) {
+      original = original[name] as Holder;
+      if (holder[name] === original) holder[name] = copyOf(original);
+      holder = holder[name] as Holder;
+    }
     holder[path.at(-1)!] = null;
-    const text = form === 'json' ? JSON.stringify(value) : (value as string).slice(prefix.length);
-    const bytes = Buffer.from(text, form === 'base64' ? 'base64' : 'utf8');
-    parts.push(bytes);
-    return [path, form, prefix, bytes.length];
+    const bytes = Buffer.byteLength(texts[i]!, form === 'base64' ? form : 'utf8');
+    length += bytes;
+    return [path, form, prefix, bytes];
   });
-  const header = Buffer.from(JSON.stringify([root, listed]));
-  const start = Buffer.alloc(headerAt);
-  start.writeUInt32LE(header.length, 1);
-  return Buffer.concat([start, header, ...parts]);
+  const header = `[${toJson(root)},${JSON.stringify(listed)}]`;
+  const buffer = Buffer.allocUnsafe(length + Buffer.byteLength(header));
+  let at = headerAt + buffer.write(header, headerAt);
+  buffer[0] = 0;
+  buffer.writeUInt32LE(at - headerAt, 1);
+  for (const [i, text] of texts.entries())
+    at += buffer.write(text, at, attachments[i]!.form === 'base64' ? 'base64' : 'utf8');
+  return buffer.subarray(0, at);
 }
 
-/** The command equals the one that was encoded. An attachment is converted back only if its property is read. */
-export function decodeWithAttachments(buffer: Buffer): unknown {
-  if (buffer[0] === shortMark) return decodeShortForm(buffer);
+/** Puts an attachment into the property of a command. */
+export type Place = (holder: Holder, name: string | number, value: AttachedValue, attachment: Attachment) => void;
+
+const shortAttachment: Attachment = { path: ['value'], form: 'json' };
+
+/** By default the command equals the one that was encoded, and an attachment is converted only if its property is read. */
+export function decodeWithAttachments(buffer: Buffer, place: Place = attach): unknown {
+  if (buffer[0] === shortMark) return decodeShortForm(buffer, place);
   let at = headerAt + buffer.readUInt32LE(1);
   const [command, listed] = JSON.parse(buffer.toString('utf8', headerAt, at)) as [Holder, readonly Listed[]];
   for (const [path, form, prefix, bytes] of listed) {
     const holder = path.slice(0, -1).reduce(ownProperty, command);
     const name = path.at(-1)!;
     ownProperty(holder, name);
+    if (!Number.isInteger(bytes) || bytes < 0 || at + bytes > buffer.length)
+      throw new Error('an attachment is cut off');
     const data = buffer.toString(form === 'base64' ? 'latin1' : 'utf8', at, at + bytes);
     at += bytes;
-    attach(holder, name, form, prefix, data);
+    place(holder, name, new AttachedValue(form, data), { path, form, prefix });
   }
   return command;
 }
 
-function decodeShortForm(buffer: Buffer): unknown {
-  const at = buffer.length < leastUnparsedBytes ? -1 : separatorIn(buffer);
+function decodeShortForm(buffer: Buffer, place: Place): unknown {
+  const at = place === attach && buffer.length < leastUnparsedBytes ? -1 : separatorIn(buffer);
   if (at < 0) return JSON.parse(`{${buffer.toString('utf8', 1)}`);
+  if (buffer.at(-1) !== closingBrace) throw new Error('the command is cut off');
   const command = JSON.parse(`{${buffer.toString('utf8', 1, at)},"value":null}`) as Holder;
-  attach(command, 'value', 'json', '', buffer.toString('utf8', at + shortSeparator.length, buffer.length - 1));
+  const data = buffer.toString('utf8', at + shortSeparator.length, buffer.length - 1);
+  place(command, 'value', new AttachedValue('json', data), shortAttachment);
   return command;
+}
+
+/**
+ * Decodes a command for a state machine that stores its values as text: an attached `value` is an `AttachedValue`.
+ * Undefined for a command without attachments.
+ * @internal
+ */
+export function decodeAsAttached(bytes: Buffer): unknown {
+  return hasAttachments(bytes) ? decodeWithAttachments(bytes, placeAsItIs) : undefined;
+}
+
+const placeAsItIs: Place = (holder, name, value, attachment) => {
+  if (name === 'value') holder.value = value;
+  else attach(holder, name, value, attachment);
+};
+
+/** The value that was attached. */
+export function originalOf({ form, data }: AttachedValue, { prefix = '' }: Attachment): unknown {
+  if (form === 'json') return JSON.parse(data);
+  return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
 }
 
 /** It is near the start, where this is faster than `indexOf`. */
@@ -105,17 +157,15 @@ function separatorIn(bytes: Uint8Array): number {
   return -1;
 }
 
-function attach(holder: Holder, name: string | number, form: Attachment['form'], prefix: string, data: string): void {
-  const set = (value: unknown): unknown => {
+function attach(holder: Holder, name: string | number, value: AttachedValue, attachment: Attachment): void {
+  const set = (given: unknown): unknown => {
     attached.delete(holder);
-    Reflect.defineProperty(holder, name, { value, writable: true });
-    return value;
+    Reflect.defineProperty(holder, name, { value: given, writable: true });
+    return given;
   };
-  const get = (): unknown => {
-    if (form === 'json') return set(JSON.parse(data));
-    return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
-  };
-  attached.set(holder, { name, form, data });
+  const get = (): unknown =>
+    value.form === 'json' ? set(originalOf(value, attachment)) : originalOf(value, attachment);
+  attached.set(holder, { name, value });
   Object.defineProperty(holder, name, { get, set });
 }
 
@@ -136,5 +186,6 @@ export function attachmentAt(
   name: string,
 ): { readonly form: string; readonly data: string } | undefined {
   const found = attached.get(holder);
-  return found?.name === name ? found : undefined;
+  const value = found?.name === name ? found.value : (holder as Holder)[name];
+  return value instanceof AttachedValue ? value : undefined;
 }

@@ -4,8 +4,8 @@ import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { encodeWithAttachments, markShortForm } from '../config/attachments.js';
 import { isBytes, sharesMemory } from '../config/codecs.js';
+import { isLogForm, isPlain, type ReceivedCommand, toLogForm } from '../config/log-form.js';
 import { tooLarge } from '../loop/error-factories.js';
 
 export interface CommandOptions<C> {
@@ -15,31 +15,25 @@ export interface CommandOptions<C> {
   readonly maxLargeCommandBytes: number;
 }
 
-/** Attachments save a smaller command less than they cost. Their short form costs little. */
-const leastBytesToAttach = { long: 1_024, short: 128 };
-
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
   const { codec, hooks, maxCommandBytes, maxLargeCommandBytes } = options;
-  const plain = codec.encode(command);
-  if (!isBytes(plain)) {
+  const data = sharesMemory(codec) ? codec.encode(command) : toLogForm(command, hooks, maxCommandBytes);
+  if (!isBytes(data)) {
     throw new RaftError('RAFT_INVALID_COMMAND', "the codec's encode() must return a Uint8Array or a Buffer");
   }
-  const mayAttach = plain.length >= leastBytesToAttach.short && !sharesMemory(codec) && isPlain(command);
-  const data = mayAttach ? withAttachments(command as C & object, plain, options) : plain;
   if (data.length <= maxCommandBytes) return data;
   const limit = hooks.isLargeCommand?.(command) === true ? maxLargeCommandBytes : maxCommandBytes;
   if (data.length > limit) throw tooLarge(data.length, limit);
   return data;
 }
 
-function withAttachments<C>(command: C & object, json: Uint8Array, options: CommandOptions<C>): Uint8Array {
-  const isLong = json.length >= leastBytesToAttach.long;
-  const attachments = isLong || 'value' in command ? (options.hooks.attachmentsOf?.(command) ?? []) : [];
-  if (attachments.length === 0 || markShortForm(json, command, attachments) || !isLong) return json;
-  const attached = encodeWithAttachments(command, attachments);
-  // The list of attachments takes a few bytes, which must not push a command over the limit.
-  return attached.length <= Math.max(json.length, options.maxCommandBytes) ? attached : json;
+/** A client's own bytes if they are fit for the log, and otherwise the command encoded again. */
+export function bytesToPropose<C>(received: ReceivedCommand<C>, options: CommandOptions<C>): Uint8Array {
+  // A copy, because `validate` may use the codec's buffer again.
+  if (sharesMemory(options.codec)) return Buffer.from(encodeCommand(received.command, options));
+  const isFit = isLogForm(received, options.hooks) && received.bytes!.length <= options.maxCommandBytes;
+  return isFit ? received.bytes! : encodeCommand(received.command, options);
 }
 
 /** Runs the state machine's `validate` on a command as `apply` would get it. Returns the application version that it needs. */
@@ -71,10 +65,6 @@ export function checkCommand<C>(
     const details = cause instanceof CommandRejected ? { reason: cause.reason } : {};
     throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${why}`, { cause, details });
   }
-}
-
-function isPlain(command: unknown): boolean {
-  return typeof command === 'object' && command?.constructor === Object && !('toJSON' in command);
 }
 
 /** The size of a proposed command, without its session header. */

@@ -3,23 +3,42 @@ import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
-import { responseOf } from '../../sessions/responses.js';
+import { type CommandAttempt, responseOf } from '../../sessions/responses.js';
+import { CachedResult } from '../../sessions/result-text.js';
 import { type DeduplicationResult, isGeneratedId, openingNumbers } from '../../sessions/session-table.js';
 import type { Sessions } from '../../sessions/sessions.js';
-import { sharesMemory } from '../config/codecs.js';
+import type { ReceivedCommand } from '../config/log-form.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
 import { traceField } from '../telemetry/trace-field.js';
-import { checkCommand, encodeCommand } from './commands.js';
+import type { CommandBatch } from './command-batch.js';
+import { bytesToPropose, checkCommand } from './commands.js';
 import { ApplyCall } from './proposal.js';
 import type { Proposals } from './proposer.js';
 import type { VersionGate } from './version-gate.js';
 
 /** Identifies a command within its session. */
 export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
+
+/** Proposes the command that comes `i` places after the first. */
+type Propose = (i: number, command: Uint8Array, version: number) => void;
+
+interface Listener {
+  /** A throw rejects the command. */
+  decided(i: number, decision: DeduplicationResult, attempt: CommandAttempt): void;
+  reject(i: number, error: unknown): void;
+}
+
+/** A command has the session table's decision, or an error. */
+interface Ended {
+  readonly i: number;
+  readonly decision: DeduplicationResult | null;
+  readonly uncertain?: boolean;
+  readonly error?: unknown;
+}
 
 /** Waits until a session command's response is persisted, since retries are served from there. */
 class WrittenCall extends Call<void> {
@@ -92,7 +111,7 @@ export class SessionCalls<C, R> {
       if (typeof session !== 'object' || session === null) {
         throw new RaftError('RAFT_INVALID_COMMAND', 'session must be a ClientSession, or { id, sequence }');
       }
-      if (!('apply' in session)) return this.applyNumbered(command, session, options);
+      if (!('apply' in session)) return this.apply(command, this.checked(session, 1), options);
       const { session: _, ...others } = options;
       // The session comes from a node with the same command and result types.
       return session.apply(command as never, others) as Promise<ApplyResult<R>>;
@@ -114,75 +133,136 @@ export class SessionCalls<C, R> {
     return Math.max(0, sequence - (hasOwner ? maxOpenCommands : openingNumbers));
   }
 
-  private applyNumbered(command: C, session: SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
+  /** Validates a caller's own numbering of `count` commands. */
+  private checked(session: SessionCommand, count: number): Numbered {
     const { sequence, acknowledged = this.acknowledgedBefore(session) } = session;
     const id = checkedId(session.id);
-    if (!isNumber(sequence) || sequence === 0 || !isNumber(acknowledged) || acknowledged >= sequence) {
+    if (
+      !isNumber(sequence) ||
+      !isNumber(sequence + count - 1) ||
+      sequence === 0 ||
+      !isNumber(acknowledged) ||
+      acknowledged >= sequence
+    ) {
       const message = `sequence number ${sequence} of session '${id}' must be a positive integer above the acknowledged one`;
       throw new RaftError('RAFT_INVALID_COMMAND', message);
     }
     // While a member runs an older release, which cannot check the order, the command is applied wherever it arrives.
     const inOrder = session.inOrder === true && this.parts.running().capabilities.use(FeatureLevel.orderedRetries);
-    return this.apply(command, { id, holder: 0, sequence, acknowledged, inOrder }, options);
+    return { id, holder: 0, sequence, acknowledged, inOrder };
   }
 
-  /** Throws at once if the command cannot be proposed. Every remote write takes this way, so it makes as few promises as it can. */
+  /** Throws at once if the command is invalid. */
   apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
-    const encoded = encodeCommand(command, this.parts.options);
-    const data = sharesMemory(this.parts.options.codec) ? Buffer.from(encoded) : encoded;
-    return this.propose(numbered, data, options, checkCommand(command, data, this.parts.options), this.respond);
-  }
-
-  private readonly respond = (
-    decision: DeduplicationResult,
-    numbered: Numbered,
-    uncertain: boolean,
-  ): ApplyResult<R> => {
-    const { id, sequence, holder } = numbered;
-    // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
-    return responseOf(decision, { id, sequence, mayBeDone: uncertain || holder === 0 }, this.parts.options.resultCodec);
-  };
-
-  /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
-  async open(id: string, holder: number): Promise<number> {
-    return this.propose({ id, holder, sequence: 0, acknowledged: 0 }, noCommand, { urgent: true }, 1, (decision) => {
-      if (decision.type !== 'opened') throw RaftError.internal(`opening a session returned '${decision.type}'`);
-      return decision.next;
+    const data = bytesToPropose({ command }, this.parts.options);
+    const version = checkCommand(command, data, this.parts.options);
+    return new Promise((resolve, reject) => {
+      const decided: Listener['decided'] = (_, decision, attempt) =>
+        resolve(responseOf(decision, attempt, this.parts.options.resultCodec));
+      this.proposer(numbered, options, { decided, reject: (_, error) => reject(error) })(0, data, version);
     });
   }
 
-  private propose<T>(
-    numbered: Numbered,
-    command: Uint8Array,
-    options: ApplyOptions,
-    version: number,
-    respond: (decision: DeduplicationResult, numbered: Numbered, uncertain: boolean) => T,
-  ): Promise<T> {
+  applyBatch(batch: CommandBatch): void {
+    const { options } = this.parts;
+    const decided: Listener['decided'] = (i, decision, attempt) => {
+      const hasValue = decision.type === 'done' && decision.outcome.kind === 'value';
+      batch.resolve(
+        i,
+        hasValue
+          ? new CachedResult(decision.outcome, options.resultCodec)
+          : responseOf(decision, attempt, options.resultCodec),
+      );
+    };
+    const reject: Listener['reject'] = (i, error) => batch.reject(i, error);
+    let propose: Propose | undefined;
+    for (let i = 0; i < batch.count; i++) {
+      try {
+        propose ??= this.proposer(this.checked(batch.options.session, batch.count), batch.options, { decided, reject });
+        const received = batch.commandAt(i) as ReceivedCommand<C>;
+        const data = bytesToPropose(received, options);
+        propose(i, data, checkCommand(received.command, data, options));
+      } catch (error) {
+        void Promise.resolve().then(() => reject(i, error));
+      }
+    }
+  }
+
+  /** Opens a session for `holder`, or takes over an existing one. Returns the first unused sequence number. */
+  open(id: string, holder: number): Promise<number> {
+    return new Promise((resolve, reject) => {
+      const decided: Listener['decided'] = (_, decision) => {
+        if (decision.type !== 'opened') throw RaftError.internal(`opening a session returned '${decision.type}'`);
+        resolve(decision.next);
+      };
+      const first = { id, holder, sequence: 0, acknowledged: 0 };
+      this.proposer(first, { urgent: true }, { decided, reject: (_, error) => reject(error) })(0, noCommand, 1);
+    });
+  }
+
+  /** Does once what the commands from `first` on share, and returns the function that proposes each. */
+  private proposer(first: Numbered, options: ApplyOptions, listener: Listener): Propose {
     const { running, knowsLeader } = this.parts;
     const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
     const runtime = running();
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
     const { term, forward = true } = options;
+    const trace = traceField(options);
     // Only when needed, so that a cluster with few sessions can still be downgraded to the previous release.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
-    const { id, holder, sequence, acknowledged, inOrder = false } = numbered;
-    const data = encodeRequest({ id, holder, sequence, acknowledged, ttlMs, command, keepsEvicted, inOrder });
-    let call: ApplyCall<DeduplicationResult>;
-    const decided = new Promise<ApplyResult<DeduplicationResult>>((resolve, reject) => {
-      call = new ApplyCall(data, traceField(options), term, forward, knowsLeader, resolve, reject);
+    const { id, holder, acknowledged, inOrder = false } = first;
+    const ended: Ended[] = [];
+    const report = (): void => {
+      const all = ended.splice(0);
+      const { written } = runtime.sessions;
+      if (written === undefined || all.every(({ decision }) => decision === null))
+        return this.report(all, first, listener);
+      this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal).then(
+        () => this.report(all, first, listener),
+        (error: unknown) => {
+          for (const one of all) listener.reject(one.i, one.decision === null ? one.error : error);
+        },
+      );
+    };
+    // The commands that end together are reported together, once the applier has returned.
+    const end = (one: Ended): void => {
+      if (ended.push(one) === 1) void Promise.resolve().then(report);
+    };
+    return (i, command, version) => {
+      const data = encodeRequest({
+        id,
+        holder,
+        sequence: first.sequence + i,
+        acknowledged,
+        ttlMs,
+        command,
+        keepsEvicted,
+        inOrder,
+      });
+      // Entries of this type resolve with a `DeduplicationResult`; see `Applier`.
+      const resolve = ({ value }: ApplyResult<R>): void =>
+        end({ i, decision: value as DeduplicationResult, uncertain: call.uncertain });
+      const call: ApplyCall<R> = new ApplyCall(data, trace, term, forward, knowsLeader, resolve, (error) =>
+        end({ i, decision: null, error }),
+      );
       call.type = EntryType.session;
       call.version = version;
-      // Entries of this type resolve with a `DeduplicationResult`; see `Applier`.
-      runtime.proposals.add(call as unknown as ApplyCall<R>, options, timeoutMs, runtime.versionGate);
-    });
-    return decided.then(({ value: decision }) => {
-      if (decision.type === 'full') throw tableIsFull(ttlMs, call.uncertain);
-      const { written } = runtime.sessions;
-      if (written === undefined) return respond(decision, numbered, call.uncertain);
-      const persisted = this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal);
-      return persisted.then(() => respond(decision, numbered, call.uncertain));
-    });
+      runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
+    };
+  }
+
+  private report(all: readonly Ended[], { id, holder, sequence }: Numbered, listener: Listener): void {
+    for (const { i, decision, uncertain = false, error } of all) {
+      try {
+        if (decision === null) throw error;
+        if (decision.type === 'full') throw tableIsFull(this.parts.options.sessionTtlMs, uncertain);
+        // With a caller-assigned sequence number, only the caller knows whether there was an earlier attempt.
+        listener.decided(i, decision, { id, sequence: sequence + i, mayBeDone: uncertain || holder === 0 });
+      } catch (thrown) {
+        listener.reject(i, thrown);
+      }
+    }
   }
 
   private untilWritten(calls: Calls, written: Promise<void>, leftMs: number, signal?: AbortSignal): Promise<void> {

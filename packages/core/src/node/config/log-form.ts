@@ -1,0 +1,106 @@
+/**
+ * The bytes that a JSON command has in the log. A client makes them, and the member checks them and keeps them. A session
+ * recognizes a retry by its bytes, so every release must give a command the same ones.
+ */
+import type { Attachment, MachineHooks } from '../../contracts/machine-hooks.js';
+import {
+  decodeWithAttachments,
+  encodeWithAttachments,
+  hasAttachments,
+  hasShortForm,
+  markShortForm,
+  originalOf,
+  textOf,
+} from './attachments.js';
+import { jsonTextOf } from './codecs.js';
+
+/** Attachments save a smaller command less than they cost. Their short form costs little. */
+const leastBytesToAttach = { long: 1_024, short: 128 };
+
+const maxOrdinaryDepth = 128;
+
+const none: readonly never[] = [];
+const toJson = (value: unknown): string => jsonTextOf({ value });
+
+export function isPlain(command: unknown): command is object {
+  return typeof command === 'object' && command?.constructor === Object && !('toJSON' in command);
+}
+
+function attachmentsOf<C>(command: C, hooks: MachineHooks<C>): readonly Attachment[] {
+  return (isPlain(command) ? hooks.attachmentsOf?.(command) : undefined) ?? none;
+}
+
+/**
+ * Throws `RAFT_INVALID_COMMAND` for what JSON would lose. The list of attachments never takes a command beyond `maxBytes`.
+ * @internal
+ */
+export function toLogForm<C>(command: C, hooks: MachineHooks<C>, maxBytes = Number.POSITIVE_INFINITY): Buffer {
+  const attachments = attachmentsOf(command, hooks);
+  if (attachments.length === 0 || hasShortForm(command as object, attachments)) {
+    const json = Buffer.from(toJson(command));
+    if (attachments.length > 0 && json.length >= leastBytesToAttach.short) markShortForm(json);
+    return json;
+  }
+  const texts = attachments.map((attachment) => textOf(command, attachment));
+  if (texts.reduce((sum, text) => sum + text.length, 0) < leastBytesToAttach.long) {
+    const json = Buffer.from(toJson(command));
+    if (json.length < leastBytesToAttach.long) return json;
+  }
+  const attached = encodeWithAttachments(command, attachments, texts, toJson);
+  if (attached.length <= maxBytes) return attached;
+  const json = Buffer.from(toJson(command));
+  return json.length < attached.length ? json : attached;
+}
+
+/**
+ * A client's command, and the form in which it arrived.
+ * @internal
+ */
+export interface ReceivedCommand<C = unknown> {
+  readonly command: C;
+  readonly bytes?: Buffer;
+  readonly attachments?: readonly Attachment[];
+}
+
+/**
+ * Decodes a client's bytes. It splits them as every member will, and parses each part, so no member can read them as
+ * another command. Throws if they are malformed.
+ * @internal
+ */
+export function fromLogForm(bytes: Buffer): ReceivedCommand {
+  if (!hasAttachments(bytes)) return { command: JSON.parse(bytes.toString()), bytes, attachments: none };
+  const attachments: Attachment[] = [];
+  const command = decodeWithAttachments(bytes, (holder, name, value, attachment) => {
+    holder[name] = originalOf(value, attachment);
+    attachments.push(attachment);
+  });
+  return attachments.length === 0 ? { command } : { command, bytes, attachments };
+}
+
+/** Whether a client's bytes may enter the log. Members trust attachments, so those must be the state machine's own choice. */
+export function isLogForm<C>(
+  { command, bytes, attachments = none }: ReceivedCommand<C>,
+  hooks: MachineHooks<C>,
+): boolean {
+  if (bytes === undefined || !isOrdinary(command)) return false;
+  const leastBytes = 'value' in Object(command) ? leastBytesToAttach.short : leastBytesToAttach.long;
+  if (attachments.length === 0 && bytes.length < leastBytes) return true;
+  const wanted = attachmentsOf(command, hooks);
+  return wanted.length === attachments.length && wanted.every((one, i) => isSame(one, attachments[i]!));
+}
+
+/** JSON text can hold a number that is too large, or a nesting that exhausts the stack. The encoder decides on those. */
+function isOrdinary(value: unknown, depth = 0): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value !== 'number' || Number.isFinite(value);
+  if (depth === maxOrdinaryDepth) return false;
+  for (const item of Array.isArray(value) ? value : Object.values(value)) {
+    if (typeof item !== 'string' && !isOrdinary(item, depth + 1)) return false;
+  }
+  return true;
+}
+
+function isSame({ path, form, prefix = '' }: Attachment, other: Attachment): boolean {
+  const { prefix: otherPrefix = '' } = other;
+  if (form !== other.form || prefix !== otherPrefix || path.length !== other.path.length) return false;
+  return path.every((name, i) => name === other.path[i]);
+}
