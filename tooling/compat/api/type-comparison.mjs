@@ -50,6 +50,11 @@ export class TypeComparison {
   #texts = new Map();
   /** The directions in which each released type is used. @type {Map<ts.Symbol, Set<Direction>>} */
   #uses = new Map();
+  /**
+   * The generic signatures that are being compared. One such as `namespace<W>(): KvClient<W>` leads to new types without end.
+   * @type {Set<ts.Signature['declaration']>}
+   */
+  #openGenerics = new Set();
 
   /**
    * @param {ts.TypeChecker} checker
@@ -258,8 +263,10 @@ export class TypeComparison {
   #overloads(old, now, direction, path) {
     const callable = now.filter(({ declaration }) => !has(declaration, ts.ModifierFlags.Private));
     return old.flatMap((was) => {
-      if (this.#isInternal(was)) return [];
+      if (this.#isInternal(was) || this.#openGenerics.has(was.declaration)) return [];
+      if (was.typeParameters !== undefined) this.#openGenerics.add(was.declaration);
       const attempts = callable.map((is) => this.#signature(was, is, direction, path));
+      this.#openGenerics.delete(was.declaration);
       return attempts.sort((a, b) => a.length - b.length)[0] ?? [`${path}: can no longer be called`];
     });
   }
