@@ -7,7 +7,7 @@ import { Meter } from './engine/meter.js';
 import type { Outcome, Program } from './engine/operations.js';
 import { Refusal } from './engine/refusal.js';
 import { Writing } from './engine/writing.js';
-import { Account, costOf, type Quota } from './quota.js';
+import { Account, growthOf, type Quota } from './quota.js';
 import { Schedules } from './recipes/cron-metrics.js';
 import { accountOf, namespaceLength } from './recipes/layout.js';
 import { settleQueues, wakeQueues } from './recipes/queue/maintenance.js';
@@ -34,8 +34,6 @@ export class MapState implements StoreObserver {
   readonly queues = new Queues(this.account);
   readonly schedules = new Schedules();
   rules: Rules;
-  /** See `Rules.fingerprint`. */
-  fingerprint = 0;
   /** The size of the data and the quota when that last rejected a write. It decides no command, and is in no snapshot. */
   lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
   onChange: (change: Change) => void = () => {};
@@ -132,7 +130,9 @@ export class MapState implements StoreObserver {
       if (queues.byPrefix.size > 0) queues.dates.note(0, clusterTime * 1_000, wallTime);
     }
     if (before < 4 && version >= 4) {
+      const { value } = this.rules.fingerprint;
       this.rules = currentRules(this);
+      this.rules.fingerprint.value = value;
       for (const [id, lease] of leases.view().entries()) {
         const isTtl = lease.kind === 'claim' && leases.keysOf(id).every((key) => this.rules.leaseKind(key) === 'ttl');
         if (isTtl) leases.set({ ...lease, kind: 'ttl' });
@@ -144,7 +144,7 @@ export class MapState implements StoreObserver {
   load(key: string, record: KvRecord): void {
     this.store.load(key, record);
     if (this.store.level >= 4) return;
-    this.fingerprint = this.rules.fingerprint(this.fingerprint, {
+    this.rules.fingerprint.add({
       key,
       version: record.version,
       record,
@@ -156,7 +156,7 @@ export class MapState implements StoreObserver {
     this.rules.replaced?.(key, previous, record);
     const at = namespaceLength(key);
     if (at >= 0 && this.queues.replace(key, at, previous, record)) return;
-    const growth = costOf(key, record) - costOf(key, previous);
+    const growth = growthOf(key, previous, record);
     if (at < 0) this.account.data += growth;
     else {
       this.account[accountOf(key, at)] += growth;
@@ -165,7 +165,7 @@ export class MapState implements StoreObserver {
   }
 
   committed(change: Change): void {
-    this.fingerprint = this.rules.fingerprint(this.fingerprint, change);
+    this.rules.fingerprint.add(change);
     this.onChange(change);
   }
 }

@@ -18,10 +18,14 @@ const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
 /** Optional text is kept up to this share of the quota, so that it never makes the map full. */
 const detailsShare = 3 / 4;
 
-/** What the heap needs for a key and its record. */
-export function costOf(key: string, record: KvRecord | undefined): number {
-  if (record === undefined) return 0;
-  return record.bytes + keyOverheadOf(key) + (record.lease === '' ? 0 : leaseOverheadBytes);
+/** How much more of the heap a key needs with its new record than with the previous one. */
+export function growthOf(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): number {
+  const added = Number(record !== undefined) - Number(previous !== undefined);
+  return sizeOf(record) - sizeOf(previous) + (added === 0 ? 0 : added * keyOverheadOf(key));
+}
+
+function sizeOf(record: KvRecord | undefined): number {
+  return record === undefined ? 0 : record.bytes + (record.lease === '' ? 0 : leaseOverheadBytes);
 }
 
 export function keyOverheadOf(key: string): number {
@@ -74,13 +78,13 @@ export class MapQuota implements Quota {
   }
 
   get bytes(): number {
-    return this.#keptBytes + this.#parts.account.results;
+    return this.#keptBytes() + this.#parts.account.results;
   }
 
   begin(): void {
     const { account } = this.#parts;
     this.#before.data = account.data;
-    this.#before.locks = this.#lockBytes;
+    this.#before.locks = this.#lockBytes();
     this.#before.recipes = account.recipes;
     this.#before.results = account.results;
   }
@@ -89,11 +93,11 @@ export class MapQuota implements Quota {
     const { account, settings } = this.#parts;
     const { data, locks, recipes } = this.#before;
     const bytes = data + locks + recipes;
-    if (this.#keptBytes <= Math.max(settings.quotaBytes, bytes)) return;
+    if (this.#keptBytes() <= Math.max(settings.quotaBytes, bytes)) return;
     const fits =
       account.data <= data &&
-      (this.#lockBytes <= locks || this.#fitsReserve(this.#lockBytes, this.#reserveBytes)) &&
-      (account.recipes <= recipes || this.#fitsReserve(account.recipes, this.#reserveBytes / 2));
+      (this.#lockBytes() <= locks || this.#fitsReserve(this.#lockBytes(), this.#reserveBytes())) &&
+      (account.recipes <= recipes || this.#fitsReserve(account.recipes, this.#reserveBytes() / 2));
     if (!fits) throw new Refusal({ kind: 'quotaExceeded', bytes, quotaBytes: settings.quotaBytes });
   }
 
@@ -106,24 +110,24 @@ export class MapQuota implements Quota {
   get needsEviction(): boolean {
     const { account, settings } = this.#parts;
     if (account.results === 0) return false;
-    if (account.results > this.#resultBudget) return true;
+    if (account.results > this.#resultBudget()) return true;
     const { data, locks, recipes, results } = this.#before;
     return this.bytes > Math.max(settings.quotaBytes, data + locks + recipes + results);
   }
 
   hasRoomForResult(_value: string, bytes: number): boolean {
     const { data, locks, recipes } = this.#before;
-    const fits = this.#keptBytes + bytes <= Math.max(this.#parts.settings.quotaBytes, data + locks + recipes);
-    return fits && bytes <= this.#resultBudget / 2;
+    const fits = this.#keptBytes() + bytes <= Math.max(this.#parts.settings.quotaBytes, data + locks + recipes);
+    return fits && bytes <= this.#resultBudget() / 2;
   }
 
   hasRoomForWaiter(bytes: number): boolean {
-    return this.#fitsReserve(this.#parts.account.recipes, this.#reserveBytes / 2 - bytes);
+    return this.#fitsReserve(this.#parts.account.recipes, this.#reserveBytes() / 2 - bytes);
   }
 
   keptOf(_what: string, text: string, paidBytes: number, copies = 1): string {
     // As JSON, a character takes up to six bytes.
-    if (this.#keptBytes + 6 * text.length * copies <= this.#parts.settings.quotaBytes * detailsShare) return text;
+    if (this.#keptBytes() + 6 * text.length * copies <= this.#parts.settings.quotaBytes * detailsShare) return text;
     let kept = text.slice(0, paidBytes);
     while (Buffer.byteLength(JSON.stringify(kept)) > paidBytes + 2 || /\p{Surrogate}$/u.test(kept))
       kept = kept.slice(0, -1);
@@ -131,25 +135,25 @@ export class MapQuota implements Quota {
   }
 
   /** What cannot be evicted. */
-  get #keptBytes(): number {
+  #keptBytes(): number {
     const { data, recipes } = this.#parts.account;
-    return data + recipes + this.#lockBytes;
+    return data + recipes + this.#lockBytes();
   }
 
-  get #lockBytes(): number {
+  #lockBytes(): number {
     return this.#parts.account.locks + this.#parts.store.leases.granted * leaseOverheadBytes;
   }
 
-  get #resultBudget(): number {
+  #resultBudget(): number {
     return Math.max(resultBudget.leastBytes, this.#parts.settings.quotaBytes * resultBudget.share);
   }
 
-  get #reserveBytes(): number {
+  #reserveBytes(): number {
     return Math.max(reserve.leastBytes, this.#parts.settings.quotaBytes * reserve.share);
   }
 
   /** A reserve is there even if the map is far above its quota, as after the quota was lowered. */
   #fitsReserve(usedBytes: number, reserveBytes: number): boolean {
-    return Math.min(usedBytes, this.#keptBytes - this.#parts.settings.quotaBytes) <= reserveBytes;
+    return Math.min(usedBytes, this.#keptBytes() - this.#parts.settings.quotaBytes) <= reserveBytes;
   }
 }

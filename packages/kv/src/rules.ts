@@ -10,13 +10,18 @@ import type { Store } from './store/store.js';
 
 export const latestVersion = 4;
 
+/** A hash of the state. Members compare it to detect divergence. */
+export interface Fingerprint {
+  value: number;
+  add(change: Omit<Change, 'number'>): void;
+}
+
 /** What differs between application versions. `compat/` has the earlier rules, by which released entries replay. */
 export interface Rules {
   readonly quota: Quota;
   /** Follows the store, for rules with an account of their own. */
   replaced?(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void;
-  /** The hash of the state after a change. Members compare it to detect divergence. */
-  fingerprint(before: number, change: Pick<Change, 'key' | 'version' | 'record' | 'previous'>): number;
+  readonly fingerprint: Fingerprint;
   /** The kind of lease for a key's `ttlMs`. */
   leaseKind(key: string): 'ttl' | 'claim';
   expireLeases(store: Store, moment: Moment): void;
@@ -24,13 +29,36 @@ export interface Rules {
 }
 
 export function currentRules(parts: QuotaParts): Rules {
-  return { quota: new MapQuota(parts), fingerprint, leaseKind, expireLeases, byteOrder };
+  return { quota: new MapQuota(parts), fingerprint: new ChangesHash(), leaseKind, expireLeases, byteOrder };
 }
 
+/** Changes are hashed together, once their text is this long or the hash is read. Where they are cut changes nothing. */
+const maxUnhashedLength = 16 * 1024;
+
 /** A hash of all changes in order. Snapshots carry it, so no record needs a checksum, and a restart computes none. */
-const fingerprint: Rules['fingerprint'] = (before, { key, version, record }) =>
-  crc32(record === undefined ? key : key + record.lease + record.text, (before + version + (key.length << 16)) >>> 0) |
-  0;
+class ChangesHash implements Fingerprint {
+  #hash = 0;
+  #unhashed = '';
+
+  get value(): number {
+    this.#flush();
+    return this.#hash;
+  }
+
+  set value(hash: number) {
+    this.#hash = hash >>> 0;
+  }
+
+  add({ key, version, record }: Omit<Change, 'number'>): void {
+    this.#unhashed += record === undefined ? `${version}-${key}` : `${version}+${key}=${record.lease}${record.text}`;
+    if (this.#unhashed.length > maxUnhashedLength) this.#flush();
+  }
+
+  #flush(): void {
+    if (this.#unhashed !== '') this.#hash = crc32(this.#unhashed, this.#hash);
+    this.#unhashed = '';
+  }
+}
 
 const leaseKind: Rules['leaseKind'] = (key) => (isClaimKey(key) ? 'claim' : 'ttl');
 

@@ -197,9 +197,9 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
 
   /** An incremental hash, updated by every write. Members compare it to detect divergence. */
   digest(): string {
-    const { store, fingerprint, access } = this.#map;
+    const { store, rules, access } = this.#map;
     const { tree, leases, changeNumber, isUpgraded } = store;
-    const keys = `${tree.size}/${fingerprint >>> 0}`;
+    const keys = `${tree.size}/${rules.fingerprint.value}`;
     const users = access.isInitial ? '' : `/${access.revision}`;
     return isUpgraded ? `${keys}/${leases.size}/${changeNumber}${users}` : keys;
   }

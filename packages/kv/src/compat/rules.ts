@@ -17,7 +17,12 @@ export function earlierRules(parts: QuotaParts): Rules {
   return {
     quota,
     replaced: (key, previous, record) => quota.replaced(key, previous, record),
-    fingerprint: (sum, { key, record, previous }) => (sum + checksumOf(key, record) - checksumOf(key, previous)) | 0,
+    fingerprint: {
+      value: 0,
+      add({ key, record, previous }) {
+        this.value = (this.value + checksumOf(key, record) - checksumOf(key, previous)) >>> 0;
+      },
+    },
     leaseKind: () => 'claim',
     expireLeases,
     byteOrder: () => sortingByteOrder,

@@ -41,7 +41,8 @@ const older = { maxBytes: 2 * 1024 * 1024, overheadBytes: 22 };
 
 /** Captures the state at the call, and encodes it lazily, in the format of its application version. */
 export function encodeRecords(map: MapState): Generator<Uint8Array> {
-  const { store, access, fingerprint } = map;
+  const { store, access } = map;
+  const fingerprint = map.rules.fingerprint.value;
   const { clusterLimits, memberQuotas } = map.settings;
   const clock = JSON.stringify(store.clock);
   const { tree, leases, history, changeNumber, sequence, compactedNumber, level: format } = store;
@@ -80,7 +81,7 @@ export function encodeRecords(map: MapState): Generator<Uint8Array> {
       writer.endRecord();
     }
     if (format >= 4) {
-      writeNumbers(writer, [Kind.clock, fingerprint >>> 0]);
+      writeNumbers(writer, [Kind.clock, fingerprint]);
       writer.text(clock);
       writer.endRecord();
     }
@@ -205,7 +206,7 @@ export class RecordsDecoder implements RecordDecoder {
     else if (kind === Kind.access && store.level >= 3) {
       this.#map.access = AccessModel.of(JSON.parse(reader.text()) as AccessImage);
     } else if (kind === Kind.clock && store.level >= 4) {
-      this.#map.fingerprint = reader.number() | 0;
+      this.#map.rules.fingerprint.value = reader.number();
       Object.assign(store.clock, JSON.parse(reader.text()));
     } else throw corrupt(`it has a record of the unknown kind ${kind}`);
   }

@@ -7,7 +7,7 @@ const nonAscii = /[\u0080-\uffff]/;
 const escapeBase = 0xdc00;
 
 /** The position of the first character that is not ASCII, or -1. */
-export const asciiLength = (key: string): number => key.search(nonAscii);
+export const asciiLength = (key: string): number => (nonAscii.test(key) ? key.search(nonAscii) : -1);
 
 /** The map's key for a byte string. */
 export function storedKey(byteString: string): string {

@@ -7,6 +7,8 @@ class Chunk {
   readonly keys = new Array<string>(rowsPerChunk);
   readonly records = new Array<KvRecord | undefined>(rowsPerChunk);
   readonly previous = new Array<KvRecord | undefined>(rowsPerChunk);
+  /** When a change's size is needed again, its key and values have long left the processor's cache. */
+  readonly sizes = new Array<number>(rowsPerChunk);
   readonly versions = new Array<number>(rowsPerChunk);
   readonly numbers = new Array<number>(rowsPerChunk);
 }
@@ -21,10 +23,11 @@ export class ChangeList {
   end = 0;
   readonly #chunks: Chunk[] = [];
 
-  push({ key, version, number, record, previous }: Change): void {
+  push({ key, version, number, record, previous }: Change, size: number): void {
     const row = this.end++ % rowsPerChunk;
     if (row === 0) this.#chunks.push(new Chunk());
     const chunk = this.#chunks.at(-1)!;
+    chunk.sizes[row] = size;
     chunk.keys[row] = key;
     chunk.records[row] = record;
     chunk.previous[row] = previous;
@@ -47,6 +50,10 @@ export class ChangeList {
 
   versionAt(position: number): number {
     return this.#chunkOf(position).versions[position % rowsPerChunk]!;
+  }
+
+  sizeAt(position: number): number {
+    return this.#chunkOf(position).sizes[position % rowsPerChunk]!;
   }
 
   slice(from: number, to: number): Change[] {

@@ -193,14 +193,15 @@ export class History {
   /** Returns its shared size. */
   #push(change: Change): number {
     if (change.record !== undefined && change.record !== droppedRecord) change.record.position = this.end;
-    this.#changes.push(change);
+    const size = sharedSizeOf(change);
+    this.#changes.push(change, size);
     this.#changeBytes += changeOverheadBytes + 2 * change.key.length;
-    return sharedSizeOf(change);
+    return size;
   }
 
   #unshare(): void {
     const change = this.at(this.#firstShared);
-    this.#sharedBytes -= sharedSizeOf(change);
+    this.#sharedBytes -= this.#changes.sizeAt(this.#firstShared);
     if (change.number > 0) raise(this.shared, 0, 0, change.number + 1);
     if (change.previous !== undefined) this.#values.add(this.#firstShared);
     this.#firstShared++;

@@ -106,7 +106,7 @@ export class Store {
 
   /** Returns the previous record. */
   put(given: string, text: string, version: number, lease = ''): KvRecord | undefined {
-    const number = this.#nextNumber;
+    const number = this.#nextNumber();
     // With the tree's string, the history does not keep a copy of the key for each of its changes.
     return this.tree.update(given, (previous, key) => {
       const record = this.isUpgraded
@@ -122,7 +122,7 @@ export class Store {
   delete(key: string, version: number): KvRecord | undefined {
     const previous = this.tree.delete(key);
     if (previous === undefined) return undefined;
-    this.#pending.push({ key, version, number: this.#nextNumber, record: undefined, previous });
+    this.#pending.push({ key, version, number: this.#nextNumber(), record: undefined, previous });
     this.#replace(key, previous, undefined);
     return previous;
   }
@@ -155,7 +155,7 @@ export class Store {
   commit(): void {
     const changes = this.#pending.length > 1 ? merged(this.#pending) : this.#pending;
     this.#pending = [];
-    if (changes.length > 0) this.changeNumber = this.#nextNumber;
+    if (changes.length > 0) this.changeNumber = this.#nextNumber();
     for (const change of changes) {
       const { key, record, previous } = change;
       if (previous?.lease) this.leases.detach(previous.lease, key);
@@ -185,7 +185,7 @@ export class Store {
     this.#observer.replaced(key, previous, record);
   }
 
-  get #nextNumber(): number {
+  #nextNumber(): number {
     return this.isUpgraded ? this.changeNumber + 1 : 0;
   }
 }

@@ -1,4 +1,4 @@
-import { type Account, costOf } from '../../quota.js';
+import { type Account, growthOf } from '../../quota.js';
 import { type KvRecord, recordOverheadBytes } from '../../store/record.js';
 import { flatKey } from '../../tree/flat-key.js';
 import { keyCostOf, queueCostOf, resultIndexBytes, sideCostOf, waiterCostOf } from './cost.js';
@@ -48,10 +48,10 @@ export class QueueIndex {
     } else if (folder === 'results') {
       if (previous !== undefined) this.#placeResult(name, previous, false);
       if (record !== undefined) this.#placeResult(name, record, true);
-      this.#bytes.results += costOf(key, record) - costOf(key, previous) + added * resultIndexBytes;
+      this.#bytes.results += growthOf(key, previous, record) + added * resultIndexBytes;
     } else if (this.#readOwnKey(path, record)) {
       this.#bytes.own += sideCostOf(this.jobs.keyCost, record) - sideCostOf(this.jobs.keyCost, previous);
-    } else this.#bytes.unknown += costOf(key, record) - costOf(key, previous);
+    } else this.#bytes.unknown += growthOf(key, previous, record);
   }
 
   /** Adds the queue's size to the account, or subtracts it. Its indexes count with what keeps the queue in existence. */
@@ -69,14 +69,14 @@ export class QueueIndex {
 
   /** The number of jobs that the limits allow to be claimed. */
   get available(): number {
-    return Math.max(0, Math.min(this.#availableAtAnyRate, this.#allowedByRate));
+    return Math.max(0, Math.min(this.#availableAtAnyRate(), this.#allowedByRate()));
   }
 
   /** The elapsed time at which the window next has room, if jobs wait for that. */
   get windowOpens(): number {
     const { rate } = this.settings;
     const isLimited =
-      rate !== null && this.window.length > 0 && this.#availableAtAnyRate > Math.max(0, this.#allowedByRate);
+      rate !== null && this.window.length > 0 && this.#availableAtAnyRate() > Math.max(0, this.#allowedByRate());
     return isLimited ? this.window[0]![0] + rate.windowMs : Number.POSITIVE_INFINITY;
   }
 
@@ -86,13 +86,13 @@ export class QueueIndex {
     return Math.min(this.jobs.nextDue, this.windowOpens, this.results.first()?.[1].until ?? Number.POSITIVE_INFINITY);
   }
 
-  get #availableAtAnyRate(): number {
+  #availableAtAnyRate(): number {
     const { paused, concurrency } = this.settings;
     const { ready, byState } = this.jobs;
     return paused ? 0 : Math.min(ready.size, (concurrency ?? Number.POSITIVE_INFINITY) - byState.active.size);
   }
 
-  get #allowedByRate(): number {
+  #allowedByRate(): number {
     const { rate } = this.settings;
     return rate === null ? Number.POSITIVE_INFINITY : this.window.reduce((left, [, count]) => left - count, rate.limit);
   }
