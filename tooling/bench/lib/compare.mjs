@@ -56,7 +56,11 @@ async function takeTurns(subjects, point, { rounds, windowMs, quick = false }) {
   for (let round = 0; round < rounds; round++) {
     // Reverse the order in every second round, to cancel order effects.
     const order = round % 2 === 0 ? subjects : subjects.toReversed();
-    for (const subject of order) samples.get(subject)?.push(await measure(subject, point, durationMs));
+    for (const subject of order) {
+      // A lead-in, because the subject was idle during the others' windows.
+      await subject.load({ ...point, durationMs: durationMs / 5 });
+      samples.get(subject)?.push(await measure(subject, point, durationMs));
+    }
   }
   return samples;
 }

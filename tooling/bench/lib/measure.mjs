@@ -15,8 +15,8 @@
  * @property {() => Promise<import('./instruments.mjs').Usage>} usage
  * @property {import('./instruments.mjs').MeasuredWorker} [worker] where it is one of ours: it can be profiled
  *
- * @typedef {'put' | 'get' | 'lock' | 'election' | 'watch'} Operation `election` is etcd's lock that waits, and our lock
- *   again. `watch` writes a key and waits until a watcher has seen it, with one client
+ * @typedef {'put' | 'txn' | 'get' | 'lock' | 'election' | 'watch'} Operation `election` is etcd's lock that waits, and our lock
+ *   again. `watch` writes a key and waits until a watcher has seen it, with one client. `txn` sets 64 keys
  *
  * @typedef {object} Point one load
  * @property {Operation} operation
@@ -36,7 +36,7 @@
  */
 
 /**
- * Measures one window. A load without pauses has a lead-in of a fifth of its length.
+ * Measures one window.
  * @param {Subject} subject
  * @param {Point} point
  * @param {number} durationMs
@@ -44,7 +44,6 @@
  */
 export async function measure(subject, point, durationMs) {
   const load = { ...point, durationMs };
-  if (point.perSecond === undefined) await subject.load({ ...load, durationMs: durationMs / 5 });
   const before = await usageOf(subject);
   const { operations, failures, failure, durationMs: took, latencyMicros } = await subject.load(load);
   const after = await usageOf(subject);

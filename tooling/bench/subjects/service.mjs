@@ -11,7 +11,8 @@ import { startEtcdClients } from './etcd-clients.mjs';
  *
  * @typedef {object} ServicePlan
  * @property {Start} start
- * @property {'own' | '@raft/client' | import('./etcd-clients.mjs').EtcdClient} clients `own` are in the leader's process
+ * @property {'own' | 'follower' | '@raft/client' | import('./etcd-clients.mjs').EtcdClient} clients
+ *   `own` are in the leader's process, and `follower` in a follower's
  * @property {string} root the checkout whose build is measured
  * @property {string} suffix of the subject's name
  */
@@ -36,6 +37,11 @@ export function servicePlans({ checkouts }, starts, clients) {
   );
 }
 
+/** For each of the `servicePlans`, a function that starts it. @param {Parameters<typeof servicePlans>} selection */
+export function serviceStarts(...selection) {
+  return servicePlans(...selection).map((plan) => (/** @type {string} */ folder) => startService(folder, plan));
+}
+
 /**
  * Three members as `@raft/node` starts them, with the admin API and metrics, and their clients.
  * @param {string} folder
@@ -43,15 +49,18 @@ export function servicePlans({ checkouts }, starts, clients) {
  * @returns {Promise<Subject>}
  */
 export async function startService(folder, { start, clients: kind, root, suffix }) {
-  const settings = { start, root, servesEtcd: kind !== 'own' && kind !== '@raft/client' };
+  const isInMember = kind === 'own' || kind === 'follower';
+  const settings = { start, root, servesEtcd: !isInMember && kind !== '@raft/client' };
   /** @type {Cluster<import('../service/member.mjs').MemberMethods>} */
   const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), { folder, settings });
   const leader = await cluster.leader();
   const ids = [leader, ...cluster.ids.filter((id) => id !== leader)];
   const members = ids.map((id, i) => memberOf(i === 0 ? 'leader' : `follower ${i}`, cluster.member(id)));
-  if (kind === 'own') {
+  if (isInMember) {
+    const caller = cluster.member(/** @type {string} */ (ids[kind === 'own' ? 0 : 1]));
+    const name = `${start}${kind === 'own' ? '' : ' on a follower'}${suffix}`;
     const stop = () => cluster.stop();
-    return { name: `${start}${suffix}`, members, load: (load) => cluster.member(leader).call('load', load), stop };
+    return { name, members, load: (load) => caller.call('load', load), stop };
   }
   const clients = await (kind === '@raft/client'
     ? startRemoteClients(root, cluster.places)
