@@ -12,6 +12,7 @@ export {
 } from './client/client.js';
 export type { KvDeleteAllOptions, KvDeleted } from './client/delete-all.js';
 export type { KvLease, KvRenewedLease } from './client/lease.js';
+export type { KvMirror, KvMirrorEvents, KvMirrorOptions } from './client/mirror/types.js';
 export type { KvNode } from './client/node.js';
 export { plainValue } from './client/plain-value.js';
 export {

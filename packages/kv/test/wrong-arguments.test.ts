@@ -34,6 +34,7 @@ const leading = {
   revision: [],
   watch: [],
   watchBatches: [],
+  mirror: [''],
   grant: [],
   keepAlive: ['1'],
   revoke: ['1'],

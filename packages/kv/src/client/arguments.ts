@@ -14,6 +14,12 @@ const isRequest = (argument: unknown): boolean => !(argument instanceof AbortSig
 const write = callRules.apply.with({ code });
 const read = callRules.read.with({ code });
 const strict = callRules.none.with({ code, isStrict: true });
+const strictCall = callRules.signal.with({ code, isStrict: true, types: { timeoutMs: 'number' } });
+
+const between =
+  (min: number, max: number) =>
+  (value: unknown): string | undefined =>
+    typeof value === 'number' && value >= min && value <= max ? undefined : `a number from ${min} to ${max}`;
 
 const writeOfKeys = write.with({
   isRequest,
@@ -102,12 +108,7 @@ export const rules = {
     call: 'the range of deleteRange',
     types: { ...keys, type: 'label' },
   }),
-  deleteAll: callRules.signal.with({
-    call: 'deleteAll',
-    code,
-    isStrict: true,
-    types: { timeoutMs: 'number', onProgress: 'function' },
-  }),
+  deleteAll: strictCall.with({ call: 'deleteAll', types: { onProgress: 'function' } }),
   allDeletedKeys: strict.with({ call: 'the range of deleteAll', types: keys }),
   txn: writeOfKeys.with({
     call: 'txn',
@@ -131,6 +132,11 @@ export const rules = {
   revision: read.with({ call: 'revision' }),
   watch: watch.with({ call: 'watch' }),
   watchBatches: watch.with({ call: 'watchBatches' }),
+  mirror: strictCall.with({
+    call: 'mirror',
+    types: { maxBytes: between(1, Number.MAX_SAFE_INTEGER), staleAfterMs: between(100, 3_600_000) },
+  }),
+  sync: strictCall.with({ call: 'sync' }),
   grant: write.with({
     call: 'grant',
     isRequest: (argument) => typeof argument === 'function' || argument === true || Object(argument).renew === true,

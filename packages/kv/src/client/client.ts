@@ -33,6 +33,8 @@ import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
 import { type KvLease, type KvRenewedLease, renewed } from './lease.js';
 import { withCompleteGuards } from './lock-guard.js';
+import { Mirror } from './mirror/mirror.js';
+import type { KvMirror, KvMirrorOptions } from './mirror/types.js';
 import { namespaced } from './namespace.js';
 import {
   applyOnce,
@@ -289,6 +291,14 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   /** Like `watch`, in batches that never split a transaction. Resume with `from: batch.index + 1`. */
   watchBatches(options: KvWatchOptions): AsyncGenerator<WatchBatch<KvEvent<V>>, void> {
     return watchBatches(this.#node, rules.watchBatches.required(options, arguments[1]));
+  }
+
+  /**
+   * Copies the keys with a prefix into this process's memory, for synchronous reads. The copy follows the cluster until
+   * it is closed or the node stops. Throws `RAFT_LIMIT_EXCEEDED` if the keys take more than `maxBytes`.
+   */
+  async mirror<W = V>(prefix = '', options?: KvMirrorOptions): Promise<KvMirror<W>> {
+    return Mirror.open(this.#node, this.clock, prefix, rules.mirror.check(options, arguments[2]) ?? {});
   }
 
   /** Creates a lease that ends `ttlMs` after its last keep-alive. */

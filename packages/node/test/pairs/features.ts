@@ -115,6 +115,31 @@ export const features: Record<string, Feature> = {
       };
     },
   },
+  mirror: {
+    outcomes: {
+      usually: 'continues',
+      'graceful stop': 'closed',
+      kill: 'closed',
+      'long outage': 'closed',
+      restore: 'closed',
+    },
+    async use(kv) {
+      await kv.set('flags/key', 1);
+      const mirror = await kv.mirror('flags/');
+      let isClosed = false;
+      mirror.on('close', () => {
+        isClosed = true;
+      });
+      return async (other) => {
+        await other.set('flags/key', 2);
+        expect((await other.mirror('flags/')).get('flags/key')).toBe(2);
+        if (!isClosed) await mirror.sync();
+        expect(mirror.get('flags/key')).toBe(isClosed ? 1 : 2);
+        expect(mirror.isStale).toBe(isClosed);
+        return isClosed ? 'closed' : 'continues';
+      };
+    },
+  },
   lock: exclusive(plainLock),
   withLock: { ...exclusive(lockUntilAborted, plainLock), outcomes: { ...leased, 'graceful stop': 'freed' } },
   'read lock': exclusive(readLock, writeLock),
@@ -208,6 +233,7 @@ export const features: Record<string, Feature> = {
         const attempts = await Promise.allSettled([
           guest.get('secret', { consistency: 'local' }),
           guest.set('secret', 2),
+          guest.mirror('secret'),
           guest.watch({ key: 'secret', initial: true }).next(),
         ]);
         return attempts.every(({ reason }) => reason?.code === 'RAFT_FORBIDDEN') ? 'confined' : 'not confined';

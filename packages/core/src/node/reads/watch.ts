@@ -12,7 +12,10 @@ export interface WatchOptions {
   readonly from?: number;
   /** Aborting it makes the iteration throw its reason. */
   readonly signal?: AbortSignal;
-  /** After this many milliseconds without events, yields a batch with none, to report the index. Default: never. */
+  /**
+   * After this many milliseconds without events, yields a batch with none, to report the index. With 1, the first batch
+   * comes at once. Default: never.
+   */
   readonly progressIntervalMs?: number;
   /** @internal */
   readonly gate?: Gate;
@@ -142,7 +145,7 @@ export function watchState<E>(
   async function* follow(): AsyncGenerator<WatchBatch<E>> {
     checkWatch(stateMachine, from, progressIntervalMs);
     try {
-      for (let reportsProgress = false; !isClosed; ) {
+      for (let reportsProgress = progressIntervalMs === 1; !isClosed; ) {
         const taken: Taken | null = await next(reportsProgress);
         if (taken !== null && (taken.events.length > 0 || reportsProgress)) {
           yield batchOf(taken);
