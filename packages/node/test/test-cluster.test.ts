@@ -40,6 +40,25 @@ describe.each([
     await stop();
   });
 
+  it('a mirror syncs without time, and is stale during a partition', async () => {
+    enable();
+    await using cluster = await createTestCluster({ now });
+    const other = cluster.addProcess();
+    const mirror = await other.kv.mirror('flags/');
+    const onStale = vi.fn();
+    mirror.on('stale', onStale);
+    await cluster.kv.set('unrelated', 1);
+    await mirror.sync();
+    other.partition();
+    await cluster.kv.set('flags/a', 1);
+    await cluster.advance(5_000);
+    expect(onStale).toHaveBeenCalledOnce();
+    await other.heal();
+    await mirror.sync();
+    expect(mirror.get('flags/a')).toBe(1);
+    expect(mirror.isStale).toBe(false);
+  });
+
   it('a nightly job runs once per night on one of two processes', async () => {
     enable();
     await using cluster = await createTestCluster({ now });
