@@ -140,7 +140,7 @@ it('reports the difference after a restore', async () => {
   await kv.set('f/same', 1);
   const backup = await cluster.backup();
   await kv.setMany(['f/a', 'f/lost'].map((key) => ({ key, value: 2 })));
-  using mirror = await clientWith().mirror('f/');
+  using mirror = await cluster.followingKv(follower).mirror('f/');
   recorded(mirror, 'stale');
   const [[events]] = await Promise.all([once(mirror, 'change'), cluster.restore(backup)]);
   expect(events).toMatchObject([

@@ -92,7 +92,7 @@ it('the parts of the map import only from lower layers', () => {
     if (/(^|\/)(index|internal)\.ts$/.test(file)) return 'entry points';
     // The types of a feature's commands stand beside that feature, and need nothing of it.
     if (/(types|protocol|rate\/command)\.ts$/.test(file)) return 'messages';
-    return file.includes('/') ? posix.dirname(file) : file;
+    return file.includes('/') ? posix.dirname(file).replace('client/mirror', 'client') : file;
   };
   expectLayers('kv', rows, partOf);
 });
