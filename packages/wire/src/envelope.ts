@@ -21,7 +21,8 @@ const lengthDelimited = 2;
 export function encodeMessage(message: Message, headroom = 0): Buffer {
   const codec = codecs[message.type] as AnyCodec;
   try {
-    codec.check(message);
+    codec.checkIntegers?.(message);
+    codec.check?.(message);
   } catch (error) {
     throw RaftError.internal(`cannot encode an invalid ${message.type}: ${(error as Error).message}`);
   }
@@ -57,7 +58,7 @@ function readEnvelope(reader: WireReader): Message | undefined {
     }
     if ((tag & 7) !== lengthDelimited || message !== undefined) throw new Error('its envelope is corrupt');
     message = codec.read(reader, reader.size());
-    codec.check(message);
+    codec.check?.(message);
   }
   return message;
 }

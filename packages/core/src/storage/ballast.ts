@@ -42,6 +42,8 @@ export class Ballast {
   /** An open store gives up a part, once, to keep running. The rest is for the next start. */
   #hasRelieved = false;
   #borrowers = 0;
+  /** The free bytes when the file was last fitted. */
+  #fittedAtBytes = 0;
 
   constructor(store: string, { kind, recoveryBytes }: BallastOptions) {
     this.#recoveryBytes = recoveryBytes;
@@ -63,7 +65,13 @@ export class Ballast {
       return await work();
     } finally {
       this.#borrowers--;
+      this.#fittedAtBytes = 0;
     }
+  }
+
+  /** Whether `adjust` can be skipped: the disk has room, and about as much as before, so the store has not grown. */
+  isFittedTo({ freeBytes }: DiskSpace): boolean {
+    return freeBytes > usualMaxBytes && Math.abs(freeBytes - this.#fittedAtBytes) < minBytes / 4;
   }
 
   /** Fits the file to the store and to the free space. */
@@ -86,6 +94,7 @@ export class Ballast {
   }
 
   async #fit({ freeBytes, totalBytes }: DiskSpace, size: number): Promise<void> {
+    this.#fittedAtBytes = freeBytes;
     if (freeBytes < criticalBytes) {
       if (!this.#hasRelieved) await truncate(this.#file, size - Math.min(reliefBytes, Math.floor(size / 2)));
       this.#hasRelieved = true;

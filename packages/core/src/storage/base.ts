@@ -100,7 +100,9 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   /** A node polls this every second, so only the stores of nodes have a ballast, and no write pays for it. */
   async #measure(path: string): Promise<DiskSpace> {
     this.session?.location?.check();
-    if (this.session !== undefined) await this.#ballast?.adjust();
+    const space = await diskSpaceAt(path);
+    if (this.session === undefined || this.#ballast === undefined || this.#ballast.isFittedTo(space)) return space;
+    await this.#ballast.adjust();
     return diskSpaceAt(path);
   }
 

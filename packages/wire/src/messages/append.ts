@@ -13,14 +13,14 @@ export const appendRequest: MessageCodec<AppendRequest> = {
     for (const block of blocks) size += block.byteLength + blockPrefixBytes;
     return size;
   },
-  check(message) {
+  checkIntegers(message) {
     requireInteger(message.term, 'term');
     requireInteger(message.prevIndex, 'previous index');
     requireInteger(message.prevTerm, 'previous term');
     requireInteger(message.commit, 'commit index');
     requireInteger(message.round, 'round');
-    checkBlocks(message);
   },
+  check: checkBlocks,
   write({ term, prevIndex, prevTerm, commit, round, blocks, isCommitOnly = false }, writer) {
     const bytes = blocks.map((block) => block.bytes);
     raft.v1.AppendRequest.encode({ term, prevIndex, prevTerm, commit, round, blocks: bytes, isCommitOnly }, writer);
@@ -55,7 +55,7 @@ function checkBlocks({ term, prevIndex, prevTerm, blocks }: AppendRequest): void
 export const appendResponse: MessageCodec<MessageOf<'appendResponse'>> = {
   field: 4,
   sizeHint: () => numbersHint,
-  check(message) {
+  checkIntegers(message) {
     requireInteger(message.term, 'term');
     requireInteger(message.round, 'round');
     requireInteger(message.index, 'index');

@@ -9,7 +9,9 @@ export interface MessageCodec<M> {
   /** About how many bytes the message takes: an upper bound saves a copy. */
   sizeHint(message: M): number;
   /** Throws a plain error if the message is invalid. */
-  check(message: M): void;
+  check?(message: M): void;
+  /** Like `check`, for `uint64` fields. Only a sender needs it, because `WireReader` rejects unsafe integers itself. */
+  checkIntegers?(message: M): void;
   write(message: M, writer: WireWriter): void;
   /** Reads a message from the next `length` bytes. Throws a plain error if they are malformed. */
   read(reader: WireReader, length: number): M;

@@ -7,7 +7,7 @@ const { HeartbeatRequest, HeartbeatResponse } = raft.v1;
 export const heartbeatRequest: MessageCodec<MessageOf<'heartbeatRequest'>> = {
   field: 5,
   sizeHint: () => numbersHint,
-  check(message) {
+  checkIntegers(message) {
     requireInteger(message.term, 'term');
     requireInteger(message.commit, 'commit index');
     requireInteger(message.round, 'round');
@@ -24,9 +24,11 @@ export const heartbeatRequest: MessageCodec<MessageOf<'heartbeatRequest'>> = {
 export const heartbeatResponse: MessageCodec<MessageOf<'heartbeatResponse'>> = {
   field: 6,
   sizeHint: () => numbersHint,
-  check(message) {
+  checkIntegers(message) {
     requireInteger(message.term, 'term');
     requireInteger(message.round, 'round');
+  },
+  check(message) {
     requireDuration(message.stickinessMs, 'stickiness');
   },
   write(message, writer) {

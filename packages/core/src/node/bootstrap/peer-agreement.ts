@@ -32,11 +32,16 @@ export class PeerAgreement {
   warnings: readonly ClusterWarning[] = [];
   /** Since when each finding has held, by its message. */
   private since = new Map<string, number>();
+  private comparedAt = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly parts: PeerAgreementParts) {}
 
   poll(now: number): void {
-    const { options, onChange } = this.parts;
+    const { replica, options, onChange } = this.parts;
+    // The comparison is the largest part of an idle tick, so it is rare while a running cluster has no findings.
+    const isCalm = this.since.size === 0 && replica.leader !== null;
+    if (isCalm && now - this.comparedAt < options.electionTimeoutMaxMs) return;
+    this.comparedAt = now;
     const findings = this.findings();
     if (findings.length === 0 && this.since.size === 0) return;
     this.since = new Map(findings.map(({ message }) => [message, this.since.get(message) ?? now]));

@@ -56,6 +56,8 @@ export class Driver {
   private writing: Promise<void> | null = null;
   /** The `applyTo` of the last flush that has sent something. */
   private appliesTo = 0;
+  /** The `applyTo` of the last flush. */
+  private drainedTo = 0;
 
   constructor(
     readonly replica: Replica,
@@ -71,12 +73,13 @@ export class Driver {
 
   receive(from: PeerIdentity, message: ConsensusMessage): void {
     const { replica } = this;
-    if (!this.changed(() => replica.receive(from, message, this.time()))) return;
+    const time = this.time();
+    if (!this.changed(() => replica.receive(from, message, time))) return;
     if (this.isFlushing || replica.writes.writing || !this.isUrgent(message)) {
       this.wake();
       return;
     }
-    this.flush();
+    this.flush(time);
     if (message.type === 'appendResponse' && this.mayFlushEarly) void Promise.resolve().then(this.awaitCallers);
   }
 
@@ -141,11 +144,10 @@ export class Driver {
     if (this.scheduled) this.flush();
   };
 
-  private readonly flush = (): void => {
+  private flush(time: Time = this.time()): void {
     this.scheduled = false;
     if (this.stopped) return;
     try {
-      const time = this.time();
       if (time.now >= this.replica.deadline) this.replica.tick(time);
       this.isFlushing = true;
       this.hooks.feed(time);
@@ -156,7 +158,7 @@ export class Driver {
       return;
     }
     this.armTimer();
-  };
+  }
 
   private carryOut(effects: Effects): void {
     for (const { to, message } of effects.messages) this.transport.send(to, message);
@@ -164,7 +166,8 @@ export class Driver {
     if (effects.events.length > 0) for (const event of effects.events) this.hooks.event(event);
     const appliesLater = this.acknowledgesFirst(effects);
     this.hooks.carryOut(effects, appliesLater || appliesAfterSending ? 0 : effects.applyTo);
-    if (effects.again || appliesLater) this.wake();
+    if (effects.again || (appliesLater && effects.applyTo !== this.drainedTo)) this.wake();
+    this.drainedTo = effects.applyTo;
   }
 
   /**
@@ -212,13 +215,14 @@ export class Driver {
     this.writing = this.durable.write(write, installing, this.hooks.salvage).then(
       () => {
         this.writing = null;
+        const time = this.time();
         const isDone = this.changed(() => {
-          this.replica.persisted(write.id, this.time());
-          this.hooks.written(write, this.clock.now() - startedAt);
+          this.replica.persisted(write.id, time);
+          this.hooks.written(write, time.now - startedAt);
         });
         if (!isDone) return;
         // A follower sends its held messages at once. A leader first reads the acknowledgements that arrived meanwhile.
-        if (this.replica.leadership === null) this.flush();
+        if (this.replica.leadership === null) this.flush(time);
         else this.wake();
       },
       (error: unknown) => {

@@ -39,7 +39,8 @@ export class Autopilot {
   /** Called periodically. */
   poll(now: number): void {
     const { replica, options } = this.parts;
-    if (replica.leadership === null) {
+    const hasWork = replica.configuration.learners.length + this.expedited.size > 0 || options.deadServerCleanup;
+    if (replica.leadership === null || !hasWork) {
       this.healthySince.clear();
       return;
     }

@@ -122,7 +122,7 @@ export class NodeMonitor {
     const { replica } = this.parts;
     if (now - this.rotatedAt >= this.parts.options.statsPeriodMs) this.rotate(now);
     this.loopDelay.record(Math.max(0, lateMs));
-    this.rates.poll(this.sample());
+    this.rates.poll(this.sample(now));
     this.logTimes.poll(replica.log.lastIndex, now);
     this.commitTimes.poll(replica.commit, now);
     this.memory.poll();
@@ -139,8 +139,8 @@ export class NodeMonitor {
     for (const histogram of [this.applyLatency, this.syncLatency, this.loopDelay]) histogram.rotate();
   }
 
-  private sample(): Sample {
-    return { at: this.parts.clock.now(), ...this.parts.applied() };
+  private sample(at: number = this.parts.clock.now()): Sample {
+    return { at, ...this.parts.applied() };
   }
 
   /** This node's introduction to its peers. */

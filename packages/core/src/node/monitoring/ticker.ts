@@ -14,13 +14,14 @@ export class Ticker {
     private readonly tick: Tick,
   ) {}
 
-  start(): void {
-    const due = this.clock.now() + this.interval();
+  start(from: number = this.clock.now()): void {
+    const intervalMs = this.interval();
+    const due = from + intervalMs;
     this.timer = this.clock.setTimer(() => {
       const now = this.clock.now();
-      this.start();
+      this.start(now);
       this.tick(now, now - due);
-    }, this.interval());
+    }, intervalMs);
   }
 
   stop(): void {

@@ -13,8 +13,13 @@ function setUp(leadership: object | null) {
   };
   const clock = { now: () => 0, wallNow: () => 0, defer: (run: () => void) => later.push(run), setTimer: () => null };
   const applyTo = (index: number) => index > 0 && steps.push(`applied ${index}`);
-  const hooks = { feed: () => {}, applyTo, carryOut: (_effects: unknown, index: number) => applyTo(index) };
-  const driver = new Driver(replica, null, transport, clock, hooks);
+  const hooks = {
+    feed: () => {},
+    installing: () => null,
+    applyTo,
+    carryOut: (_effects: unknown, index: number) => applyTo(index),
+  };
+  const driver = new Driver(replica, { write: () => new Promise(() => {}) }, transport, clock, hooks);
   const finish = (): string[] => {
     while (later.length > 0) later.shift()!();
     return steps;
@@ -26,6 +31,21 @@ it('a follower applies only after its messages have left', () => {
   const { driver, finish } = setUp(null);
   driver.wake();
   expect(finish()).toEqual(['sent', 'applied 5']);
+});
+
+it('a follower that writes flushes again only if it has more to apply', () => {
+  const { driver, replica, finish } = setUp(null);
+  driver.wake();
+  finish();
+  const flushesFor = (applyTo: number): number => {
+    const effects = { messages: [], write: null, events: [], applyTo };
+    replica.drain = vi.fn(() => effects).mockReturnValueOnce({ ...effects, write: {} });
+    driver.wake();
+    finish();
+    return replica.drain.mock.calls.length;
+  };
+  expect(flushesFor(5)).toBe(1);
+  expect(flushesFor(6)).toBe(2);
 });
 
 it('a leader applies as soon as a response may commit', () => {
