@@ -185,15 +185,17 @@ it('keeps its last state while the keys exceed maxBytes', async () => {
 
 it.each(['close', 'signal', 'stop'])('ends at %s, stays readable and leaves no timer', async (way) => {
   const controller = new AbortController();
-  const mirror = await new KvClient(cluster.nodes.get(follower), { clock }).mirror('f/', { signal: controller.signal });
+  const setTimer = vi.fn((callback, delayMs) => clock.setTimer(callback, delayMs));
+  const client = new KvClient(cluster.connection(follower), { clock: { now: () => clock.now(), setTimer } });
+  const mirror = await client.mirror('f/', { signal: controller.signal });
   const end = { close: mirror.close, signal: () => controller.abort(), stop: () => cluster.nodes.get(follower).stop() };
   await Promise.all([once(mirror, 'close'), end[way]()]);
   await kv.set('f/a', 2);
   await expect(mirror.sync()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   expect(mirror.get('f/a')).toBe(1);
   expect(mirror.isStale).toBe(true);
-  await cluster[Symbol.asyncDispose]();
-  expect(timersThatKeepAlive()).toEqual([]);
+  const callbacks = setTimer.mock.calls.map(([callback]) => callback);
+  expect(timersThatKeepAlive().filter(({ callback }) => callbacks.includes(callback))).toEqual([]);
 });
 
 it.each([[{ prefix: 'f/' }], ['f/', { maxBytes: 0 }], ['f/', { staleAfterMs: Number.NaN }], ['f/', { from: 1 }]])(
