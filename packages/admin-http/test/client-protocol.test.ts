@@ -147,7 +147,14 @@ it('the status describes the node, names no leader without a quorum, and follows
   const index = await node.barrier();
   const { statuses, send, next } = await open(cluster.leader);
   const identity = { nodeId: 'a', clusterId: node.clusterId, clusterUuid: expect.stringMatching(/./) };
-  const rest = { members: 1, urls: ['http://a.test/consensus'], maxFrameBytes: 5_000, keepsOrder: true };
+  const rest = {
+    service: expect.objectContaining({ role: 'leader' }),
+    members: 1,
+    takesBytes: true,
+    urls: ['http://a.test/consensus'],
+    maxFrameBytes: 5_000,
+    keepsOrder: true,
+  };
   expect(statuses[0]).toEqual(['status', { ...identity, term: node.term, leader: 'a', index, ...rest }]);
   send(['index', 1]);
   expect(await next()).toEqual([['index', 1, index]]);

@@ -8,6 +8,7 @@ import { type Frame, parseFrame } from './frames.js';
 import { IncomingFrame } from './incoming-frame.js';
 import { Outbox } from './outbox.js';
 import { Responses, smallLength } from './responses.js';
+import { Service } from './service.js';
 import { type WatchCount, Watches } from './watches.js';
 
 /** What the connections of a server share. */
@@ -20,6 +21,7 @@ export interface Host {
   /** They parse large frames, and hand commands to the node, in the order of their arrival. */
   readonly frames: Pacer;
   readonly commands: Pacer;
+  readonly metrics: (() => Promise<{ readonly body: string } | undefined>) | undefined;
   status(): NodeStatus;
   /** The JSON text of an error. */
   describe(error: unknown): string;
@@ -47,7 +49,8 @@ export class Connection {
   private readonly incoming: IncomingFrame;
   private silentChecks = 0;
   private isPaused = false;
-  private isStatusQueued = false;
+  private queuedStatus: string | null = null;
+  private service: Service | undefined;
 
   constructor(
     private readonly host: Host,
@@ -86,11 +89,15 @@ export class Connection {
   }
 
   sendStatus(): void {
-    if (this.isStatusQueued) return;
-    this.isStatusQueued = true;
-    const text = JSON.stringify(['status', { ...this.host.status(), ...(this.carriesBytes && { takesBytes: true }) }]);
+    const isQueued = this.queuedStatus !== null;
+    this.queuedStatus = JSON.stringify([
+      'status',
+      { ...this.host.status(), ...(this.carriesBytes && { takesBytes: true }) },
+    ]);
+    if (isQueued) return;
     this.send(() => {
-      this.isStatusQueued = false;
+      const text = this.queuedStatus!;
+      this.queuedStatus = null;
       return text;
     });
   }
@@ -157,6 +164,7 @@ export class Connection {
   private stop(): void {
     this.closed.abort(new RaftError('RAFT_CONNECTION_FAILED', 'the connection of the client has closed'));
     this.watches.cancelAll();
+    this.service?.close();
     this.incoming.complete();
   }
 
@@ -225,7 +233,18 @@ export class Connection {
         return this.watch(message);
       case 'credit':
         return this.watches.credit(message[1], message[2]);
+      case 'call':
+        this.service ??= new Service(this.host, this.permit, {
+          send: (encode) => this.send(encode),
+          sendStatus: () => this.sendStatus(),
+          failed: (id, error) => this.responses.failed(id, 0, error),
+          unsent: () => this.outbox.length,
+        });
+        return this.service.call(message);
+      case 'next':
+        return this.service?.next(message[1]);
       case 'cancel':
+        this.service?.cancel(message[1]);
         return this.watches.cancel(message[1]);
       case 'index': {
         // A restored cluster that has not jumped yet has no events below that index.

@@ -26,6 +26,8 @@ export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> &
 export interface Permit {
   /** @internal Takes the place of the node, to check each request or to name its sender. */
   readonly calls?: StateCalls;
+  /** Runs `call` if the client may use this route of the admin API, such as `POST /nodes/add`. Default: it may use none. */
+  perform?<T>(route: string, subject: string, call: () => Promise<T>): Promise<T>;
   /** Throws unless the client may read. */
   checkRead(): void;
   /** Calls `propose` if the client may write these `count` commands, and otherwise `deny`. */

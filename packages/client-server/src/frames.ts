@@ -20,10 +20,12 @@ function isMessage(message: unknown): message is ClientMessage {
       return isCount(second) && isObject(third) && isObject(fourth);
     case 'watch':
       return isObject(second) && isObject(third) && [third.from, third.progressIntervalMs, third.credit].every(isCount);
+    case 'call':
+      return typeof second === 'string' && Array.isArray(third) && isObject(fourth);
     case 'credit':
       return isCount(second);
     default:
-      return type === 'cancel' || type === 'index';
+      return type === 'cancel' || type === 'index' || type === 'next';
   }
 }
 

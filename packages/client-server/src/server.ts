@@ -17,6 +17,8 @@ export interface ClientServerOptions {
   readonly maxConnectionBufferedBytes?: number | undefined;
   /** @internal A budget that is shared with other routes of the server, instead of the two limits. */
   readonly budget?: ByteBudget;
+  /** Renders the metrics for Prometheus. Default: clients get none. */
+  readonly metrics?: Host['metrics'];
   /** Rewrites an error before it is sent. Default: unchanged. */
   readonly reword?: (error: RaftError) => Error;
 }
@@ -25,6 +27,7 @@ export interface ClientServerOptions {
 const statusEvents = [
   'leader.elected',
   'leader.lost',
+  'role.changed',
   'cluster.quorum.achieved',
   'cluster.quorum.lost',
   'node.stopped',
@@ -32,7 +35,11 @@ const statusEvents = [
 /** How long a closing connection waits for the client to confirm. */
 const closeGraceMs = 500;
 
-const everything: Permit = { checkRead() {}, write: (_, propose) => void propose() };
+const everything: Permit = {
+  checkRead() {},
+  write: (_, propose) => void propose(),
+  perform: (_route, _subject, call) => call(),
+};
 
 /** Serves the clients of one node. It listens on nothing: whoever has a connection passes it to `accept`. */
 export class ClientServer {
@@ -55,6 +62,7 @@ export class ClientServer {
       watches: { limit: maxClientWatches, open: 0 },
       frames: new Pacer(),
       commands: new Pacer(),
+      metrics: options.metrics,
       status: () => statusOf(node, maxFrameBytes),
       describe: (error) => this.#describe(error),
     };

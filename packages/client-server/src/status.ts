@@ -2,8 +2,11 @@ import type { NodeStatus } from '@raft/wire/client';
 import type { AnyNode } from './contracts.js';
 
 /** The status of a running node, for its clients. */
-export function statusOf(node: AnyNode, maxFrameBytes: number): NodeStatus {
-  const { leader, term, hasQuorum, lastApplied, nodes, restoredIndex } = node.clusterInfo();
+export function statusOf(
+  node: AnyNode & Pick<NonNullable<NodeStatus['service']>, 'tracing'>,
+  maxFrameBytes: number,
+): NodeStatus {
+  const { leader, term, hasQuorum, lastApplied, nodes, restoredIndex, quorumSize } = node.clusterInfo();
   return {
     nodeId: node.nodeId,
     clusterId: node.clusterId,
@@ -15,6 +18,7 @@ export function statusOf(node: AnyNode, maxFrameBytes: number): NodeStatus {
     urls: nodes.flatMap(({ adminUrl }) => adminUrl || []),
     maxFrameBytes,
     keepsOrder: true,
+    service: { role: node.role, quorumSize, leaderNode: nodes.find(({ id }) => id === leader), tracing: node.tracing },
     ...(restoredIndex !== undefined && { restoredIndex }),
   };
 }

@@ -8,6 +8,7 @@ import type { Settings } from './options.js';
 import { type Call, PendingCalls } from './pending.js';
 import { ReadCall, Reads } from './reads.js';
 import { Router, type RouterListener } from './router.js';
+import { Service } from './service.js';
 import { Watches } from './watches.js';
 import { WriteCall } from './write-call.js';
 import { Writes } from './writes.js';
@@ -22,6 +23,7 @@ export class Dispatcher implements Channel, RouterListener {
   private readonly urgentWrites = new Writes(this);
   readonly reads = new Reads(this);
   readonly watches = new Watches(this);
+  readonly service: Service = new Service(this);
   seen = 0;
   /** Set while `connect` waits. `isComplete`: every URL has responded or failed. */
   onProgress: ((isComplete: boolean) => void) | undefined;
@@ -44,6 +46,10 @@ export class Dispatcher implements Channel, RouterListener {
     return this.router.link !== null;
   }
 
+  get needsLink(): boolean {
+    return this.service.needsLink;
+  }
+
   writesOf({ isUrgent }: WriteCall): Writes {
     return isUrgent ? this.urgentWrites : this.writes;
   }
@@ -64,6 +70,7 @@ export class Dispatcher implements Channel, RouterListener {
     this.router.close();
     this.watches.close(reason);
     this.pending.rejectAll(reason);
+    this.service.rewind();
     this.keepAlive.close();
   }
 
@@ -72,6 +79,7 @@ export class Dispatcher implements Channel, RouterListener {
     this.urgentWrites.rewind();
     this.reads.rewind();
     this.watches.rewind();
+    this.service.rewind();
   }
 
   status(status: NodeStatus): void {
@@ -79,6 +87,7 @@ export class Dispatcher implements Channel, RouterListener {
     const { link } = this.router;
     if (link !== null) for (const writes of [this.writes, this.urgentWrites]) writes.status(link, status);
     this.wake();
+    this.service.received(status);
     this.onProgress?.(false);
     this.onStatus?.();
   }
@@ -103,6 +112,8 @@ export class Dispatcher implements Channel, RouterListener {
     if (response[0] === 'error') return this.failed(response[1], RaftError.fromJSON(response[2]));
     if (response[0] === 'result') this.result(response[1], response[2], response[3], response[4]);
     else if (response[0] === 'batch') this.batch(response[1], response[2], response[3]);
+    else if (response[0] === 'return') this.service.returned(response[1], response[2]);
+    else if (response[0] === 'event') this.service.onEvent?.(response[1]);
     else if (response[0] === 'index') this.watches.started(response[1], response[2]);
   }
 
@@ -114,6 +125,7 @@ export class Dispatcher implements Channel, RouterListener {
     this.isAwake = false;
     const { link } = this.router;
     if (link?.status == null) return this.router.resume();
+    this.service.send(link, link.status);
     // A node that belongs to no cluster yet may turn out to be of another one.
     const isMember = link.status.clusterUuid !== '';
     if (isMember) {
@@ -162,6 +174,7 @@ export class Dispatcher implements Channel, RouterListener {
     if (call instanceof WriteCall) this.writesOf(call).fail(call, error);
     else if (call !== undefined) this.pending.reject(call, error);
     else this.watches.get(id)?.fail(error);
+    this.service.failed(id, error);
   }
 
   private late(call: Call): RaftError {

@@ -17,6 +17,7 @@ import { checkIndex, closedError, invalid } from './errors.js';
 import { longestTimerMs } from './pending.js';
 import { ReadCall } from './reads.js';
 import { rules } from './rules.js';
+import type { Service } from './service.js';
 import { Watch } from './watch.js';
 import { numberingOf, WriteCall } from './write-call.js';
 
@@ -102,6 +103,8 @@ export class Client implements RemoteNode {
   readonly holdings = new Holdings();
   /** A `KvClient` sets `attachmentsOf`, so that its commands leave in the form that the log needs. */
   readonly commandHooks: MachineHooks = {};
+  /** Set while commands are traced. */
+  traces: { follow<T>(options: ApplyOptions, apply: (options: ApplyOptions) => Promise<T>): Promise<T> } | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(dispatcher: Dispatcher) {
@@ -174,6 +177,10 @@ export class Client implements RemoteNode {
     return this.#closing;
   }
 
+  get service(): Service {
+    return this.#dispatcher.service;
+  }
+
   /** Where the cluster is now, for a second connection to it. */
   get endpoints(): readonly string[] {
     return this.#dispatcher.router.endpoints;
@@ -219,6 +226,11 @@ export class Client implements RemoteNode {
   }
 
   #apply(command: unknown, options: ApplyOptions | undefined, offset: number): Promise<ApplyResult<unknown>> {
+    if (this.traces === undefined) return this.#write(command, options, offset);
+    return this.traces.follow(options ?? {}, (traced) => this.#write(command, traced, offset));
+  }
+
+  #write(command: unknown, options: ApplyOptions | undefined, offset: number): Promise<ApplyResult<unknown>> {
     return new Promise((resolve, reject) => {
       const dispatcher = this.#open();
       const { codec, applyTimeoutMs } = dispatcher.settings;

@@ -5,6 +5,8 @@ import { type Dial, Link, type LinkListener, type Response } from './link.js';
 import { normalUrl, type Settings } from './options.js';
 
 export interface RouterListener {
+  /** While true, a connection that answers is not given up for a better node. */
+  readonly needsLink?: boolean;
   /** `link` has changed: nothing more arrives from the previous one. */
   moved(): void;
   status(status: NodeStatus): void;
@@ -176,7 +178,8 @@ export class Router implements LinkListener {
 
   /** Whether a connection that has just answered should replace the current one. */
   private isBetter(probe: Link): boolean {
-    if (this.link === null || (!this.settings.isLocal && rankOf(probe) > rankOf(this.link))) return true;
+    if (this.link === null || (!this.settings.isLocal && rankOf(probe) > rankOf(this.link) && !this.listener.needsLink))
+      return true;
     const now = performance.now();
     if (now - this.patience.since > 2 * this.settings.pingTimeoutMs) this.patience.ms = leastPatienceMs;
     if (this.link.silentMs < this.patience.ms) return false;

@@ -5,6 +5,9 @@ import type { Kv } from './keys.js';
 import { checkInteger } from './options.js';
 
 const retryAfterMs = 100;
+/** A timer that is this late shows that the event loop was blocked. */
+const stallMs = 50;
+const maxExtensionMs = 1_000;
 
 /** Whether the cluster may well answer the next attempt, as after an election. */
 export function isTransient(error: unknown): boolean {
@@ -33,8 +36,18 @@ export class Scope extends AbortController implements Disposable {
     this.#timer = clock.setTimer(() => this.abort(reason()), delayMs);
   }
 
+  /** Like `abortAfter`, but a deadline that passes during a stall is extended once, because a response may be unread. */
+  timeOut(clock: Clock, timeoutMs: number, reason: () => unknown): void {
+    const deadline = clock.now() + timeoutMs;
+    this.#timer = clock.setTimer(() => {
+      if (clock.now() - deadline < stallMs) clock.defer(() => this.#timer && this.abort(reason()));
+      else this.abortAfter(clock, Math.min(timeoutMs, maxExtensionMs), reason);
+    }, timeoutMs);
+  }
+
   [Symbol.dispose](): void {
     this.#timer?.cancel();
+    this.#timer = undefined;
     for (const parent of this.#parents) parent.removeEventListener('abort', this.#follow);
   }
 }
@@ -64,7 +77,7 @@ export async function persist<T>(
   let cause: unknown;
   const late = (): RaftError =>
     new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, { cause, retryable: true });
-  if (timeoutMs !== undefined) scope.abortAfter(clock, timeoutMs, late);
+  if (timeoutMs !== undefined) scope.timeOut(clock, timeoutMs, late);
   const limit = scope.signal;
   for (;;) {
     try {

@@ -105,7 +105,14 @@ export {
   TimeoutError,
 } from './contracts/errors.js';
 export type { Gate } from './contracts/gate.js';
-export { type Logger, type LoggerLike, type LogMethod, silentLogger, toLogger } from './contracts/logger.js';
+export {
+  type AnyLogger,
+  type Logger,
+  type LoggerLike,
+  type LogMethod,
+  silentLogger,
+  toLogger,
+} from './contracts/logger.js';
 export type { ClockContext, MachineHooks } from './contracts/machine-hooks.js';
 export type {
   AppendRequest,

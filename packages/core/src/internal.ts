@@ -7,6 +7,7 @@ export { birthOf } from './log/origin.js';
 export { AttachedValue, decodeAsAttached } from './node/config/attachments.js';
 export { fromLogForm, type ReceivedCommand, toLogForm } from './node/config/log-form.js';
 export { type Holding, Holdings } from './node/holdings.js';
+export { Emitter, type EventListener } from './node/loop/emitter.js';
 export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js';
 export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
 export { type ByteAccount, ByteBudget, type ByteLimits } from './util/byte-budget.js';

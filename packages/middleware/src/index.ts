@@ -5,7 +5,14 @@ export { toKoa } from './adapters/koa.js';
 export { requestOf as nodeRequest, send as sendResponse } from './adapters/node-http.js';
 export { type ForwardOptions, forward, wasForwarded } from './forward.js';
 export { adminOrigin, leaderUrlOf, type UrlOf } from './leader-url.js';
-export { type ConsensusNode, compose, type Middleware, type MiddlewareContext } from './middleware.js';
+export {
+  type ConsensusNode,
+  compose,
+  type JoinedNode,
+  type Middleware,
+  type MiddlewareContext,
+  type RoutedNode,
+} from './middleware.js';
 export { type Problem, type ProblemContext, type ProblemDocument, problemOf, problemResponse } from './problem.js';
 export { type ReadJsonOptions, readJson } from './read-json.js';
 export { addLeaderHeader, consensusHeaders } from './rules/consensus-headers.js';

@@ -1,5 +1,5 @@
 import type { NodeInfo } from '@raft/core';
-import type { ConsensusNode } from './middleware.js';
+import { clusterOf, type RoutedNode } from './middleware.js';
 
 /** Returns the origin of a member's HTTP service, `http://host:port`, or null if it is unknown. */
 export type UrlOf = (member: NodeInfo) => string | null;
@@ -15,7 +15,8 @@ export const adminOrigin: UrlOf = ({ adminUrl }) => parsed(adminUrl)?.origin ?? 
 const adminServerPort = Symbol.for('@raft/admin-http.port');
 
 /** Whether this node's `adminUrl` leads to a server that has only the admin API. The other members are assumed to be alike. */
-function hasSeparateAdminServer(node: ConsensusNode, members: readonly NodeInfo[]): boolean {
+function hasSeparateAdminServer(node: RoutedNode, members: readonly NodeInfo[]): boolean {
+  if ('routing' in node) return true;
   const url = parsed(members.find(({ id }) => id === node.nodeId)?.adminUrl);
   if (url === null) return false;
   return Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === Reflect.get(node, adminServerPort);
@@ -27,8 +28,8 @@ function hasSeparateAdminServer(node: ConsensusNode, members: readonly NodeInfo[
  * @param urlOf default: the leader's `appUrl`, or else the origin of its `adminUrl` unless that is a separate server
  * @internal
  */
-export function leaderUrlOf(node: ConsensusNode, urlOf?: UrlOf): string | null {
-  const { nodes } = node.clusterInfo();
+export function leaderUrlOf(node: RoutedNode, urlOf?: UrlOf): string | null {
+  const { nodes } = clusterOf(node);
   const leader = nodes.find(({ id }) => id === node.leader);
   if (leader === undefined) return null;
   if (urlOf !== undefined) return urlOf(leader);

@@ -1,10 +1,26 @@
-import type { RaftNode } from '@raft/core';
+import type { ClusterInfo, NodeInfo, RaftNode } from '@raft/core';
 
 /** The part of a `RaftNode` that the middleware uses. */
 export type ConsensusNode = Pick<
   RaftNode<never, unknown, never, unknown>,
   'nodeId' | 'clusterId' | 'term' | 'role' | 'leader' | 'isLeader' | 'clusterInfo' | 'stats' | 'catchUp'
 >;
+
+/** The part of the result of `joinCluster` that the middleware uses. */
+export interface JoinedNode extends Omit<ConsensusNode, 'role' | 'clusterInfo' | 'stats'> {
+  readonly role: string;
+  readonly routing: { readonly index: number; readonly quorumSize: number; readonly leaderNode: NodeInfo | undefined };
+}
+
+/** A `RaftNode`, or the result of `joinCluster`. */
+export type RoutedNode = ConsensusNode | JoinedNode;
+
+/** What is known of the cluster without a round trip. Of the members, a joined process knows only the leader. */
+export function clusterOf(node: RoutedNode): Pick<ClusterInfo, 'hasQuorum' | 'quorumSize' | 'healthyNodes' | 'nodes'> {
+  if (!('routing' in node)) return node.clusterInfo();
+  const { quorumSize, leaderNode } = node.routing;
+  return { hasQuorum: node.leader !== null, quorumSize, healthyNodes: null, nodes: leaderNode ? [leaderNode] : [] };
+}
 
 export interface MiddlewareContext {
   /** Calls `change` with the headers of the final response, just before they are sent. */

@@ -1,4 +1,5 @@
 export { type JoinedCluster, type JoinedStateMachine, joinCluster } from './join.js';
 export type { JoinAsClient, JoinAsMember, JoinOptions, WithStateMachine } from './join-options.js';
+export type { ClusterService, MemberStatus } from './service/api.js';
 export { type StartedNode, startNode } from './start.js';
 export type { StartOptions } from './start-options.js';

@@ -2,14 +2,14 @@ import { isAbsolute, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { ConnectOptions } from '@raft/client';
 import type { Config } from '@raft/config';
-import { callRules, type LoggerLike, OptionRules, type PeerAddress } from '@raft/core';
+import { type AnyLogger, callRules, OptionRules, type PeerAddress } from '@raft/core';
 import type { MemberPlan } from './thread/protocol.js';
 
 interface CommonOptions {
   /** Locks and leases are renewed while the event loop is blocked, for up to this many milliseconds. Default 30,000. */
   readonly maxStallMs?: number | undefined;
   /** Default: warnings and errors go to standard error. */
-  readonly logger?: LoggerLike | undefined;
+  readonly logger?: AnyLogger | undefined;
   /** Aborts the wait for the cluster. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -60,7 +60,7 @@ const common = new OptionRules({
     maxStallMs: (value) =>
       typeof value === 'number' && value >= leastStallMs ? undefined : `at least ${leastStallMs} milliseconds`,
     logger: (value) =>
-      typeof (value as LoggerLike).warn === 'function' ? undefined : 'a logger, such as pino or console',
+      typeof (value as AnyLogger).warn === 'function' ? undefined : 'a logger, such as pino or console',
     signal: (value) => (typeof (value as AbortSignal).aborted === 'boolean' ? undefined : 'an AbortSignal'),
   },
   // Each option decides which cluster the process joins, or how safely, so no unknown one is harmless.

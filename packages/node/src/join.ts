@@ -1,11 +1,14 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
 import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
 import { Membership } from './host/membership.js';
 import { checkJoinOptions, type JoinOptions, stopRules, type WithStateMachine } from './join-options.js';
+import { type ClusterService, withService } from './service/api.js';
+import { remoteService } from './service/remote.js';
 
-interface Joined extends AsyncDisposable {
+interface Joined extends AsyncDisposable, ClusterService {
   /**
    * Takes no new locks or jobs, aborts the signals of those that this process has, and waits up to `timeoutMs` for
    * their holders to release them. The rest expires, unless `releaseAfterMs` is given.
@@ -39,6 +42,7 @@ export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
 export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | JoinedStateMachine> {
   const options = checkJoinOptions(given, arguments[1]);
   const membership = await Membership.join(options);
+  const service = await remoteService(membership, options);
   const { client, renewer } = membership;
   // It is often passed to `process.once`, which calls it with the name and number of a signal.
   const stop = async (how?: StopOptions): Promise<void> =>
@@ -53,6 +57,9 @@ export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | J
     ...(renewer && { renewer }),
   };
   if (options.stateMachine === undefined)
-    return { ...joined, kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode) };
-  return { ...joined, ...node, watch: membership.watch };
+    return withService(
+      { ...joined, kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode) },
+      service,
+    );
+  return withService({ ...joined, ...node, watch: membership.watch }, service);
 }

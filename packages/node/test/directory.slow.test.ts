@@ -1,10 +1,10 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lock } from '@raft/coordination';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { joinCluster, startNode } from '../src/index.ts';
-import { eventually, newFolder, program, quiet, recordingLogger } from './support/setting.ts';
+import { builtUrl, eventually, newFolder, program, quiet, recordingLogger } from './support/setting.ts';
 
 const bank = new URL('support/bank.mjs', import.meta.url);
 const extendedMap = new URL('support/fragile-map.mjs', import.meta.url);
@@ -119,4 +119,33 @@ it('says that it waits for a suspended process, and joins when that one resumes'
   await eventually(() => logger.warnings.join()).toContain('suspended');
   owner.signal('SIGCONT');
   await (await joining).stop();
+});
+
+it('lets a rolling reload of cluster workers rotate the secret and add a peer', async () => {
+  const ports = await freePorts(3);
+  const peers = ['a', 'b', 'c'].map((id, i) => `${id}=127.0.0.1:${ports[i]}`);
+  const before = { peers: peers.slice(0, 2), secret: 'old-'.repeat(10), config: quiet };
+  const after = { ...before, peers, secret: 'new-'.repeat(10) };
+  const exec = join(newFolder(), 'worker.mjs');
+  writeFileSync(
+    exec,
+    `import { joinCluster } from '${builtUrl('node')}';
+    const { kv, stop } = await joinCluster(JSON.parse(process.env.OPTIONS));
+    process.on('message', (what) => (what === 'stop' ? stop() : kv.set('k', 1, { timeoutMs: 30000 })).then(() => process.send('done')));
+    process.send('ready');`,
+  );
+  await using primary = program(
+    { exec, before, after, members: ['a', 'b'].map((id) => ({ id, dir: newFolder() })) },
+    `const [{ default: cluster }, { once }] = [await import('node:cluster'), await import('node:events')];
+    cluster.setupPrimary({ exec: options.exec, execArgv: [] });
+    cluster.on('exit', () => process.exit(1));
+    const answered = (workers) => Promise.all(workers.map((worker) => once(worker, 'message').then(() => worker)));
+    const start = (more) => answered(options.members.map((member) => cluster.fork({ OPTIONS: JSON.stringify({ ...member, ...more }) })));
+    const tell = (workers, what) => answered(workers.filter((worker) => worker.send(what)));
+    const [old, current] = [await start(options.before), await start(options.after)];
+    await tell(old, 'stop');
+    await tell(current, 'write');
+    console.log('reloaded');`,
+  );
+  await primary.prints(/reloaded/);
 });

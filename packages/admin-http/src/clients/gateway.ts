@@ -30,7 +30,14 @@ export class ClientGateway {
     const { maxBodyBytes: maxFrameBytes = defaultBodyBytes, maxClientConnections, maxClientWatches } = options;
     this.identities = options.access && new Identities(node, options.access);
     const reword = (error: RaftError): Error => reworded(error, options);
-    this.clients = new ClientServer(node, { maxFrameBytes, maxClientConnections, maxClientWatches, budget, reword });
+    this.clients = new ClientServer(node, {
+      maxFrameBytes,
+      maxClientConnections,
+      maxClientWatches,
+      budget,
+      reword,
+      metrics: async () => options.metrics?.(''),
+    });
   }
 
   async upgrade(message: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {

@@ -2,6 +2,7 @@ import type { Permit as ClientPermit } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 import type { Credentials, Identities, Identity } from '../access/identify.js';
 import { StateCalls } from '../access/state-calls.js';
+import { routes } from '../routes/index.js';
 
 /** The credentials of a connection. They are checked at every use, because they can be revoked while it is open. */
 export class Permit implements ClientPermit {
@@ -45,6 +46,14 @@ export class Permit implements ClientPermit {
       .catch((error: unknown) => {
         if (!isAllowed) deny(error);
       });
+  }
+
+  async perform<T>(route: string, subject: string, call: () => Promise<T>): Promise<T> {
+    const { role, allowsUsers = false } = routes.find(({ method, path }) => `${method} ${path}` === route)!;
+    this.checkRead();
+    const { request } = this.identities.authorize(this.credentials, route, role ?? 'read', allowsUsers);
+    if (role === 'read') return call();
+    return this.identities.access.perform({ ...request, action: `${route} ${subject}`.trim() }, call);
   }
 
   private authorize(action: string, role: 'read' | 'write'): Identity {

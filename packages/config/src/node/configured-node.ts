@@ -79,6 +79,18 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     return this.#companions.find(({ admission }) => admission !== undefined)?.admission;
   }
 
+  /** @internal How clients are to trace their commands; undefined if tracing is disabled. */
+  get tracing(): { readonly name: string; readonly sampleRate: number } | undefined {
+    const { enabled, service_name: name, sample_rate: sampleRate } = this.#config.observability.tracing;
+    return enabled ? { name, sampleRate } : undefined;
+  }
+
+  /** @internal Like `metrics`, but a node without an admin API starts to collect them at the first call. */
+  async metricsOnDemand(accept?: string): Promise<MetricsPage | undefined> {
+    if (!this.#config.admin_api.enabled) await this.#observation.startMetrics(this);
+    return this.metrics(accept);
+  }
+
   override start(): Promise<void> {
     if (this.state !== 'created') return super.start();
     this.#starting ??= this.#startAll();

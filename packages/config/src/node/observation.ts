@@ -54,6 +54,11 @@ export class Observation implements Companion {
     return this.#instrumentation?.metrics(accept);
   }
 
+  async startMetrics(node: AnyConfiguredNode): Promise<void> {
+    this.#tools ??= await tools();
+    if (this.#instrumentation === undefined) this.#count(node, { ...node.config.observability.metrics, enabled: true });
+  }
+
   get isTracing(): boolean {
     return this.#commands !== undefined;
   }

@@ -1,3 +1,5 @@
+import { inspect } from 'node:util';
+
 /** Logs one line: structured fields first, then the message. */
 export type LogMethod = (fields: Readonly<Record<string, unknown>>, message: string) => void;
 
@@ -14,6 +16,11 @@ export interface Logger {
 
 /** What a `logger` option takes: a `Logger`, or an object without `child`, such as `console`. */
 export type LoggerLike = Omit<Logger, 'child'> & Partial<Pick<Logger, 'child'>>;
+
+/** A `LoggerLike`, or a logger that takes the message first: winston's or Nest's. */
+export type AnyLogger = LoggerLike | { warn(message: string): unknown; error(message: string): unknown };
+
+type Level = Exclude<keyof Logger, 'child'>;
 
 const silent: LogMethod = () => {};
 
@@ -41,22 +48,54 @@ const consoleLogger: LoggerLike = {
   error: printed('error'),
 };
 
+/** The methods that can stand for each level. The first that a logger has is used. */
+const methodNames: Readonly<Record<Level, readonly string[]>> = {
+  trace: ['trace', 'silly', 'verbose'],
+  debug: ['debug'],
+  info: ['info', 'log'],
+  warn: ['warn', 'warning'],
+  error: ['error'],
+};
+
 /**
- * Returns the logger if it has `child`, or else a wrapper that adds it. For `console`, only `info`, `warn` and `error`
+ * Returns a logger with pino's interface as it is, and adapts any other. For `console`, only `info`, `warn` and `error`
  * are used.
  * @internal
  */
-export function toLogger(given: LoggerLike): Logger {
+export function toLogger(given: AnyLogger): Logger {
   if (given === console) return withBindings(consoleLogger, {});
-  return hasChild(given) ? given : withBindings(given, {});
+  const has = (name: string): boolean => typeof Reflect.get(given, name) === 'function';
+  const isWinston = 'transports' in given && has('log');
+  const isNest = has('log') && !has('info');
+  if (!isWinston && ['child', ...Object.keys(methodNames)].every(has)) return given as Logger;
+  const argumentsOf = isWinston ? forWinston : isNest ? forNest : (...line: Parameters<LogMethod>) => line;
+  const at = (level: Level): LogMethod => {
+    const name = methodNames[level].find(has);
+    if (name === undefined || Reflect.get(given, name) === silent) return silent;
+    return (fields, message) => Reflect.apply(Reflect.get(given, name), given, argumentsOf(fields, message));
+  };
+  return withBindings(
+    { trace: at('trace'), debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') },
+    {},
+  );
 }
 
-function hasChild(logger: LoggerLike): logger is Logger {
-  return typeof logger.child === 'function';
+/** winston's JSON format would print a nested error as `{}`. */
+function forWinston(...[fields, message]: Parameters<LogMethod>): unknown[] {
+  const { err } = fields;
+  return [
+    message,
+    err instanceof Error ? { ...fields, err: { ...err, message: err.message, stack: err.stack } } : fields,
+  ];
+}
+
+/** Nest would print a second argument as a line of its own. */
+function forNest(...[fields, message]: Parameters<LogMethod>): unknown[] {
+  return [Object.keys(fields).length === 0 ? message : `${message} ${inspect(fields, { breakLength: Infinity })}`];
 }
 
 function withBindings(logger: LoggerLike, bindings: Readonly<Record<string, unknown>>): Logger {
-  const at = (level: Exclude<keyof Logger, 'child'>): LogMethod =>
+  const at = (level: Level): LogMethod =>
     logger[level] === silent ? silent : (fields, message) => logger[level]({ ...bindings, ...fields }, message);
   return {
     trace: at('trace'),

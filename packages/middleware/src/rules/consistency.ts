@@ -1,6 +1,6 @@
 import { type Consistency, RaftError, type ReadOptions } from '@raft/core';
 import { leaderUrlOf } from '../leader-url.js';
-import type { ConsensusNode, Middleware } from '../middleware.js';
+import type { Middleware, RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 
 const levels: Readonly<Record<string, Consistency>> = {
@@ -48,7 +48,7 @@ export interface ConsistencyOptions {
  * @throws {RaftError} `RAFT_VALIDATION` for an unknown `minimum`
  */
 export function consistency(
-  node: ConsensusNode,
+  node: RoutedNode,
   level: ConsistencyLevel = 'linearizable',
   options: ConsistencyOptions = {},
 ): Middleware {

@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
 import { leaderUrlOf } from '../leader-url.js';
-import type { ConsensusNode, Middleware } from '../middleware.js';
+import type { Middleware, RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 import { indexHeader, setIndex } from './consensus-headers.js';
 
@@ -8,7 +8,7 @@ import { indexHeader, setIndex } from './consensus-headers.js';
  * Adds the node's applied index to every response, as `X-Consensus-Index`. A client that sends the header back sees at
  * least that state, including its own writes, on any node.
  */
-export function readYourWrites(node: ConsensusNode, options: { readonly timeoutMs?: number } = {}): Middleware {
+export function readYourWrites(node: RoutedNode, options: { readonly timeoutMs?: number } = {}): Middleware {
   return async (request, { onResponse }) => {
     onResponse((headers) => setIndex(headers, node));
     const token = request.headers.get(indexHeader);

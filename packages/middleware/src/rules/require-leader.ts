@@ -2,7 +2,7 @@ import { NotLeaderError, RaftError } from '@raft/core';
 import { forward, sameAt, wasForwarded } from '../forward.js';
 import { leaderUrlOf, type UrlOf } from '../leader-url.js';
 import { isSafeMethod } from '../methods.js';
-import type { ConsensusNode, Middleware } from '../middleware.js';
+import { clusterOf, type Middleware, type RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 
 export interface RequireLeaderOptions {
@@ -20,8 +20,8 @@ export interface RequireLeaderOptions {
   readonly timeoutMs?: number;
 }
 
-function withoutUrl(node: ConsensusNode, error: RaftError, { mode, urlOf }: RequireLeaderOptions): RaftError {
-  const leader = node.clusterInfo().nodes.find(({ id }) => id === node.leader);
+function withoutUrl(node: RoutedNode, error: RaftError, { mode, urlOf }: RequireLeaderOptions): RaftError {
+  const leader = clusterOf(node).nodes.find(({ id }) => id === node.leader);
   const unset = 'it has no application URL. Set the option appUrl on every node';
   const byDefault = leader?.version == null ? 'its appUrl is not known yet. Try again' : unset;
   const cause = urlOf === undefined ? byDefault : 'urlOf returned null for it';
@@ -30,7 +30,7 @@ function withoutUrl(node: ConsensusNode, error: RaftError, { mode, urlOf }: Requ
 }
 
 /** Passes requests to the application on the leader only. */
-export function requireLeader(node: ConsensusNode, options: RequireLeaderOptions = {}): Middleware {
+export function requireLeader(node: RoutedNode, options: RequireLeaderOptions = {}): Middleware {
   const { mode = 'reject', urlOf, timeoutMs = 30_000 } = options;
   return async (request) => {
     if (node.isLeader) return undefined;
@@ -54,7 +54,7 @@ export function requireLeader(node: ConsensusNode, options: RequireLeaderOptions
 }
 
 /** Like `requireLeader`, but any node serves GET, HEAD and OPTIONS. */
-export function readOnlyRouting(node: ConsensusNode, options?: RequireLeaderOptions): Middleware {
+export function readOnlyRouting(node: RoutedNode, options?: RequireLeaderOptions): Middleware {
   const onLeader = requireLeader(node, options);
   return (request, context) => (isSafeMethod(request.method) ? undefined : onLeader(request, context));
 }

@@ -1,12 +1,12 @@
 import { NoQuorumError } from '@raft/core';
 import { leaderUrlOf } from '../leader-url.js';
-import type { ConsensusNode, Middleware } from '../middleware.js';
+import { clusterOf, type Middleware, type RoutedNode } from '../middleware.js';
 import { problemResponse } from '../problem.js';
 
 /** Responds with 503 while this node has no quorum, so nothing can be committed. */
-export function requireQuorum(node: ConsensusNode): Middleware {
+export function requireQuorum(node: RoutedNode): Middleware {
   return () => {
-    const { hasQuorum, quorumSize: required, healthyNodes: available, nodes } = node.clusterInfo();
+    const { hasQuorum, quorumSize: required, healthyNodes: available, nodes } = clusterOf(node);
     if (hasQuorum) return undefined;
     const silent = nodes.filter(({ suffrage, status }) => suffrage === 'voter' && status !== 'active');
     const missing = available === null ? null : silent.map(({ id }) => id);

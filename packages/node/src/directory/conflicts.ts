@@ -24,7 +24,7 @@ export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap
 }
 
 /** For a member that runs. The process may have to take it over at any time, and its peers must still reach it. */
-export function conflictWithRunning(running: Profile, given: Profile): string | null {
+export function conflictWithRunning(running: Profile, given: Profile, isReload = false): string | null {
   if (running.fingerprint === given.fingerprint) return null;
   const conflict = conflictWithRecord(running, given);
   if (conflict !== null) return conflict;
@@ -32,7 +32,7 @@ export function conflictWithRunning(running: Profile, given: Profile): string | 
   if (running.clusterId !== given.clusterId)
     return `is of the cluster '${running.clusterId}', not '${given.clusterId}'`;
   if (running.isEncrypted !== given.isEncrypted) return 'has another value of security.enable_encryption';
-  if (!running.hasPeers) return null;
+  if (!running.hasPeers || isReload) return null;
   if (running.secretDigest !== given.secretDigest) return 'has another secret';
   if (running.transport !== given.transport || running.hasTls !== given.hasTls)
     return 'has another transport or TLS setting';

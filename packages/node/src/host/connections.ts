@@ -1,5 +1,6 @@
 /** Connects the application's thread: to the member of its folder, or to members on other machines. */
 
+import cluster from 'node:cluster';
 import { clearInterval, setInterval } from 'node:timers';
 import { MessageChannel } from 'node:worker_threads';
 import { type Client, type LocalClient, localClient } from '@raft/client/carrier';
@@ -51,7 +52,11 @@ export function connectLocally(
       return !isStopping();
     },
   };
-  const dial = localDial(dir, { ...hello, ...(profile && { profile }), pid: process.pid }, own);
+  const dial = localDial(
+    dir,
+    { ...hello, ...(profile && { profile }), pid: process.pid, ...(cluster.isWorker && { primary: process.ppid }) },
+    own,
+  );
   const { client, connected, redial } = localClient(`the member in ${dir}`, dial, codec);
   thread.on('serving', () => {
     isServing = true;

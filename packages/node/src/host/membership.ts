@@ -23,6 +23,9 @@ export class Membership {
     this.#onEnd = resolve;
   });
 
+  /** Resolves at the end, with the failure if there was one. */
+  readonly ended = this.#ended.then(() => this.#failure);
+
   static async join(options: JoinOptions & Partial<WithStateMachine>): Promise<Membership> {
     const membership = new Membership();
     const { signal } = options;

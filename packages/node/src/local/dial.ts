@@ -49,7 +49,7 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     const port = own.connect();
     if (port !== undefined) return portWire(port, events);
     const framed = new FramedSocket(connectTo(dir));
-    framed.notify({ ...hello, type: 'hello', canTakeOver: own.prepare !== undefined });
+    framed.notify({ ...hello, type: 'hello', wasServed, canTakeOver: own.prepare !== undefined });
     framed.socket.once('connect', () => own.waitsFor?.(unresponsive));
     framed.socket.once('data', () => {
       wasServed = true;

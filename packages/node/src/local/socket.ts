@@ -24,6 +24,10 @@ export interface Hello {
   /** Version 0.2.0 sends neither, and nor does a thread that renews leases. */
   readonly profile?: Profile;
   readonly pid?: number;
+  /** For a worker of `node:cluster`, as under pm2: the process id of its primary. */
+  readonly primary?: number;
+  /** The client has used this directory's member before. */
+  readonly wasServed?: boolean;
 }
 
 export type Notice =

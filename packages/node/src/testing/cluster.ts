@@ -1,13 +1,16 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
 import { type JsonValue, type KvClient, KvStateMachine } from '@raft/kv';
+import { type ClusterService, withService } from '../service/api.js';
 import { startMember } from './member.js';
 import { defaultHandlerWaitMs, isDuration, rules, type TestClusterOptions, timeOf } from './options.js';
 import { clusterStopped, startProcess, type TestProcess } from './process.js';
 import { Renewals } from './renewals.js';
+import { testService } from './service.js';
 import { VirtualTime } from './virtual-time.js';
 
 /** A cluster in memory and in virtual time. Its functions can be destructured, and `await using` stops it. */
-export interface TestCluster extends AsyncDisposable {
+export interface TestCluster extends AsyncDisposable, ClusterService {
   /** The map, as the test's own process sees it. Calls complete without `advance`. */
   readonly kv: KvClient<JsonValue>;
   /** Lets this many milliseconds pass. Resolves once the keys, leases, jobs and cron ticks that fell due are dealt with. */
@@ -50,7 +53,7 @@ export async function createTestCluster(options?: TestClusterOptions): Promise<T
     return stopping;
   };
 
-  return {
+  const cluster: Omit<TestCluster, keyof ClusterService> = {
     kv: own.process.kv,
     async advance(ms) {
       if (!isDuration(ms)) {
@@ -72,4 +75,5 @@ export async function createTestCluster(options?: TestClusterOptions): Promise<T
     stop,
     [Symbol.asyncDispose]: stop,
   };
+  return withService(cluster, testService(member, time));
 }

@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import type { MessagePort } from 'node:worker_threads';
 import { ClientServer } from '@raft/client-server';
-import { RaftError, type RaftNode } from '@raft/core';
+import type { ConfiguredNode } from '@raft/config';
+import { RaftError } from '@raft/core';
 import { conflictWithRunning, servesMore } from '../directory/conflicts.js';
 import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';
@@ -24,14 +25,14 @@ export class LocalServer {
   #removeFile = (): void => {};
 
   constructor(
-    private readonly node: RaftNode,
+    private readonly node: ConfiguredNode,
     private readonly plan: MemberPlan,
     private readonly maxFrameBytes: number,
     private readonly profile: Profile,
     /** Called for a process that would serve more ports. `prepare` says whether that process is ready to take over. */
     private readonly offer: (hello: Hello, prepare: () => Promise<boolean>) => Promise<void>,
   ) {
-    this.#clients = new ClientServer(node, { maxFrameBytes });
+    this.#clients = new ClientServer(node, { maxFrameBytes, metrics: () => node.metricsOnDemand() });
   }
 
   /** The node must be running. */
@@ -114,10 +115,12 @@ export class LocalServer {
     }
   }
 
-  #conflictWith({ profile }: Hello): string | null {
-    if (profile === undefined) return null;
+  #conflictWith({ profile, primary, wasServed }: Hello): string | null {
+    // During a rolling reload, workers of one primary run with the old and the new options side by side.
+    const isSibling = primary === process.ppid;
+    if (profile === undefined || (isSibling && wasServed)) return null;
     const hasPeers = this.profile.hasPeers || this.node.clusterInfo().nodes.length > 1;
-    const conflict = conflictWithRunning({ ...this.profile, hasPeers }, profile);
+    const conflict = conflictWithRunning({ ...this.profile, hasPeers }, profile, isSibling);
     const next = `Give the options of process ${process.pid}, which runs it. To change them, first stop all processes of this dir`;
     return conflict && `it ${conflict}. ${next}`;
   }

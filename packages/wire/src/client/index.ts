@@ -15,4 +15,5 @@ export {
   type ReadFields,
   type WatchFields,
 } from './messages.js';
+export { type ServiceCallName, serviceCalls } from './service-calls.js';
 export { decodeValue, encodeBytes, encodeProperty, encodeValue, type WireValue } from './values.js';

@@ -1,5 +1,5 @@
 /** The messages between `@raft/client` and the admin API. See docs/internals/client-protocol.md. */
-import type { ApplyOptions, RaftErrorJson, ReadOptions } from '@raft/core';
+import type { ApplyOptions, NodeInfo, RaftErrorJson, RaftEvent, ReadOptions, Role } from '@raft/core';
 import type { WireValue } from './values.js';
 
 /** The WebSocket subprotocol. An incompatible change gets a new name. */
@@ -41,6 +41,15 @@ export type ClientMessage =
     ]
   | readonly [type: 'read', id: number, timeoutMs: number, query: WireValue, fields: ReadFields]
   | readonly [type: 'watch', id: number, query: WireValue, fields: WatchFields]
+  /** One of `serviceCalls`. Only for a node whose status has `service`. `cancel` aborts it. */
+  | readonly [
+      type: 'call',
+      id: number,
+      name: string,
+      args: readonly unknown[],
+      options: Readonly<Record<string, unknown>>,
+    ]
+  | readonly [type: 'next', id: number]
   | readonly [type: 'credit', id: number, batches: number]
   | readonly [type: 'cancel', id: number]
   /** Requests the applied index. The response precedes those to all later messages. */
@@ -48,6 +57,8 @@ export type ClientMessage =
   | readonly [type: 'ping'];
 
 export type NodeMessage =
+  | readonly [type: 'return', id: number, value: unknown]
+  | readonly [type: 'event', event: RaftEvent]
   /** `term` is 0 for a read. */
   | readonly [type: 'result', id: number, index: number, term: number, value: WireValue]
   | readonly [type: 'batch', id: number, index: number, events: WireValue]
@@ -78,6 +89,14 @@ export interface NodeStatus {
   readonly keepsOrder?: boolean;
   /** The node and its carrier accept binary frames. */
   readonly takesBytes?: boolean;
+  /** Absent if the node's release takes no `call` messages. */
+  readonly service?: {
+    readonly role: Role;
+    readonly quorumSize: number;
+    readonly leaderNode?: NodeInfo | undefined;
+    /** Set if clients are to trace their commands. */
+    readonly tracing?: { readonly name: string; readonly sampleRate: number } | undefined;
+  };
   /** See `ClusterInfo.restoredIndex`. */
   readonly restoredIndex?: number;
 }

@@ -36,6 +36,12 @@ export class Emitter {
 
   off<T extends RaftEventType>(type: T, listener: EventListener<T>): void {
     this.listeners.get(type)?.delete(listener as Listener);
+    if (this.listenerCount(type) === 0) this.listeners.delete(type);
+  }
+
+  /** The types that have listeners; null while a stream takes all. */
+  get wanted(): readonly RaftEventType[] | null {
+    return this.streams.size > 0 ? null : [...this.listeners.keys()].filter((type) => this.listenerCount(type) > 0);
   }
 
   listenerCount(type: RaftEventType): number {
@@ -50,6 +56,12 @@ export class Emitter {
     // One member of the union: `type` and `data` belong together by the signature.
     const event = { type, nodeId, clusterId, timestamp: this.wallNow(), data } as RaftEvent;
     observer?.happened?.(event);
+    this.deliver(event);
+  }
+
+  /** Passes on a complete event, which may be another node's. */
+  deliver(event: RaftEvent): void {
+    const listeners = this.listeners.get(event.type);
     if (listeners !== undefined) this.callAll(listeners, event);
     for (const stream of this.streams) stream.push(event);
   }
