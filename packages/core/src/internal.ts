@@ -3,7 +3,11 @@
  * @internal
  * @module
  */
+
+export type { PartVersions, VersionedParts } from './contracts/machine-hooks.js';
+export { startStream } from './disk/snapshot-format.js';
 export { birthOf } from './log/origin.js';
+export { applicationVersionOf, checkPartVersions } from './node/config/application-version.js';
 export { AttachedValue, decodeAsAttached } from './node/config/attachments.js';
 export { fromLogForm, type ReceivedCommand, toLogForm } from './node/config/log-form.js';
 export { type Holding, Holdings } from './node/holdings.js';
@@ -13,3 +17,4 @@ export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
 export { type ByteAccount, ByteBudget, type ByteLimits } from './util/byte-budget.js';
 export { OptionRules } from './util/option-rules.js';
 export { Pacer } from './util/pacer.js';
+export { isPromiseLike } from './util/promise-like.js';

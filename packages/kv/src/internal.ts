@@ -15,3 +15,5 @@ export { inWaves, writeInParts } from './client/parts.js';
 export { kindPrefix, type RecipeKind, recipeName, recipePrefix } from './recipes/layout.js';
 export { isJobId, queueKeyOf, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
 export type { QueueStep } from './recipes/queue/types.js';
+export { ByteQueue } from './snapshot/byte-queue.js';
+export { withMachinesMagic } from './snapshot/format.js';

@@ -1,11 +1,31 @@
-import { isAbsolute, resolve } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { ConnectOptions } from '@raft/client';
 import type { Config } from '@raft/config';
-import { type AnyLogger, callRules, OptionRules, type PeerAddress } from '@raft/core';
+import {
+  type AnyLogger,
+  callRules,
+  type Discovery,
+  OptionRules,
+  type PeerAddress,
+  type Storage,
+  type Transport,
+} from '@raft/core';
+import {
+  type LoadedMachine,
+  type MachineSource,
+  type Machines,
+  machinesProblem,
+  sourceProblem,
+} from './machines/source.js';
 import type { MemberPlan } from './thread/protocol.js';
 
 interface CommonOptions {
+  /**
+   * False runs the member, and renews leases, in the application's event loop. True demands a thread. Default: a thread,
+   * unless only the application can load a state machine.
+   */
+  readonly thread?: boolean | undefined;
   /** Locks and leases are renewed while the event loop is blocked, for up to this many milliseconds. Default 30,000. */
   readonly maxStallMs?: number | undefined;
   /** Default: warnings and errors go to standard error. */
@@ -22,8 +42,12 @@ export interface JoinAsMember extends CommonOptions {
   readonly id?: string;
   /** The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of objects. */
   readonly peers?: string | readonly (string | PeerAddress)[];
-  /** Instead of `peers`: the group `discovery` of the configuration. Install the package of its `type`. */
-  readonly discovery?: Config['discovery'];
+  /** Instead of `peers`: the group `discovery` of the configuration. Install the package of its `type`. With `thread: false`, also an object. */
+  readonly discovery?: Config['discovery'] | Discovery;
+  /** With `thread: false`: a store in place of the configured one. Other processes cannot share such a member. */
+  readonly storage?: Storage | undefined;
+  /** With `thread: false`: a transport in place of the configured one. */
+  readonly transport?: Transport | undefined;
   /** With `discovery`: the number of initial members. */
   readonly bootstrapExpect?: number | undefined;
   /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
@@ -53,10 +77,9 @@ const common = new OptionRules({
   call: 'joinCluster',
   code,
   types: {
-    stateMachine: (value) =>
-      value instanceof URL || (typeof value === 'string' && (isAbsolute(value) || URL.canParse(value)))
-        ? undefined
-        : "the URL of a module, because it is loaded in another thread: new URL('./machine.js', import.meta.url)",
+    stateMachine: sourceProblem,
+    machines: machinesProblem,
+    thread: 'boolean',
     maxStallMs: (value) =>
       typeof value === 'number' && value >= leastStallMs ? undefined : `at least ${leastStallMs} milliseconds`,
     logger: (value) =>
@@ -77,6 +100,10 @@ const asMember = common.with({
     secret: 'string',
     adminPort: 'number',
     config: 'unknown',
+    storage: (value) =>
+      typeof Object(value).batch === 'function' ? undefined : 'a Storage; its settings go under config',
+    transport: (value) =>
+      typeof Object(value).send === 'function' ? undefined : 'a Transport; its settings go under config',
   },
   requests: [
     { option: 'dir', names: /^(data\w*|folder|directory|path)$/ },
@@ -105,7 +132,7 @@ export const stopRules = callRules.none.with({
 const shapes =
   "Give { dir } for a cluster of one, { id, peers, dir } for one of several members, or { endpoints } to use other machines' members";
 
-export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOptions & Partial<WithStateMachine> {
+export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOptions & Machines<MachineSource> {
   const given: Readonly<Record<string, unknown>> = Object(options);
   const isClient = given.endpoints !== undefined;
   (isClient ? asClient : asMember).check(options, surplus);
@@ -117,26 +144,33 @@ export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOp
   if (unset.length > 0) throw common.error(`was given no value for ${unset.join(' and ')}. ${shapes}`);
   if (!isClient && !isAlone && isEmpty('id'))
     throw common.error("needs id, this member's name, with peers or discovery");
+  if (!isEmpty('stateMachine') && !isEmpty('machines'))
+    throw common.error('takes either stateMachine, which replaces the map, or machines, which run beside it');
+  if (given.thread !== false && (given.storage || given.transport || isOwnDiscovery(given.discovery)))
+    throw common.error(
+      'needs thread: false for a storage, transport or discovery that is an object, which cannot be sent to a thread',
+    );
   const defined = Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
   return Object.fromEntries(defined) as unknown as JoinOptions;
 }
 
-export function moduleUrlOf(stateMachine: string | URL): string {
-  return typeof stateMachine === 'string' && isAbsolute(stateMachine)
-    ? pathToFileURL(stateMachine).href
-    : String(stateMachine);
-}
+export const isOwnDiscovery = (discovery: unknown): discovery is Discovery =>
+  typeof Object(discovery).getNodes === 'function';
 
 /** Paths are resolved now, because the member may start in this process much later. */
 export function memberPlanOf(
   options: JoinAsMember,
-  stateMachine: string | undefined,
+  loaded: Machines<LoadedMachine>,
   resultsInCodec: boolean,
 ): MemberPlan {
   const { id, peers, discovery, bootstrapExpect, secret, adminPort, config, logger } = options;
   const file = config instanceof URL ? fileURLToPath(config) : config;
+  const stateMachine = loaded.stateMachine && (loaded.stateMachine.location?.url ?? '');
   const plan = {
-    ...{ id, peers, discovery, bootstrapExpect, secret, adminPort, stateMachine },
+    discovery: isOwnDiscovery(discovery) ? undefined : discovery,
+    machines: Object.keys(loaded.machines ?? {}).sort(),
+    hasOwn: { storage: options.storage !== undefined, discovery: isOwnDiscovery(discovery) },
+    ...{ id, peers, bootstrapExpect, secret, adminPort, stateMachine },
     dir: resolve(options.dir),
     config: typeof file === 'string' ? resolve(file) : file,
     hasLogger: logger !== undefined,

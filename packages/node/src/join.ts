@@ -4,7 +4,9 @@ import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
 import { Membership } from './host/membership.js';
-import { checkJoinOptions, type JoinOptions, stopRules, type WithStateMachine } from './join-options.js';
+import { checkJoinOptions, type JoinOptions, stopRules } from './join-options.js';
+import { type MachineSources, machineClients, type WithMachines } from './machines/client.js';
+import { loadMachine, type MachineSource, mapMachines } from './machines/source.js';
 import { type ClusterService, withService } from './service/api.js';
 import { remoteService } from './service/remote.js';
 
@@ -33,15 +35,19 @@ export interface JoinedStateMachine<C = unknown, R = unknown, Q = unknown, A = u
  * Joins this process to a cluster, and resolves when the cluster can be used. A member runs in a thread of its own. Its first start
  * waits for all of `peers`, and later ones for a majority.
  */
+export function joinCluster<M extends MachineSources>(
+  options: JoinOptions & { readonly machines: M },
+): Promise<JoinedCluster & WithMachines<M>>;
 export function joinCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
   options: JoinOptions & { readonly stateMachine?: undefined },
 ): Promise<JoinedCluster<V>>;
 export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
-  options: JoinOptions & WithStateMachine,
+  options: JoinOptions & { readonly stateMachine: MachineSource },
 ): Promise<JoinedStateMachine<C, R, Q, A>>;
 export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | JoinedStateMachine> {
   const options = checkJoinOptions(given, arguments[1]);
-  const membership = await Membership.join(options);
+  const loaded = await mapMachines(options, loadMachine);
+  const membership = await Membership.join(options, loaded);
   const service = await remoteService(membership, options);
   const { client, renewer } = membership;
   // It is often passed to `process.once`, which calls it with the name and number of a signal.
@@ -58,7 +64,11 @@ export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | J
   };
   if (options.stateMachine === undefined)
     return withService(
-      { ...joined, kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode) },
+      {
+        ...joined,
+        ...(options.machines && { machines: machineClients({ ...node, watch: membership.watch }, loaded) }),
+        kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode),
+      },
       service,
     );
   return withService({ ...joined, ...node, watch: membership.watch }, service);

@@ -1,16 +1,7 @@
 import type { ConfiguredNode } from '@raft/config';
 import { type StopOptions, toLogger } from '@raft/core';
-import {
-  type JsonValue,
-  type KvAnswer,
-  KvClient,
-  type KvCommand,
-  type KvQuery,
-  type KvResult,
-  KvStateMachine,
-} from '@raft/kv';
+import { type JsonValue, type KvAnswer, KvClient, type KvCommand, type KvQuery, type KvResult } from '@raft/kv';
 import { exitIfUnhandled } from './member/exit.js';
-import { untilCurrent } from './member/until-current.js';
 import { checkStartOptions, type StartOptions } from './start-options.js';
 
 /** A running member. `await using` stops it. */
@@ -26,33 +17,23 @@ export interface StartedNode extends AsyncDisposable {
  * Starts a member with the replicated map, gRPC and SQLite. Resolves once it has the cluster's current state: the first start waits
  * for all of `peers`, and later ones for a majority. It runs in the caller's event loop; `joinCluster` gives it a thread. If it fails
  * later, the process exits with code 1, unless it handles `node.closed` or listens for `node.failed`.
+ *
+ * @deprecated Use `joinCluster`, with `thread: false` to keep the member in the caller's event loop.
  */
 export async function startNode(options: StartOptions): Promise<StartedNode> {
   checkStartOptions(options);
   const { logger, signal } = options;
   // A program that only calls `joinCluster` does not load the configuration in its own thread.
-  const [{ createNode }, { sourcesOf }, { DirectoryGuard }] = await Promise.all([
-    import('@raft/config'),
-    import('./member/sources.js'),
-    import('./directory/guard.js'),
-  ]);
-  const settings = { ...options, hasLogger: logger !== undefined };
-  const sources = await sourcesOf(settings);
+  const { startMember } = await import('./member/start.js');
   signal?.throwIfAborted();
-  const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(sources, {
-    stateMachine: new KvStateMachine(),
-    checkFiles: 'error',
-    ...(logger === undefined ? { logTo: process.stderr } : { logger }),
-  });
-  const report = (why: string): void => {
+  const logging = logger === undefined ? { logTo: process.stderr } : { logger };
+  const member = await startMember({ ...options, hasLogger: logger !== undefined }, logging, (why, isSilent) => {
     if (logger !== undefined) toLogger(logger).warn({}, why);
-    else if (node.config.observability.logging.level !== 'silent') process.stderr.write(`${why}\n`);
-  };
+    else if (!isSilent) process.stderr.write(`${why}\n`);
+  });
+  const node = member.node as StartedNode['node'];
   try {
-    const guard = new DirectoryGuard(node, settings, report);
-    await guard.start();
-    await untilCurrent(node, report, signal);
-    guard.record();
+    await member.current(signal);
   } catch (error) {
     await node.stop({ graceful: false });
     throw error;

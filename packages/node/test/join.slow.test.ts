@@ -39,7 +39,7 @@ describe.each(forms)('as a %s', (form) => {
     await sleep(500);
     block(8_000);
     expect([held.isHeld(), held.signal.aborted]).toEqual([false, true]);
-    await until('the lock is free', () => tryLock(cluster.kv, 'stall'), { timeoutMs: 5_000 });
+    await (await until('the lock is free', () => tryLock(cluster.kv, 'stall'), { timeoutMs: 5_000 })).release();
   });
 
   it('fails no call whose deadline passes while the event loop is blocked', async () => {
@@ -88,7 +88,7 @@ describe.each(forms)('as a %s', (form) => {
     await using next = form === 'member' ? await joinCluster(options) : await observing();
     const job = await queue(next.kv, 'mails').take({ timeoutMs: 10_000 });
     expect([job.value, await job.ack(), (await next.kv.get('last words')).value]).toEqual(['taken', true, 1]);
-    expect(await next.kv.leases().next()).toMatchObject({ done: true });
+    expect(await next.kv.leases().next()).toEqual({ done: true });
   });
 });
 

@@ -95,6 +95,7 @@ export function defineStateMachine<S extends object, C, Q = unknown, V = unknown
   const isStrict = isStrictAt(definition, 1);
   const remote: Codec<unknown> = { encode: (value) => encodeRemote(value, isStrict), decode, encodesAnyValue: true };
   return {
+    ...(definition.module !== undefined && { module: definition.module }),
     create: () => ({
       stateMachine: new Machine(untyped),
       codec: { encode: (command) => encodeCommand(command, schemas, isStrict), decode, remote },

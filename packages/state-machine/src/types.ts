@@ -52,6 +52,8 @@ export interface Definition<S, C, Q, V> {
    * a getter. Earlier commands store the part that is kept. Default 1.
    */
   readonly strictSince?: number;
+  /** `import.meta.url` of the module that exports the result. `joinCluster` needs it to load the state machine in its thread. */
+  readonly module?: string | URL;
 }
 
 type InputOf<C, V, K extends keyof C> = K extends keyof V
@@ -75,6 +77,7 @@ export interface Client<C, Q, V> {
 }
 
 export interface DefinedStateMachine<C, Q, V> {
+  readonly module?: string | URL;
   /** A new instance with its codecs, to spread into the options of one node. */
   create(): {
     readonly stateMachine: StateMachine<Message, unknown, Message, unknown>;

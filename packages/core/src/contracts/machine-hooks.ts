@@ -23,6 +23,23 @@ export interface ClockContext {
   readonly beforeStart?: Pick<EntryContext, 'clusterTime' | 'wallTime'> | undefined;
 }
 
+/** @internal By the name of a part. */
+export type PartVersions = Readonly<Record<string, number>>;
+
+/**
+ * The parts of a state machine that have versions of their own. Each version rises through the log to the lowest of the
+ * members', as the application version does. A part that some member lacks has no version yet.
+ * @internal
+ */
+export interface VersionedParts {
+  /** Of this member's code. */
+  readonly supported: PartVersions;
+  /** At the last applied entry. */
+  current(): PartVersions;
+  /** Deterministic, like `apply`. A version may be one that the part has already. */
+  raise(versions: PartVersions, entry: EntryContext): void | Promise<void>;
+}
+
 /**
  * What core offers `@raft/kv` beyond the contract of a state machine.
  * @internal
@@ -59,6 +76,9 @@ export interface MachineHooks<C = unknown> {
   digestCoversResults?(machine: object): boolean;
   /** The state machine's own metrics, which core only passes on. Ages are counted up to the date `wallNow`. */
   metrics?(wallNow: number): unknown;
+  readonly parts?: VersionedParts;
+  /** Like `StateMachine.validate`, but without a round trip through the codec, and only a throw counts. */
+  check?(command: C): void;
   /** The state machine's users. Without it, servers reject the credentials of users. */
   readonly access?: StateAccess;
 }

@@ -31,7 +31,8 @@ export interface JobFigures {
 }
 
 /** @internal */
-export interface ReleasedHooks<C> extends Omit<MachineHooks<C>, 'onClock' | 'digestCoversResults' | 'metrics'> {
+export interface ReleasedHooks<C>
+  extends Omit<MachineHooks<C>, 'onClock' | 'parts' | 'check' | 'digestCoversResults' | 'metrics'> {
   jobFigures?(wallNow: number): JobFigures;
 }
 

@@ -1,4 +1,4 @@
-import type { ClockContext } from '../contracts/machine-hooks.js';
+import type { ClockContext, PartVersions } from '../contracts/machine-hooks.js';
 import { newerFormat } from '../contracts/newer-format.js';
 
 /**
@@ -6,7 +6,12 @@ import { newerFormat } from '../contracts/newer-format.js';
  * the cluster's changes nothing in any release, so a leader can record its `clock` before it has applied its own log.
  */
 export type Control =
-  | { readonly kind: 'version'; readonly version: number; readonly clock?: ClockContext | undefined }
+  | {
+      readonly kind: 'version';
+      readonly version: number;
+      readonly clock?: ClockContext | undefined;
+      readonly parts?: PartVersions;
+    }
   | { readonly kind: 'wake' };
 
 export function encodeControl(control: Control): Uint8Array {

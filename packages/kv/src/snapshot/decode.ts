@@ -5,7 +5,15 @@ import type { MapState } from '../map-state.js';
 import { latestVersion } from '../rules.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
-import { blockHeaderBytes, checksumOf, corrupt, readU64, signature, trailerBytes } from './format.js';
+import {
+  blockHeaderBytes,
+  checksumOf,
+  corrupt,
+  readU64,
+  signature,
+  trailerBytes,
+  withMachinesMagic,
+} from './format.js';
 import { RecordsDecoder } from './records.js';
 import { Version1Decoder } from './version-1.js';
 
@@ -61,6 +69,7 @@ class SnapshotDecoder {
   #takeMagic(): boolean {
     const magic = this.input.take(signature.length + 1);
     if (magic === undefined) return false;
+    if (magic.equals(withMachinesMagic)) throw needsMachines();
     if (!signature.equals(magic.subarray(0, -1))) throw corrupt('it is not a snapshot of @raft/kv');
     const format = magic.at(-1)!;
     if (format >= 2 && format <= latestVersion) this.#decoder = new RecordsDecoder(format);
@@ -78,6 +87,12 @@ class SnapshotDecoder {
     if (count !== this.records) throw corrupt(`it has ${this.records} records instead of ${count}`);
     this.#isComplete = true;
   }
+}
+
+function needsMachines(): RaftError {
+  const message =
+    'the cluster has state machines beside the map, and this member has none. Its data are intact; start it with joinCluster, and give the same option machines as on the other members';
+  return new RaftError('RAFT_UNSUPPORTED_VERSION', message);
 }
 
 function newerFormat(version: number | undefined): RaftError {

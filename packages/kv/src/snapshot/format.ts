@@ -15,6 +15,8 @@ import { RaftError } from '@raft/core';
  * one before it: a block that is corrupt, missing, repeated or out of place breaks the chain.
  */
 export const signature = Buffer.from('RAFTKV\0', 'latin1');
+/** Begins a snapshot of `@raft/node` that has the map and other state machines. */
+export const withMachinesMagic = Buffer.from('RAFTSET1');
 export const blockBytes = 64 * 1024;
 /** Length and checksum. */
 export const blockHeaderBytes = 8;

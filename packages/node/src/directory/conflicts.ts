@@ -12,7 +12,9 @@ const machineOf = ({ module }: Profile): string => (module === null ? 'the map' 
  * probably forgotten them. The store itself rejects another id, cluster id, storage type or encryption key.
  */
 export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap = false): string | null {
-  if (recorded.module !== given.module && !(recorded.module === null && extendsMap)) {
+  // A state machine that is given as an object has no name.
+  const mayBeSame = recorded.module !== null && given.module !== null && [recorded.module, given.module].includes('');
+  if (recorded.module !== given.module && !mayBeSame && !(recorded.module === null && extendsMap)) {
     return `runs ${machineOf(recorded)}, but this process has ${machineOf(given)}`;
   }
   if (!recorded.hasPeers) return null;
@@ -40,8 +42,14 @@ export function conflictWithRunning(running: Profile, given: Profile, isReload =
   return moved === undefined ? null : `has ${moved.join('=')} in peers, not ${given.addresses[moved[0]]}`;
 }
 
-/** Whether the member would serve all of its ports and more in the other process, as in a service beside a script. */
+/** Whether the member would serve all of its ports and state machines, and more, in the other process, as in a service beside a script. */
 export function servesMore(running: Profile, given: Profile): boolean {
   if (running.fingerprint === given.fingerprint) return false;
-  return given.ports.length > running.ports.length && running.ports.every((port) => given.ports.includes(port));
+  const [has, wouldHave] = [servicesOf(running), servicesOf(given)];
+  return wouldHave.length > has.length && has.every((service) => wouldHave.includes(service));
 }
+
+const servicesOf = ({ ports, machines = [] }: Profile): string[] => [
+  ...ports,
+  ...machines.map((name) => `machine ${name}`),
+];

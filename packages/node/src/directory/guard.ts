@@ -4,7 +4,7 @@ import { storeTypesIn } from '@raft/core/storage';
 import { type MemberSettings, sourcesOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf } from './profile.js';
-import { readRecord, recordFileOf, writeRecord } from './record.js';
+import { checkMachines, readRecord, recordFileOf, writeRecord } from './record.js';
 
 /** Starts a node only if it agrees with its directory, and keeps the directory's record. */
 export class DirectoryGuard {
@@ -20,18 +20,18 @@ export class DirectoryGuard {
 
   async start(): Promise<void> {
     const { type, path } = this.node.config.storage;
-    const isNew = type !== 'postgres' && storeTypesIn(path).length === 0;
+    const isNew = this.settings.hasOwn?.storage === true || (type !== 'postgres' && storeTypesIn(path).length === 0);
     if (!isNew) await this.#check();
     await this.node.start();
     if (isNew) this.record();
   }
 
   /** Call it once the member has caught up, which proves that the settings fit its data and its cluster. */
-  record(): void {
-    if (this.node.config.storage.type === 'memory') return;
+  record(neededMachines: readonly string[] = []): void {
+    if (this.settings.hasOwn?.storage === true || this.node.config.storage.type === 'memory') return;
     const { dir } = this.settings;
     try {
-      writeRecord(dir, this.profile);
+      writeRecord(dir, { ...this.profile, neededMachines });
     } catch (error) {
       // A member must also start on a full disk.
       this.warn(
@@ -47,6 +47,7 @@ export class DirectoryGuard {
         'RAFT_INVALID_CONFIG',
         `the member in ${dir} ${conflict}. Nothing was changed. Give the options of that member, or another dir${more}`,
       );
+    checkMachines(this.settings);
     const recorded = readRecord(dir);
     const conflict = recorded && conflictWithRecord(recorded, this.profile, this.node.access !== undefined);
     if (conflict)

@@ -12,6 +12,9 @@ export interface Profile {
   readonly isEncrypted: boolean;
   /** The name of the state machine's module; null for the map. */
   readonly module: string | null;
+  /** The state machines beside the map: those of the process, and in the record those that the cluster runs. */
+  readonly machines?: readonly string[] | undefined;
+  readonly neededMachines?: readonly string[] | undefined;
   /** It expects other members. */
   readonly hasPeers: boolean;
   /** The address of each of `peers`, by id. */
@@ -32,9 +35,9 @@ const digestOf = (value: unknown): string =>
     .slice(0, 8);
 
 export function fingerprintOf(settings: MemberSettings): string {
-  const { id, peers, discovery, secret, adminPort, config, stateMachine } = settings;
+  const { id, peers, discovery, secret, adminPort, config, stateMachine, machines } = settings;
   const variables = Object.entries(process.env).filter(([name]) => name.startsWith('RAFT_'));
-  return digestOf([id, peers, discovery, secret, adminPort, config, stateMachine, variables.sort()]);
+  return digestOf([id, peers, discovery, secret, adminPort, config, stateMachine, machines, variables.sort()]);
 }
 
 export function profileOf(settings: MemberSettings, config: ResolvedConfig): Profile {
@@ -46,7 +49,9 @@ export function profileOf(settings: MemberSettings, config: ResolvedConfig): Pro
     clusterId: config.cluster_id,
     isEncrypted: security.enable_encryption,
     module: settings.stateMachine === undefined ? null : moduleNameOf(settings.stateMachine),
-    hasPeers: config.discovery.type !== 'static' || peers.some((peer) => peer.id !== id),
+    machines: settings.machines,
+    hasPeers:
+      settings.hasOwn?.discovery === true || config.discovery.type !== 'static' || peers.some((peer) => peer.id !== id),
     addresses: Object.fromEntries(peers.map((peer) => [peer.id, `${peer.address}:${peer.port}`])),
     transport: transport.type,
     secretDigest: security.cluster_secret === undefined ? null : digestOf(security.cluster_secret.reveal()),

@@ -1,6 +1,8 @@
 /** The file in which a data directory records how its member was last run. */
+
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { RaftError } from '@raft/core';
 import type { Profile } from './profile.js';
 
 export const recordFileOf = (dir: string): string => join(dir, 'member.json');
@@ -22,4 +24,18 @@ export function writeRecord(dir: string, profile: Profile): void {
   const file = recordFileOf(dir);
   writeFileSync(`${file}.part`, `${JSON.stringify(profile, null, 2)}\n`, { mode: 0o600, flush: true });
   renameSync(`${file}.part`, file);
+}
+
+/** Throws if this process could not run the member, because it lacks one of the cluster's state machines. */
+export function checkMachines({
+  dir,
+  machines = [],
+}: {
+  readonly dir: string;
+  readonly machines?: readonly string[] | undefined;
+}): void {
+  const missing = readRecord(dir)?.neededMachines?.find((name) => !machines.includes(name));
+  if (missing === undefined) return;
+  const message = `the member in ${dir} runs the state machine '${missing}', but this process does not have it. Nothing was changed. Give it in the option machines`;
+  throw new RaftError('RAFT_INVALID_CONFIG', message);
 }

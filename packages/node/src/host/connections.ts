@@ -47,8 +47,7 @@ export function connectLocally(
     async prepare() {
       const isStopping = (): boolean => client.holdings.stopping.aborted;
       if (isStopping()) return false;
-      thread.send({ type: 'prepare' });
-      await new Promise<void>((resolve) => thread.once('prepared', resolve));
+      await thread.prepare();
       return !isStopping();
     },
   };

@@ -1,10 +1,12 @@
 import type { Client } from '@raft/client/carrier';
 import { type Logger, RaftError, type StopOptions, toLogger, type WatchBatch, type WatchOptions } from '@raft/core';
 import type { Renewer } from '@raft/kv';
-import { type JoinOptions, memberPlanOf, moduleUrlOf, type WithStateMachine } from '../join-options.js';
+import { checkMachines } from '../directory/record.js';
+import { type JoinOptions, memberPlanOf } from '../join-options.js';
+import { codecOf, type LoadedMachine, type Machines } from '../machines/source.js';
 import { exitIfUnhandled } from '../member/exit.js';
-import { loadCodec } from '../member/state-machine.js';
 import { connectLocally, connectRemotely, profileFor, routeOf } from './connections.js';
+import { placeMember } from './placement.js';
 import { ThreadRenewer } from './renewer.js';
 import { Thread } from './thread.js';
 import { bundlerAdvice, threadFile } from './thread-file.js';
@@ -26,11 +28,11 @@ export class Membership {
   /** Resolves at the end, with the failure if there was one. */
   readonly ended = this.#ended.then(() => this.#failure);
 
-  static async join(options: JoinOptions & Partial<WithStateMachine>): Promise<Membership> {
+  static async join(options: JoinOptions, loaded: Machines<LoadedMachine>): Promise<Membership> {
     const membership = new Membership();
     const { signal } = options;
     signal?.throwIfAborted();
-    const connected = await membership.#open(options);
+    const connected = await membership.#open(options, loaded);
     const abort = (): void => void membership.stop({ graceful: false }).catch(() => {});
     signal?.addEventListener('abort', abort);
     if (signal?.aborted) abort();
@@ -77,26 +79,28 @@ export class Membership {
     return batches;
   };
 
-  async #open(options: JoinOptions & Partial<WithStateMachine>): Promise<{ readonly promise: Promise<void> }> {
+  async #open(options: JoinOptions, loaded: Machines<LoadedMachine>): Promise<{ readonly promise: Promise<void> }> {
     const { maxStallMs = defaultMaxStallMs } = options;
-    const url = options.stateMachine === undefined ? undefined : moduleUrlOf(options.stateMachine);
-    const codec = url === undefined ? undefined : await loadCodec(url);
+    const { stateMachine } = loaded;
+    const codec = stateMachine && codecOf(stateMachine);
     const logger = options.logger && toLogger(options.logger);
-    const file = threadFile();
     const common = { maxStallMs, logger, ended: (error: RaftError | null) => this.#threadEnded(error) };
     if ('endpoints' in options) {
       const { followRestores } = options;
       this.client = await connectRemotely(options, codec);
+      const file = options.thread === false ? null : threadFile();
       if (file === undefined) warnOfBundle(logger);
-      else this.#thread = new Thread({ ...common, file, plan: { followRestores } });
+      else if (file !== null) this.#thread = new Thread({ ...common, runs: file, plan: { followRestores } });
       const renewer = this.#thread && new ThreadRenewer(this.#thread, () => routeOf(this.client, options));
       this.client.observe({ onStatus: () => renewer?.passRoute() });
       this.renewer = renewer;
-      return { promise: Promise.resolve() };
+      return { promise: this.#thread?.online() ?? Promise.resolve() };
     }
-    if (file === undefined) throw new RaftError('RAFT_INVALID_CONFIG', bundlerAdvice);
-    const plan = memberPlanOf(options, url, (codec?.remote ?? codec)?.encodesAnyValue === true);
-    this.#thread = new Thread({ ...common, file, plan });
+    const plan = memberPlanOf(options, loaded, (codec?.remote ?? codec)?.encodesAnyValue === true);
+    checkMachines(plan);
+    const thread = await placeMember(options, loaded, { ...common, plan });
+    this.#thread = thread;
+    if (this.#failure !== null) await thread.stop({ graceful: false }).then(() => Promise.reject(this.#failure));
     this.renewer = new ThreadRenewer(this.#thread);
     const profile = await Promise.race([profileFor(plan, this.#thread), this.#ended]);
     if (profile === undefined) throw this.#failure;
@@ -104,7 +108,7 @@ export class Membership {
     this.client = client;
     // The directory now holds another cluster, or a member with other options. No call could succeed again.
     client.observe({ onRejected: (error) => this.#threadEnded(error) });
-    return { promise: connected };
+    return { promise: connected.then(() => thread.prepare()) };
   }
 
   async #stop(options: StopOptions): Promise<void> {

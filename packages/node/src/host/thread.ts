@@ -1,9 +1,9 @@
 import { EventEmitter } from 'node:events';
 import { clearInterval, setInterval } from 'node:timers';
-import { pathToFileURL } from 'node:url';
-import { type MessagePort, Worker } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
 import { type Logger, RaftError, type StopOptions } from '@raft/core';
 import type { Profile } from '../directory/profile.js';
+import type { MemberParts } from '../member/start.js';
 import {
   received,
   setTime,
@@ -13,6 +13,7 @@ import {
   type ToHost,
   type ToThread,
 } from '../thread/protocol.js';
+import { startWorker } from './worker.js';
 
 interface Events {
   online: [];
@@ -24,8 +25,9 @@ interface Events {
   lost: [Extract<ToHost, { type: 'lost' }>];
 }
 
-export interface ThreadOptions extends Pick<ThreadData, 'plan' | 'maxStallMs'> {
-  readonly file: string;
+export interface ThreadOptions extends Pick<ThreadData, 'plan' | 'maxStallMs' | 'locations'> {
+  /** The program of the thread, or the parts of a member that runs in this event loop instead. */
+  readonly runs: string | MemberParts;
   readonly logger: Logger | undefined;
   /** The thread or its member has ended by itself, with this error if it has failed. */
   ended(error: RaftError | null): void;
@@ -35,16 +37,18 @@ export interface ThreadOptions extends Pick<ThreadData, 'plan' | 'maxStallMs'> {
 export class Thread extends EventEmitter<Events> {
   readonly #data: ThreadData;
   readonly #heartbeat: NodeJS.Timeout;
-  #worker: Worker | undefined;
+  /** Why the thread cannot load a state machine, once it is `online`. */
+  loadError: RaftError | undefined;
+  #worker: Worker | MessagePort | undefined;
   #online: Promise<void> | undefined;
   #exited: Promise<void> = Promise.resolve();
   #isStopping = false;
 
   constructor(private readonly options: ThreadOptions) {
     super();
-    const { plan, maxStallMs } = options;
+    const { plan, maxStallMs, locations } = options;
     const hostAliveAt = sharedTime(sharedNow());
-    this.#data = { plan, maxStallMs, hostAliveAt, unreadLines: new Int32Array(new SharedArrayBuffer(4)) };
+    this.#data = { plan, locations, maxStallMs, hostAliveAt, unreadLines: new Int32Array(new SharedArrayBuffer(4)) };
     this.#heartbeat = setInterval(() => setTime(hostAliveAt, sharedNow()), Math.min(250, maxStallMs / 10));
     // A process with a folder may have to run the member at any time, so it lives until it is stopped.
     if (!('dir' in plan)) this.#heartbeat.unref();
@@ -62,6 +66,12 @@ export class Thread extends EventEmitter<Events> {
     return (this.#online ?? Promise.resolve()).then(() => void (this.#isStopping || this.#worker?.unref()));
   }
 
+  /** Resolves when the thread needs no more files to take the member over. */
+  prepare(): Promise<void> {
+    this.send({ type: 'prepare' });
+    return new Promise((resolve) => this.once('prepared', resolve));
+  }
+
   /** The thread ends by itself: terminating it during a native call could abort the process. */
   stop(options: StopOptions): Promise<void> {
     if (!this.#isStopping) this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
@@ -70,20 +80,11 @@ export class Thread extends EventEmitter<Events> {
     return this.#exited.finally(() => clearInterval(this.#heartbeat));
   }
 
-  #start(): Worker {
-    const { file, plan } = this.options;
-    // As a script, it also starts under flags that are meant for the application's entry, such as --input-type.
-    const script = `import(${JSON.stringify(pathToFileURL(file).href)}).catch((error) => setImmediate(() => { throw error; }))`;
-    // The application's preloaded modules need not run a second time, but its own state machine may need their loaders.
-    const inheritsFlags = 'stateMachine' in plan && plan.stateMachine !== undefined;
-    const worker = new Worker(script, {
-      eval: true,
-      name: 'raft',
-      workerData: this.#data,
-      ...(!inheritsFlags && { execArgv: [] }),
-    });
+  #start(): Worker | MessagePort {
+    const { runs } = this.options;
+    const worker = typeof runs === 'string' ? startWorker(runs, this.#data) : this.#startHere(runs);
     this.#worker = worker;
-    this.#exited = new Promise((resolve) => worker.once('exit', () => resolve()));
+    this.#exited = new Promise((resolve) => worker.once(typeof runs === 'string' ? 'exit' : 'close', () => resolve()));
     this.#online = Promise.race([this.#exited, new Promise<void>((resolve) => this.once('online', () => resolve()))]);
     worker.on('message', (message: ToHost) => this.#receive(message));
     worker.on('error', (cause) => this.options.ended(crashed(cause)));
@@ -94,8 +95,22 @@ export class Thread extends EventEmitter<Events> {
     return worker;
   }
 
+  #startHere(parts: MemberParts): MessagePort {
+    const { port1, port2 } = new MessageChannel();
+    import('../thread/serve.js')
+      .then(({ serveHost }) => serveHost(port1, this.#data, parts, () => port1.close()))
+      .catch((cause: unknown) => {
+        this.options.ended(crashed(cause));
+        port1.close();
+      });
+    return port2;
+  }
+
   #receive(message: ToHost): void {
-    if (message.type === 'failed') this.options.ended(received(message.error));
+    if (message.type === 'unloadable') {
+      this.loadError = received(message.error);
+      this.emit('online');
+    } else if (message.type === 'failed') this.options.ended(received(message.error));
     else if (message.type === 'stopped') this.options.ended(null);
     else if (message.type === 'lost') this.emit('lost', message);
     else if (message.type === 'described') this.emit('described', message.profile);

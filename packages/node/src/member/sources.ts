@@ -11,7 +11,11 @@ export interface MemberSettings {
   readonly secret?: string | undefined;
   readonly adminPort?: number | undefined;
   readonly config?: Partial<Config> | string | URL | undefined;
-  /** The URL of a module. */
+  /** The names of the state machines beside the map. */
+  readonly machines?: readonly string[] | undefined;
+  /** Which parts the application gives as objects. */
+  readonly hasOwn?: Readonly<Record<'storage' | 'discovery', boolean>>;
+  /** The URL of a module; empty for a state machine that is given as an object. */
   readonly stateMachine?: string | undefined;
   readonly hasLogger: boolean;
 }
@@ -25,7 +29,12 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
   const sources = config === undefined ? [baseOf(settings)] : [baseOf(settings), config as ConfigSource];
   const { config: read } = await loadConfig(sources, { requireConfig: true });
   const { node_id } = read;
-  if (peers === undefined && read.peers.length === 0 && read.discovery.type === 'static') {
+  if (
+    peers === undefined &&
+    read.peers.length === 0 &&
+    read.discovery.type === 'static' &&
+    !settings.hasOwn?.discovery
+  ) {
     if (id !== undefined) throw idWithoutPeers();
     // It has nobody to talk to, so it opens no port. The stored address follows `peers` once it has some.
     const own = { id: node_id, address: '127.0.0.1', port: 7_000 };

@@ -17,7 +17,7 @@ export function patientReport(report: (why: string) => void): (why: () => string
 
 /** Resolves once the node has the cluster's current state. */
 export async function untilCurrent(
-  node: Pick<RaftNode, 'catchUp' | 'state' | 'failure' | 'why' | 'nodeId'>,
+  node: Pick<RaftNode, 'catchUp' | 'state' | 'failure' | 'why' | 'leader' | 'nodeId'>,
   report: (why: string) => void,
   signal: AbortSignal | undefined,
 ): Promise<void> {
@@ -29,6 +29,6 @@ export async function untilCurrent(
       signal?.throwIfAborted();
       if (node.state !== 'running') throw node.failure ?? error;
     }
-    waiting(() => `${node.nodeId} is waiting for its cluster. ${node.why()}`);
+    waiting(() => (node.leader === null ? `${node.nodeId} is waiting for its cluster. ${node.why()}` : node.why()));
   }
 }

@@ -1,6 +1,9 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
 
-import { type JsonValue, type KvClient, KvStateMachine } from '@raft/kv';
+import type { JsonValue, KvClient } from '@raft/kv';
+import { type MachineNode, type MachineSources, machineNode, type WithMachines } from '../machines/client.js';
+import { MapWithMachines } from '../machines/map-with-machines.js';
+import { instantiate, loadMachine, type MachineSource, type Machines, mapMachines } from '../machines/source.js';
 import { type ClusterService, withService } from '../service/api.js';
 import { startMember } from './member.js';
 import { defaultHandlerWaitMs, isDuration, rules, type TestClusterOptions, timeOf } from './options.js';
@@ -27,15 +30,24 @@ export interface TestCluster extends AsyncDisposable, ClusterService {
  * Starts a cluster for a unit test: the real map on one member, with no port, file or native module. Its time stands still
  * between calls of `advance`, and is independent of a test runner's fake timers.
  */
-export async function createTestCluster(options?: TestClusterOptions): Promise<TestCluster> {
+export function createTestCluster<M extends MachineSources>(
+  options: TestClusterOptions & { readonly machines: M },
+): Promise<{ addProcess(): TestProcess & WithMachines<M> } & TestCluster & WithMachines<M>>;
+export function createTestCluster(
+  options: TestClusterOptions & { readonly stateMachine: MachineSource },
+): Promise<TestCluster & MachineNode>;
+export function createTestCluster(options?: TestClusterOptions): Promise<TestCluster>;
+export async function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster> {
   const { now, handlerWaitMs } = rules.create.check(options, arguments[1]) ?? {};
   const start = timeOf(now ?? Date.now());
   const time = new VirtualTime(start, handlerWaitMs ?? defaultHandlerWaitMs);
-  const machine = new KvStateMachine();
+  const loaded = await mapMachines(options ?? {}, loadMachine);
+  const { stateMachine, machines } = await mapMachines(loaded, instantiate);
+  const machine = new MapWithMachines({ ...machines, ...(stateMachine && { stateMachine }) });
   const member = await startMember(time, machine);
-  const renewals = new Renewals(member, machine);
+  const renewals = new Renewals(member, machine.map);
   time.setWall(start);
-  const own = startProcess(time, member, renewals);
+  const own = startProcess(time, member, renewals, loaded);
   const processes = [own];
   let stopping: Promise<void> | undefined;
 
@@ -55,6 +67,8 @@ export async function createTestCluster(options?: TestClusterOptions): Promise<T
 
   const cluster: Omit<TestCluster, keyof ClusterService> = {
     kv: own.process.kv,
+    ...(options?.machines && { machines: own.process.machines }),
+    ...(loaded.stateMachine && machineNode(member as MachineNode, 'stateMachine', loaded.stateMachine)),
     async advance(ms) {
       if (!isDuration(ms)) {
         const given = typeof ms === 'number' || ms === undefined ? ms : `a value of type ${typeof ms}`;
@@ -68,7 +82,7 @@ export async function createTestCluster(options?: TestClusterOptions): Promise<T
     addProcess() {
       rules.addProcess.check(arguments[0]);
       if (stopping !== undefined) throw clusterStopped();
-      const added = startProcess(time, member, renewals);
+      const added = startProcess(time, member, renewals, loaded);
       processes.push(added);
       return added.process;
     },

@@ -1,5 +1,6 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import type { KvAnswer, KvCommand, KvQuery, KvResult, KvStateMachine } from '@raft/kv';
+import type { KvAnswer, KvCommand, KvQuery, KvResult } from '@raft/kv';
+import type { MapWithMachines } from '../machines/map-with-machines.js';
 import type { VirtualTime } from './virtual-time.js';
 
 export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
@@ -8,8 +9,8 @@ export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 const tickMs = 3_600_000;
 
 /** Starts a real node that is the only member of its cluster. The start takes a few ticks of virtual time. */
-export async function startMember(time: VirtualTime, stateMachine: KvStateMachine): Promise<Member> {
-  const member: Member = new RaftNode({
+export async function startMember(time: VirtualTime, stateMachine: MapWithMachines): Promise<Member> {
+  const member = new RaftNode({
     nodeId: 'test',
     peers: [{ id: 'test', address: 'memory', port: 1 }],
     stateMachine,
@@ -25,9 +26,9 @@ export async function startMember(time: VirtualTime, stateMachine: KvStateMachin
     snapshotIntervalMs: 0,
   });
   await time.through(member.start());
-  while (member.clusterInfo().applicationVersion !== stateMachine.version) {
+  while (member.clusterInfo().applicationVersion !== stateMachine.version || !stateMachine.isDeployed) {
     if (member.failure) throw member.failure;
     await time.advance(tickMs);
   }
-  return member;
+  return member as Member;
 }

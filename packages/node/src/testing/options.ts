@@ -1,4 +1,5 @@
 import { OptionRules } from '@raft/core';
+import { machinesProblem, sourceProblem } from '../machines/source.js';
 
 export interface TestClusterOptions {
   /** The date at which virtual time starts: a `Date`, an ISO 8601 text, or milliseconds since 1970. Default: now. */
@@ -30,6 +31,8 @@ export const rules = {
     code: 'RAFT_INVALID_CONFIG',
     isStrict: true,
     types: {
+      machines: machinesProblem,
+      stateMachine: sourceProblem,
       now: (value) => (timeOf(value) >= 0 ? undefined : "a date from 1970 on, such as '2030-01-01T00:00:00Z'"),
       handlerWaitMs: (value) => (isDuration(value) ? undefined : 'a number of milliseconds, 0 or more'),
     },

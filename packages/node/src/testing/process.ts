@@ -1,7 +1,10 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
 import { OptionRules, RaftError, type StopOptions } from '@raft/core';
 import { type JsonValue, KvClient } from '@raft/kv';
 import { stopRules } from '../join-options.js';
+import { type MachineNode, machineClients } from '../machines/client.js';
+import type { LoadedMachine, Machines } from '../machines/source.js';
 import { connect } from './connection.js';
 import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';
@@ -29,7 +32,7 @@ export interface TestProcess {
 }
 
 export interface ProcessControl {
-  readonly process: TestProcess;
+  readonly process: TestProcess & { readonly machines: object };
   /** Stops it without waiting for its handlers, and for good. */
   shutDown(): Promise<void>;
 }
@@ -37,7 +40,12 @@ export interface ProcessControl {
 /** As for a real member. */
 const stopTimeoutMs = 5_000;
 
-export function startProcess(time: VirtualTime, member: Member, renewals: Renewals): ProcessControl {
+export function startProcess(
+  time: VirtualTime,
+  member: Member,
+  renewals: Renewals,
+  loaded: Machines<LoadedMachine>,
+): ProcessControl {
   let run = new Run(time);
   let kv = new KvClient(connect(run, member, renewals), { clock: run });
   let stopping: Promise<void> | undefined;
@@ -70,7 +78,10 @@ export function startProcess(time: VirtualTime, member: Member, renewals: Renewa
     return stopping;
   };
 
-  const process: TestProcess = {
+  const process: ProcessControl['process'] = {
+    get machines() {
+      return machineClients(connect(run, member, renewals) as MachineNode, loaded);
+    },
     get kv() {
       return kv;
     },

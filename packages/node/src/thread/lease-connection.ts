@@ -13,6 +13,14 @@ const outdated: readonly RaftErrorCode[] = [
   'RAFT_CLUSTER_MISMATCH',
 ];
 
+let client: Promise<typeof import('@raft/client')> | undefined;
+
+/** Only a connection to other machines needs it. */
+export function loadClient(): NonNullable<typeof client> {
+  client ??= import('@raft/client');
+  return client;
+}
+
 interface Connection {
   readonly node: Promise<RemoteNode>;
   readonly closed: AbortController;
@@ -86,7 +94,7 @@ export class LeaseConnection {
   }
 
   async #connectRemotely(followRestores: boolean, signal: AbortSignal): Promise<RemoteNode> {
-    const { connect } = await import('@raft/client');
+    const { connect } = await loadClient();
     if (this.#route === undefined) throw new RaftError('RAFT_CONNECTION_FAILED', 'the credentials cannot be read');
     const route = (): Route => this.#route!;
     return connect({

@@ -1,44 +1,30 @@
-/** The thread beside the application. It renews the application's leases, and runs the member if this process gets the store. */
+/** The thread beside the application. */
+import { createRequire } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
-import { LeaseConnection } from './lease-connection.js';
-import { LeaseKeeper } from './lease-keeper.js';
-import { sendable, type ThreadData, type ToHost, type ToThread } from './protocol.js';
+import { allOf, type LoadedMachine, loadAt, type Machines, mapMachines } from '../machines/source.js';
+import { sendable, type ThreadData, type ToHost } from './protocol.js';
+import { serveHost } from './serve.js';
 
 const data: ThreadData = workerData;
 const host = parentPort!;
-const tell = (message: ToHost): void => host.postMessage(message);
-const fail = (error: unknown): void => tell({ type: 'failed', error: sendable(error) });
 
-const { plan } = data;
-const member = 'dir' in plan ? new (await import('./member.js')).Member(plan, data, tell) : undefined;
-const connection = new LeaseConnection(plan, member, () => tell({ type: 'needsRoute' }));
-const leases = new LeaseKeeper(data, connection, tell);
-
-async function stop(options: Extract<ToThread, { type: 'stop' }>['options']): Promise<void> {
-  await leases.close();
-  await member?.stop(options).catch(fail);
-  // The store is closed, so no native call is cut short. A state machine's own timers must not keep the thread.
-  process.exit();
+async function loadMachines(): Promise<Machines<LoadedMachine>> {
+  const { locations = {}, tsx } = data;
+  if (tsx !== undefined && allOf(locations).length > 0) {
+    // tsx registers itself only in the main thread.
+    const require = createRequire(tsx);
+    for (const format of ['esm', 'cjs']) require(`tsx/${format}/api`).register();
+  }
+  return mapMachines(locations, loadAt);
 }
 
-host.on('message', (message: ToThread) => {
-  switch (message.type) {
-    case 'connect':
-      return member?.accept(message.port);
-    case 'contend':
-      return member?.contend();
-    case 'prepare':
-      return void member?.prepare().then(() => tell({ type: 'prepared' }), fail);
-    case 'describe':
-      return void member?.describe().then((profile) => tell({ type: 'described', profile }), fail);
-    case 'route':
-      return connection.use(message.route);
-    case 'renew':
-      return leases.renew(message);
-    case 'forget':
-      return leases.forget(message.id);
-    case 'stop':
-      return void stop(message.options);
-  }
-});
-tell({ type: 'online' });
+// The store is closed by then, so no native call is cut short. A state machine's own timers must not keep the thread.
+const exit = (): void => process.exit();
+
+await loadMachines().then(
+  (machines) => serveHost(host, data, machines, exit),
+  (error: unknown) => {
+    host.postMessage({ type: 'unloadable', error: sendable(error) } satisfies ToHost);
+    host.on('message', exit);
+  },
+);

@@ -1,29 +1,18 @@
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { ConfiguredNode } from '@raft/config';
-import { type LoggerLike, type StopOptions, silentLogger } from '@raft/core';
-import { KvStateMachine } from '@raft/kv';
-import type { DirectoryGuard } from '../directory/guard.js';
+import { type ConfiguredNode, createStorage, loadConfig } from '@raft/config';
+import type { LoggerLike, StopOptions } from '@raft/core';
 import { type Profile, profileOf } from '../directory/profile.js';
 import { headStartMs, type OwnMember } from '../local/dial.js';
 import type { Hello } from '../local/socket.js';
-import { loadStateMachine } from '../member/state-machine.js';
-import { untilCurrent } from '../member/until-current.js';
+import { allOf, isInstance } from '../machines/source.js';
+import { sourcesOf } from '../member/sources.js';
+import { type MemberParts, type StartedMember, startMember } from '../member/start.js';
 import { contend } from './contention.js';
 import { checkHost } from './host-check.js';
-import type { LocalServer } from './local-server.js';
+import { LocalServer } from './local-server.js';
 import { hostLogger, standardError } from './logging.js';
+import { preload } from './preload.js';
 import { type MemberPlan, sendable, type ThreadData, type ToHost } from './protocol.js';
-
-/** A thread that only renews leases never loads these. */
-async function load() {
-  const [config, { sourcesOf }, { LocalServer }, { DirectoryGuard }] = await Promise.all([
-    import('@raft/config'),
-    import('../member/sources.js'),
-    import('./local-server.js'),
-    import('../directory/guard.js'),
-  ]);
-  return { ...config, sourcesOf, LocalServer, DirectoryGuard };
-}
 
 /** The member of this process, for the time that this process has the store. */
 export class Member implements OwnMember {
@@ -37,12 +26,14 @@ export class Member implements OwnMember {
   readonly #yieldedTo = new Set<string>();
   #contendFrom = 0;
   #isTakeover = false;
+  #preloaded: Promise<void> | undefined;
   #isSilent = false;
 
   constructor(
     private readonly plan: MemberPlan,
     private readonly data: ThreadData,
     private readonly tell: (message: ToHost) => void,
+    private readonly parts: MemberParts,
   ) {
     this.#logger = plan.hasLogger ? hostLogger(data.unreadLines, tell) : undefined;
   }
@@ -60,14 +51,15 @@ export class Member implements OwnMember {
   }
 
   async describe(): Promise<Profile> {
-    const { loadConfig, sourcesOf } = await load();
     return profileOf(this.plan, (await loadConfig(await sourcesOf(this.plan))).config);
   }
 
-  /** Loads all that a member needs, by creating one that is never started. */
+  /** Gets ready to take the member over, at any later time. */
   async prepare(): Promise<boolean> {
+    if (this.#node !== undefined) return true;
     this.#isTakeover = true;
-    await (await this.#create(silentLogger)).stop();
+    this.#preloaded ??= preload(this.plan);
+    await this.#preloaded;
     return true;
   }
 
@@ -86,6 +78,7 @@ export class Member implements OwnMember {
     this.#stopping.abort();
     await this.#contending;
     await this.#yielding;
+    await this.#preloaded;
     const node = this.#node;
     if (node?.state === 'running' && options.graceful !== false) await this.#server?.findSuccessor();
     this.#server?.close(node?.state === 'running');
@@ -95,21 +88,21 @@ export class Member implements OwnMember {
   async #run(): Promise<void> {
     const { plan } = this;
     const { signal } = this.#stopping;
-    const { createStorage, sourcesOf, LocalServer } = await load();
     const started = await contend({
       dir: plan.dir,
       signal,
       isTakeover: this.#isTakeover,
       start: () => this.#start(),
-      storage: async () => (await createStorage(await sourcesOf(plan))).storage,
+      storage: async () => this.parts.storage ?? (await createStorage(await sourcesOf(plan))).storage,
       report: (why) => this.#warn(why),
     });
     if (started === null) return;
-    const { node, guard } = started;
+    const { node, profile } = started;
+    this.#isSilent = profile.isSilent;
     this.#node = node;
     // Bytes take a third more in a frame.
     const maxFrameBytes = 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024);
-    const server = new LocalServer(node, plan, maxFrameBytes, guard.profile, (hello, prepare) => {
+    const server = new LocalServer(node, plan, maxFrameBytes, profile, (hello, prepare) => {
       this.#yielding ??= this.#yield(hello, prepare).finally(() => {
         this.#yielding = undefined;
       });
@@ -118,14 +111,13 @@ export class Member implements OwnMember {
     this.#server = server;
     this.tell({ type: 'serving' });
     void this.#watch(node, server);
-    // A store in memory has no lock that could decide which process runs the member.
-    if (node.config.storage.type !== 'memory') {
+    // A store in memory, or the application's own, may have no lock that could decide which process runs the member.
+    if (node.config.storage.type !== 'memory' && this.parts.storage === undefined) {
       await server.listen().catch((error: Error) => {
         this.#warn(`other processes cannot share the member in ${plan.dir}: ${error.message}`);
       });
     }
-    await untilCurrent(node, (why) => this.#warn(why), signal);
-    guard.record();
+    await started.current(signal);
     server.open();
   }
 
@@ -133,6 +125,9 @@ export class Member implements OwnMember {
   async #yield({ pid, profile }: Hello, prepare: () => Promise<boolean>): Promise<void> {
     const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
     if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;
+    // An object that has served one node could not serve the next, if the member came back.
+    const { transport, discovery } = this.parts;
+    if (transport || discovery || allOf(this.parts).some(({ made }) => isInstance(made))) return;
     if (!(await prepare()) || node?.state !== 'running') return;
     this.#yieldedTo.add(successor);
     this.#server = undefined;
@@ -144,26 +139,9 @@ export class Member implements OwnMember {
     this.#node = undefined;
   }
 
-  async #start(): Promise<{ readonly node: ConfiguredNode; readonly guard: DirectoryGuard }> {
-    const { DirectoryGuard } = await load();
-    const node = await this.#create(this.#logger);
-    this.#isSilent = node.config.observability.logging.level === 'silent';
-    try {
-      const guard = new DirectoryGuard(node, this.plan, (why) => this.#warn(why));
-      await guard.start();
-      return { node, guard };
-    } catch (error) {
-      await node.stop({ graceful: false });
-      throw error;
-    }
-  }
-
-  async #create(logger: LoggerLike | undefined): Promise<ConfiguredNode> {
-    const { createNode, sourcesOf } = await load();
-    const { stateMachine: url } = this.plan;
-    const parts = url === undefined ? { stateMachine: new KvStateMachine() } : await loadStateMachine(url);
-    const logging = logger === undefined ? { logTo: standardError } : { logger };
-    return createNode<unknown>(await sourcesOf(this.plan), { ...parts, ...logging, checkFiles: 'error' });
+  #start(): Promise<StartedMember> {
+    const logging = this.#logger === undefined ? { logTo: standardError } : { logger: this.#logger };
+    return startMember(this.plan, { ...this.parts, ...logging }, (why, isSilent) => this.#warn(why, isSilent));
   }
 
   /** Tells the host if the node ends without having been asked to. */
@@ -178,10 +156,10 @@ export class Member implements OwnMember {
     this.tell(outcome);
   }
 
-  #warn(message: string): void {
+  #warn(message: string, isSilent = this.#isSilent): void {
     try {
       if (this.#logger !== undefined) this.#logger.warn({}, message);
-      else if (!this.#isSilent) standardError.write(`${message}\n`);
+      else if (!isSilent) standardError.write(`${message}\n`);
     } catch {
       // A closed or full pipe must not stop the member.
     }

@@ -1,9 +1,11 @@
 /** What the application's thread, the host, and the thread that `joinCluster` starts beside it tell each other. */
+
 import type { MessagePort } from 'node:worker_threads';
 import type { ClientTls } from '@raft/client';
 import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
 import type { Profile } from '../directory/profile.js';
 import type { Hello } from '../local/socket.js';
+import type { MachineLocation, Machines } from '../machines/source.js';
 import type { MemberSettings } from '../member/sources.js';
 
 export interface MemberPlan extends MemberSettings {
@@ -23,6 +25,9 @@ export interface ClientPlan {
 
 export interface ThreadData {
   readonly plan: MemberPlan | ClientPlan;
+  readonly locations?: Machines<MachineLocation> | undefined;
+  /** If the application runs under tsx: a path from which that package can be found. */
+  readonly tsx?: string | undefined;
   readonly maxStallMs: number;
   /** When the host has last shown life. */
   readonly hostAliveAt: SharedTime;
@@ -53,6 +58,7 @@ export type ToHost =
   | { readonly type: 'described'; readonly profile: Profile }
   | { readonly type: 'lost'; readonly id: string; readonly why: string; readonly cause: SentError | undefined }
   | { readonly type: 'log'; readonly level: LogLevel; readonly fields: string; readonly message: string }
+  | { readonly type: 'unloadable'; readonly error: SentError }
   | { readonly type: 'failed'; readonly error: SentError };
 
 /** An error would lose its code and details on the way. */

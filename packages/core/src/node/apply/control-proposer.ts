@@ -2,6 +2,7 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import type { Logger } from '../../contracts/logger.js';
+import type { MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
 import { type Control, encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Capabilities } from '../limits/capabilities.js';
@@ -20,9 +21,12 @@ export interface ControlProposerParts {
     readonly applicationVersion: number;
     readonly heartbeatIntervalMs: number;
     readonly logger: Logger;
+    readonly hooks: Pick<MachineHooks, 'parts'>;
   };
   /** The application version of a member's code; null while it is not reached. */
   versionOf(id: string): number | null;
+  /** The same for the parts of its state machine. */
+  partsOf(id: string): PartVersions | undefined;
 }
 
 /** The bounds of the idle time after which the leader records the cluster time: see `isTimeUnrecorded`. */
@@ -86,8 +90,21 @@ export class ControlProposer {
       const version = Math.min(options.applicationVersion, ...replica.others().map((id) => versionOf(id) ?? 1));
       if (version > runner.version) return { kind: 'version', version };
     }
+    const parts = this.partsToRaise();
+    if (parts !== undefined) return { kind: 'version', version: runner.version, parts };
     const untilWakeMs = this.untilWake();
     return untilWakeMs === 0 || this.isTimeUnrecorded(untilWakeMs) ? { kind: 'wake' } : null;
+  }
+
+  /** Not before the application version, which keeps out the releases that would skip the entry. */
+  private partsToRaise(): PartVersions | undefined {
+    const { replica, runner, options, partsOf } = this.parts;
+    const { parts } = options.hooks;
+    if (parts === undefined || runner.version < options.applicationVersion || !this.isReady) return undefined;
+    const raised = Object.entries(parts.supported)
+      .map(([name, own]) => [name, Math.min(own, ...replica.others().map((id) => partsOf(id)?.[name] ?? 0))] as const)
+      .filter(([name, version]) => version > (parts.current()[name] ?? 0));
+    return raised.length === 0 ? undefined : Object.fromEntries(raised);
   }
 
   /**
@@ -115,7 +132,10 @@ export class ControlProposer {
       return;
     }
     const time = driver.time();
-    const dated = control.kind === 'version' ? { ...control, clock: this.parts.clockProposer.dateAt(time) } : control;
+    const dated =
+      control.kind === 'version' && control.parts === undefined
+        ? { ...control, clock: this.parts.clockProposer.dateAt(time) }
+        : control;
     const outcome = replica.propose([{ type: EntryType.control, data: encodeControl(dated) }], time);
     if (outcome.accepted) this.last = { ...this.last, term: outcome.term, index: outcome.firstIndex };
   }

@@ -6,7 +6,7 @@ import type { Codec, EntryContext, StateMachine } from '../../contracts/state-ma
 import { decodeControl } from '../../log/control-entry.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { checkApplicationVersion } from '../config/application-version.js';
+import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { sharesMemory } from '../config/codecs.js';
 import { Outcomes } from './outcomes.js';
 
@@ -91,7 +91,11 @@ export class MachineRunner<C, R> {
       return this.call(entry, (context) => stateMachine.onWake?.(context));
     }
     const previousVersion = this.version;
-    const { clock } = control;
+    const { clock, parts } = control;
+    if (parts !== undefined) {
+      checkPartVersions(parts, hooks.parts?.supported);
+      return this.call(entry, (context) => hooks.parts?.raise(parts, context));
+    }
     if (control.version <= previousVersion) {
       if (clock === undefined) return undefined;
       // No outcome is recorded, since members of earlier releases compare theirs.

@@ -1,4 +1,5 @@
 import { RaftError } from '../../contracts/errors.js';
+import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 
 /** The version of this node's code. A `version` that is not a positive integer is the state machine's own business. */
@@ -12,4 +13,14 @@ export function checkApplicationVersion(needed: number, own: number): void {
   const what = `the cluster is at application version ${needed}, and this node's state machine has version ${own}`;
   const message = `${what}. Its data are intact; deploy version ${needed} or later, and start it again`;
   throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { version: needed, ownVersion: own } });
+}
+
+/** @internal The same for the parts of a state machine. */
+export function checkPartVersions(needed: PartVersions, own: PartVersions = {}): void {
+  for (const [name, version] of Object.entries(needed)) {
+    if (version <= (own[name] ?? 0)) continue;
+    const what = `the cluster runs version ${version} of the state machine '${name}', and this process has ${own[name] === undefined ? 'none of that name' : `version ${own[name]}`}`;
+    const message = `${what}. The data are intact; give that version or a later one in the option machines of joinCluster`;
+    throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { machine: name, version } });
+  }
 }

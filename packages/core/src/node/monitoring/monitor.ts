@@ -2,6 +2,7 @@ import type { QuorumStatus } from '../../api/events.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Clock } from '../../contracts/clock.js';
 import type { Logger } from '../../contracts/logger.js';
+import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 import { coreVersion } from '../../util/version.js';
 import type { Capabilities } from '../limits/capabilities.js';
@@ -28,6 +29,7 @@ export interface NodeMonitorParts {
   readonly options: {
     readonly logger: Logger;
     readonly stateMachine: Pick<StateMachine, 'quotaUsage'>;
+    readonly hooks: Pick<MachineHooks, 'parts'>;
     readonly heartbeatIntervalMs: number;
     readonly statsPeriodMs: number;
     readonly adminUrl?: string;
@@ -154,6 +156,7 @@ export class NodeMonitor {
       adminUrl,
       ...(appUrl !== undefined && { appUrl }),
       applicationVersion: options.applicationVersion,
+      ...(options.hooks.parts && { parts: options.hooks.parts.supported }),
       ...(leadership !== null && { leaderTime: { term, clusterTime: leadership.clusterTime(times.now) } }),
       capabilities: this.parts.capabilities.stated,
       isDiskLow: this.parts.disk.isLow,

@@ -1,4 +1,5 @@
 import type { Clock } from '../../contracts/clock.js';
+import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { WallOffset } from '../apply/clock-proposer.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
@@ -13,6 +14,7 @@ export interface Introduction extends ClockReading {
   readonly appUrl?: string;
   /** Of its state machine; absent: 1. */
   readonly applicationVersion?: number;
+  readonly parts?: PartVersions;
   /** Only from a leader, for a follower that has restarted since the last entry. */
   readonly leaderTime?: { readonly term: number; readonly clusterTime: number };
   readonly capabilities?: StatedCapabilities;
@@ -64,6 +66,11 @@ export class Peers {
   isReached(id: string): boolean {
     const peer = this.peers.get(id);
     return peer !== undefined && peer.lost === null && peer.respondedAt > Number.NEGATIVE_INFINITY;
+  }
+
+  /** Undefined while the member is not reached: it may be being rolled back. */
+  partsOf(id: string): PartVersions | undefined {
+    return this.isReached(id) ? this.introductionOf(id)?.parts : undefined;
   }
 
   /** Why messages to the member are lost, and since when; null if no loss is known. */

@@ -188,6 +188,7 @@ function createState<C, R, Q, A>(
   const controls = new ControlProposer({
     ...below,
     clockProposer,
+    partsOf: (id) => later().nodeMonitor.peers.partsOf(id),
     versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),
   });
   const applier: Applier<C, R, Q, A> = new Applier({

@@ -43,10 +43,16 @@ export function checkCommand<C>(
   {
     codec,
     stateMachine,
-  }: { readonly codec: Codec<C>; readonly stateMachine: Pick<StateMachine<C>, 'validate' | 'versionOf'> },
+    hooks,
+  }: {
+    readonly codec: Codec<C>;
+    readonly hooks: MachineHooks<C>;
+    readonly stateMachine: Pick<StateMachine<C>, 'validate' | 'versionOf'>;
+  },
 ): number {
   if (stateMachine.validate === undefined && stateMachine.versionOf === undefined) return 1;
   try {
+    hooks.check?.(original);
     // The usual case is not worth a round trip through the codec. `apply` checks the version again.
     if (stateMachine.validate === undefined && !sharesMemory(codec) && isPlain(original)) {
       return stateMachine.versionOf!(original);

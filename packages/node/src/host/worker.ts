@@ -1,0 +1,44 @@
+/** Starts the thread so that it loads modules as the application does, but runs none of the application's preloads. */
+import { isAbsolute, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Worker } from 'node:worker_threads';
+import { allOf } from '../machines/source.js';
+import type { ThreadData } from '../thread/protocol.js';
+
+const preloads = /^(-r|--require|--import|--(experimental-)?loader)$/;
+const takesValue = /^(-C|--conditions|--disable-warning|--experimental-default-type)$/;
+const switches =
+  /^--(no-)?(warnings|deprecation|preserve-symlinks|enable-source-maps|(experimental-)?(strip-types|transform-types|detect-module|require-module|sqlite|wasm-modules))$/;
+/** Yarn's resolver is needed for any module, and a compiler for a state machine. */
+const resolvers = /\.pnp\./;
+const compilers = /(^|[\\/])(ts-node|tsconfig-paths|@swc-node|@swc|@babel|esbuild-register|sucrase|jiti)([\\/]|$)/;
+const tsxPackage = /(^|[\\/])tsx([\\/]|$)/;
+
+/** Node's flags with their values, from `NODE_OPTIONS` and the command line. */
+function flagsOfProcess(): [name: string, value: string | undefined][] {
+  const fromVariable = process.env.NODE_OPTIONS?.match(/(?:[^\s"]|"(?:\\.|[^"\\])*")+/g) ?? [];
+  const unquoted = (word: string): string =>
+    word.replace(/"((?:\\.|[^"\\])*)"/g, (_, text: string) => text.replace(/\\(.)/g, '$1'));
+  const words = [...fromVariable.map(unquoted), ...process.execArgv];
+  return words.map((word, i) => {
+    const [name = '', value = words[i + 1]] = word.split(/=(.*)/s);
+    return [name, value];
+  });
+}
+
+export function startWorker(file: string, data: ThreadData): Worker {
+  const hasMachines = allOf(data.locations ?? {}).length > 0;
+  const flags = flagsOfProcess();
+  const execArgv = flags.flatMap(([name, value = '']) => {
+    if (preloads.test(name))
+      return resolvers.test(value) || (hasMachines && compilers.test(value)) ? [name, value] : [];
+    // The thread runs the built packages, also where a test runner resolves them to their sources.
+    if (value === '@raft/source') return [];
+    if (takesValue.test(name)) return hasMachines || name === '--disable-warning' ? [name, value] : [];
+    return switches.test(name) ? [name] : [];
+  });
+  const loader = flags.find(([name, value = '']) => preloads.test(name) && tsxPackage.test(value))?.[1];
+  const tsx = loader === undefined || isAbsolute(loader) || loader.startsWith('file:') ? loader : resolve('index.js');
+  const env = { ...process.env, NODE_OPTIONS: '' };
+  return new Worker(pathToFileURL(file), { name: 'raft', workerData: { ...data, tsx }, execArgv, env });
+}

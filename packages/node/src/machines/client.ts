@@ -1,0 +1,92 @@
+import {
+  type ApplyOptions,
+  type ApplyResult,
+  RaftError,
+  type ReadOptions,
+  type ReadResult,
+  type StateMachine,
+  type WatchBatch,
+  type WatchOptions,
+} from '@raft/core';
+import { codecsOf, type MachineCall, type MachineResult, notDeployed, type Packed, pack, unpack } from './messages.js';
+import { codecOf, isDefinition, type LoadedMachine, type MachineSource, type Machines } from './source.js';
+
+/** Calls a state machine beside the map. Its commands keep their order with the map's, and are applied exactly once. */
+export interface MachineNode<C = unknown, R = unknown, Q = unknown, A = unknown> {
+  apply(command: C, options?: ApplyOptions): Promise<ApplyResult<R>>;
+  read(query: Q, options?: ReadOptions): Promise<ReadResult<A>>;
+  watch<E>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>>;
+}
+
+type InstanceOf<S> = S extends new () => infer M ? M : S extends () => infer M ? Awaited<M> : S;
+
+/** The typed client of a `defineStateMachine`, and a `MachineNode` for any other state machine. */
+type ClientOf<S> = S extends { client(node: never): infer Client }
+  ? Client
+  : InstanceOf<S> extends StateMachine<infer C, infer R, infer Q, infer A>
+    ? MachineNode<C, Awaited<R>, Q, Awaited<A>>
+    : MachineNode;
+
+export type MachineSources = Readonly<Record<string, MachineSource>>;
+
+export interface WithMachines<M extends MachineSources> {
+  readonly machines: { readonly [Name in keyof M]: ClientOf<M[Name]> };
+}
+
+export function machineClients(node: MachineNode, { machines = {} }: Machines<LoadedMachine>): Record<string, unknown> {
+  const clientOf = (name: string, loaded: LoadedMachine): unknown => {
+    const plain = machineNode(node, name, loaded);
+    // A URL has no type, so its calls are always those of a `MachineNode`.
+    const isGivenAsUrl = loaded.location !== undefined && loaded.location.isDefinition !== true;
+    return (isDefinition(loaded.made) && !isGivenAsUrl && loaded.made.client?.(plain as never)) || plain;
+  };
+  return Object.fromEntries(Object.entries(machines).map(([name, loaded]) => [name, clientOf(name, loaded)]));
+}
+
+export function machineNode(node: MachineNode, name: string, loaded: LoadedMachine): MachineNode {
+  const { commands, values } = codecsOf(codecOf(loaded));
+  const callOf = (data: Packed): MachineCall => ({ type: 'machine', name, data });
+  const fail = (error: unknown): never => {
+    throw explained(error, name);
+  };
+  return {
+    async apply(command, options) {
+      const { value, index, term } = await node.apply(callOf(pack(command, commands)), options).catch(fail);
+      const result = value as MachineResult;
+      if ('data' in result) return { value: unpack(result.data, values), index, term };
+      const message = `the command was applied as entry ${index}, but its result cannot be sent: ${result.problem}`;
+      throw new RaftError('RAFT_INVALID_COMMAND', message, { details: { index }, indeterminate: true });
+    },
+    async read(query, options) {
+      const { value, index } = await node.read(callOf(pack(query, values)), options).catch(fail);
+      return { value: unpack(value as Packed, values), index };
+    },
+    watch<E>(query: unknown, options?: WatchOptions) {
+      // Not a generator function, which would start late, and could not end while it waits.
+      const batches = node.watch<E>(callOf(pack(query, values)), options);
+      const next = batches.next.bind(batches);
+      batches.next = async () => {
+        const step = await next().catch(fail);
+        if (step.done === true) return step;
+        return {
+          value: { ...step.value, events: step.value.events.map((event) => unpack(event as Packed, values) as E) },
+        };
+      };
+      return batches;
+    },
+  };
+}
+
+/** The map gets the calls that no state machine takes. Every release of it rejects them with one of these texts. */
+const unknownToMap = /a (?:command's type must be set|query's type must be get|watch has no field 'type')/;
+
+function explained(error: unknown, name: string): unknown {
+  if (!(error instanceof RaftError)) return error;
+  const isUnknown = unknownToMap.test(error.message);
+  if (!isUnknown && Object(error.details.reason).code !== notDeployed) return error;
+  const what = isUnknown
+    ? `the cluster does not run the state machine '${name}' yet, or this user is confined to keys`
+    : error.message;
+  const message = `${what}; nothing happened. Deploy it to every member, and start those that are down`;
+  return new RaftError('RAFT_UNSUPPORTED_VERSION', message, { cause: error, details: { machine: name } });
+}

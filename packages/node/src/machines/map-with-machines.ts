@@ -1,0 +1,148 @@
+import { json } from 'node:stream/consumers';
+import type {
+  AppliedEntry,
+  EntryContext,
+  MachineHooks,
+  SnapshotContext,
+  StateMachine,
+  WatchContext,
+  Watcher,
+} from '@raft/core';
+import { checkPartVersions, type PartVersions, startStream } from '@raft/core/internal';
+import { type KvCommand, type KvQuery, KvStateMachine } from '@raft/kv';
+import { HostedMachine } from './hosted-machine.js';
+import { isMachineCall, type MachineCall } from './messages.js';
+import { SectionReader, writeSections } from './sections.js';
+import type { StateMachineParts } from './source.js';
+
+/**
+ * The map and other state machines, on one log.
+ *
+ * Invariant: until the log gives a state machine a version, this behaves exactly as it would without that one, in its
+ * results, digests and snapshots. So members with and without it can run side by side during a deploy.
+ */
+export class MapWithMachines implements StateMachine {
+  readonly map = new KvStateMachine();
+  readonly version = this.map.version;
+  readonly versionOf = this.map.versionOf.bind(this.map) as (command: unknown) => number;
+  readonly onVersionChange = this.map.onVersionChange.bind(this.map);
+  readonly configure = this.map.configure.bind(this.map);
+  readonly quotaUsage = this.map.quotaUsage.bind(this.map);
+  readonly raftHooks: MachineHooks;
+  /** Called when `versions` may have changed. */
+  onVersions = (): void => {};
+  /** In the order of their names. */
+  readonly #all: readonly HostedMachine[];
+  #active: readonly HostedMachine[] = [];
+
+  constructor(machines: Readonly<Record<string, StateMachineParts>>) {
+    this.#all = Object.keys(machines)
+      .sort()
+      .map((name) => new HostedMachine(name, machines[name]!));
+    const hooks = this.map.raftHooks as MachineHooks;
+    this.raftHooks = {
+      ...hooks,
+      decodeCommand: (bytes) => hooks.decodeCommand?.(bytes, this.map),
+      check: (call) => this.#targetOf(call, this.#all)?.check((call as MachineCall).data),
+      access: Object.assign(Object.create(this.map.access), {
+        describe: (call: unknown) => {
+          const name = this.#targetOf(call)?.name;
+          return name === undefined ? this.map.access.describe(call) : () => [`change the state machine "${name}"`];
+        },
+      }),
+      parts: {
+        supported: Object.fromEntries(this.#all.map(({ name, supported }) => [name, supported])),
+        current: () => this.versions,
+        raise: async (versions, entry) => {
+          for (const one of this.#all) await one.raise(versions[one.name] ?? 0, entry);
+          this.#versionsChanged();
+        },
+      },
+    };
+  }
+
+  get versions(): PartVersions {
+    return Object.fromEntries(this.#active.map(({ name, version }) => [name, version]));
+  }
+
+  /** Whether the cluster has reached the versions of this member's code. */
+  get isDeployed(): boolean {
+    return this.#all.every(({ version, supported }) => version === supported);
+  }
+
+  apply(entry: AppliedEntry<unknown>): unknown {
+    const target = this.#targetOf(entry.command);
+    if (target === undefined) return this.map.apply(entry as AppliedEntry<KvCommand>);
+    return target.apply((entry.command as MachineCall).data, entry);
+  }
+
+  query(query: unknown): unknown {
+    const target = this.#targetOf(query);
+    return target === undefined ? this.map.query(query as KvQuery) : target.query((query as MachineCall).data);
+  }
+
+  queryInSlices(query: unknown): Iterator<void, unknown> | undefined {
+    return isMachineCall(query) ? undefined : this.map.queryInSlices(query as KvQuery);
+  }
+
+  openWatch(query: unknown, context: WatchContext): Watcher {
+    return this.#targetOf(query)?.openWatch((query as MachineCall).data, context) ?? this.map.openWatch(query, context);
+  }
+
+  nextWakeTime(): number | undefined {
+    const time = this.#active.reduce(
+      (least, { machine }) => Math.min(least, wakeTimeOf(machine)),
+      wakeTimeOf(this.map),
+    );
+    return time === Number.POSITIVE_INFINITY ? undefined : time;
+  }
+
+  async onWake(entry: EntryContext): Promise<void> {
+    if (wakeTimeOf(this.map) <= entry.clusterTime) this.map.onWake(entry);
+    for (const { machine, version } of this.#active) {
+      if (wakeTimeOf(machine) <= entry.clusterTime) await machine.onWake?.({ ...entry, version });
+    }
+  }
+
+  /** Empty, and so not compared, unless every state machine has one: that is how a deploy changes a digest. */
+  digest(): string {
+    const digests = this.#active.map(({ machine }) => machine.digest?.());
+    return digests.includes(undefined) ? '' : [this.map.digest(), ...digests].join(' ');
+  }
+
+  async snapshot(): Promise<AsyncIterable<Uint8Array>> {
+    if (this.#active.length === 0) return this.map.snapshot();
+    const streams = [this.map.snapshot()];
+    for (const { machine, version } of this.#active) streams.push(startStream(await machine.snapshot({ version })));
+    return writeSections(this.versions, streams);
+  }
+
+  async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
+    const reader = new SectionReader(snapshot);
+    const ofMapAlone = await reader.open();
+    if (ofMapAlone !== undefined) return this.map.restore(ofMapAlone, context);
+    const versions = (await reader.section(json)) as PartVersions;
+    checkPartVersions(versions, this.raftHooks.parts?.supported);
+    await reader.section((stream) => this.map.restore(stream, context));
+    for (const [name, version] of Object.entries(versions)) {
+      const hosted = this.#all.find((one) => one.name === name)!;
+      await reader.section((stream) => hosted.machine.restore(stream, { ...context, version }));
+      hosted.version = version;
+    }
+    await reader.end();
+    this.#versionsChanged();
+  }
+
+  /** A call for a state machine without a version goes to the map, which rejects it. */
+  #targetOf(call: unknown, among = this.#active): HostedMachine | undefined {
+    return isMachineCall(call) ? among.find(({ name }) => name === call.name) : undefined;
+  }
+
+  #versionsChanged(): void {
+    this.#active = this.#all.filter(({ version }) => version > 0);
+    this.onVersions();
+  }
+}
+
+const wakeTimeOf = (machine: Pick<StateMachine, 'nextWakeTime'>): number =>
+  machine.nextWakeTime?.() ?? Number.POSITIVE_INFINITY;

@@ -1,0 +1,39 @@
+/** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
+import { type Codec, jsonCodec } from '@raft/core';
+
+export interface MachineCall {
+  readonly type: 'machine';
+  readonly name: string;
+  readonly data: Packed;
+}
+
+/** The base64 of a codec's bytes; null for `undefined`. */
+export type Packed = string | null;
+
+/** With `problem`, the command was applied, but its result cannot be encoded. */
+export type MachineResult = { readonly data: Packed } | { readonly problem: string };
+
+/** The reason of a rejection that the client reports as `RAFT_UNSUPPORTED_VERSION`. */
+export const notDeployed = 'MACHINE_NOT_DEPLOYED';
+
+export const isMachineCall = (call: unknown): call is MachineCall =>
+  (call as Partial<MachineCall> | null)?.type === 'machine';
+
+export interface MachineCodecs {
+  readonly commands: Codec<unknown>;
+  /** Of queries, results and events. */
+  readonly values: Codec<unknown>;
+}
+
+export function codecsOf(commands: Codec<unknown> = jsonCodec()): MachineCodecs {
+  const remote = commands.remote ?? commands;
+  return { commands, values: remote.encodesAnyValue === true ? remote : jsonCodec() };
+}
+
+export function pack(value: unknown, codec: Codec<unknown>): Packed {
+  return value === undefined ? null : Buffer.from(codec.encode(value)).toString('base64');
+}
+
+export function unpack(data: Packed, codec: Codec<unknown>): unknown {
+  return data === null ? undefined : codec.decode(Buffer.from(data, 'base64'));
+}

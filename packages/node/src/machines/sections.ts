@@ -1,0 +1,79 @@
+/**
+ * The snapshot of the map with other state machines: `RAFTSET1`, and sections. The first section is the JSON of the state
+ * machines' versions, the second is the map, and the state machines follow in the order of that JSON. A section is chunks,
+ * each after its length (u32, little-endian), and then the length 0.
+ */
+import { RaftError } from '@raft/core';
+import { ByteQueue, withMachinesMagic } from '@raft/kv/internal';
+
+type Stream = AsyncIterable<Uint8Array>;
+
+function lengthOf({ length }: { readonly length: number }): Buffer {
+  const bytes = Buffer.alloc(4);
+  bytes.writeUInt32LE(length);
+  return bytes;
+}
+
+export async function* writeSections(header: object, streams: readonly Stream[]): AsyncGenerator<Uint8Array> {
+  try {
+    yield withMachinesMagic;
+    for (const stream of [[Buffer.from(JSON.stringify(header))], ...streams]) {
+      for await (const chunk of stream) if (chunk.length > 0) yield* [lengthOf(chunk), chunk];
+      yield lengthOf([]);
+    }
+  } finally {
+    for (const stream of streams) await stream[Symbol.asyncIterator]().return?.();
+  }
+}
+
+export class SectionReader {
+  readonly #input: AsyncIterator<Uint8Array>;
+  readonly #queue = new ByteQueue();
+  #isInSection = false;
+
+  constructor(input: Stream) {
+    this.#input = input[Symbol.asyncIterator]();
+  }
+
+  /** Returns the whole snapshot if it is that of the map alone, and undefined if sections follow. */
+  async open(): Promise<Stream | undefined> {
+    const magic = await this.#take(withMachinesMagic.length);
+    return magic.equals(withMachinesMagic) ? undefined : this.#rest(magic);
+  }
+
+  /** Passes the next section to `read`, which need not read all of it. */
+  async section<T>(read: (stream: Stream) => T | Promise<T>): Promise<T> {
+    this.#isInSection = true;
+    const result = await read(this.#chunks());
+    for await (const _ of this.#chunks());
+    return result;
+  }
+
+  /** The node verifies its checksum at the end of the input. */
+  async end(): Promise<void> {
+    while ((await this.#input.next()).done !== true);
+  }
+
+  async *#chunks(): AsyncGenerator<Uint8Array> {
+    while (this.#isInSection) {
+      const length = (await this.#take(4)).readUInt32LE();
+      if (length === 0) this.#isInSection = false;
+      else yield await this.#take(length);
+    }
+  }
+
+  async *#rest(first: Buffer): AsyncGenerator<Uint8Array> {
+    yield first;
+    yield this.#queue.take(this.#queue.length)!;
+    yield* { [Symbol.asyncIterator]: () => this.#input };
+  }
+
+  async #take(count: number): Promise<Buffer> {
+    while (this.#queue.length < count) {
+      const { done, value } = await this.#input.next();
+      if (done === true) throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the snapshot is truncated; restore another one');
+      this.#queue.push(value);
+    }
+    return this.#queue.take(count)!;
+  }
+}

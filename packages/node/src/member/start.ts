@@ -1,0 +1,56 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type ConfiguredNode, type CreateNodeOptions, createNode } from '@raft/config';
+import { KvStateMachine } from '@raft/kv';
+import { DirectoryGuard } from '../directory/guard.js';
+import type { Profile } from '../directory/profile.js';
+import { MapWithMachines } from '../machines/map-with-machines.js';
+import { instantiate, type LoadedMachine, type Machines, mapMachines } from '../machines/source.js';
+import { type MemberSettings, sourcesOf } from './sources.js';
+import { untilCurrent } from './until-current.js';
+
+/** What a member has besides its settings. None of it can be sent to another thread. */
+export interface MemberParts
+  extends Machines<LoadedMachine>,
+    Pick<CreateNodeOptions, 'storage' | 'transport' | 'discovery' | 'logger' | 'logTo'> {}
+
+export interface StartedMember {
+  readonly node: ConfiguredNode;
+  readonly profile: Profile;
+  /** Resolves once the member has the cluster's current state. */
+  current(signal: AbortSignal | undefined): Promise<void>;
+}
+
+/** Time for the leader to start new state machines. It passes in vain while other members still lack them. */
+const deployWithinMs = 3_000;
+
+/** Rejects with everything closed. */
+export async function startMember(
+  settings: MemberSettings,
+  parts: MemberParts,
+  warn: (message: string, isSilent: boolean) => void,
+): Promise<StartedMember> {
+  const { stateMachine: _, machines: __, ...others } = parts;
+  const sources = await sourcesOf(settings);
+  const { stateMachine: own, machines = {} } = await mapMachines(parts, instantiate);
+  const combined = Object.keys(machines).length === 0 ? undefined : new MapWithMachines(machines);
+  const machine = own ?? { stateMachine: combined ?? new KvStateMachine() };
+  const node = await createNode<unknown>(sources, { ...others, ...machine, checkFiles: 'error' });
+  const report = (message: string): void => warn(message, node.config.observability.logging.level === 'silent');
+  const guard = new DirectoryGuard(node, settings, report);
+  try {
+    await guard.start();
+  } catch (error) {
+    await node.stop({ graceful: false });
+    throw error;
+  }
+  const record = (): void => guard.record(Object.keys(combined?.versions ?? {}));
+  async function current(signal: AbortSignal | undefined): Promise<void> {
+    await untilCurrent(node, report, signal);
+    record();
+    if (combined === undefined) return;
+    combined.onVersions = record;
+    for (let waitedMs = 0; !combined.isDeployed && waitedMs < deployWithinMs; waitedMs += 20)
+      await sleep(20, null, { signal });
+  }
+  return { node, profile: guard.profile, current };
+}

@@ -1,0 +1,51 @@
+import type { MessagePort } from 'node:worker_threads';
+import type { MemberParts } from '../member/start.js';
+import { LeaseConnection, loadClient } from './lease-connection.js';
+import { LeaseKeeper } from './lease-keeper.js';
+import { sendable, type ThreadData, type ToHost, type ToThread } from './protocol.js';
+
+/** Renews the application's leases, and runs the member if this process gets the store. Calls `ended` after `stop`. */
+export async function serveHost(
+  host: MessagePort,
+  data: ThreadData,
+  parts: MemberParts,
+  ended: () => void,
+): Promise<void> {
+  const tell = (message: ToHost): void => host.postMessage(message);
+  const fail = (error: unknown): void => tell({ type: 'failed', error: sendable(error) });
+
+  const { plan } = data;
+  const member = 'dir' in plan ? new (await import('./member.js')).Member(plan, data, tell, parts) : undefined;
+  // The files may be gone when the first lease needs a connection.
+  if (member === undefined) await loadClient();
+  const connection = new LeaseConnection(plan, member, () => tell({ type: 'needsRoute' }));
+  const leases = new LeaseKeeper(data, connection, tell);
+
+  async function stop(options: Extract<ToThread, { type: 'stop' }>['options']): Promise<void> {
+    await leases.close();
+    await member?.stop(options).catch(fail);
+    ended();
+  }
+
+  host.on('message', (message: ToThread) => {
+    switch (message.type) {
+      case 'connect':
+        return member?.accept(message.port);
+      case 'contend':
+        return member?.contend();
+      case 'prepare':
+        return void member?.prepare().then(() => tell({ type: 'prepared' }), fail);
+      case 'describe':
+        return void member?.describe().then((profile) => tell({ type: 'described', profile }), fail);
+      case 'route':
+        return connection.use(message.route);
+      case 'renew':
+        return leases.renew(message);
+      case 'forget':
+        return leases.forget(message.id);
+      case 'stop':
+        return void stop(message.options);
+    }
+  });
+  tell({ type: 'online' });
+}
