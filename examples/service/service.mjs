@@ -7,9 +7,10 @@ import { joinCluster } from '@raft/node';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import session from 'express-session';
+import { ranking } from './ranking.mjs';
 
 const [id = 'a', peers = 'a=127.0.0.1:7001', port = '3000', dir = 'data'] = process.argv.slice(2);
-const { kv, stop } = await joinCluster({ id, peers, dir });
+const { kv, machines, stop } = await joinCluster({ id, peers, dir, machines: { ranking } });
 
 // The first instance chooses the secret that signs the cookies of all.
 await kv.cas('cookie-secret', { version: 0 }, randomBytes(32).toString('hex'));
@@ -33,7 +34,8 @@ app.use(session({ store, secret, resave: false, saveUninitialized: false, cookie
 const sessionOf = (request) => /** @type {typeof request.session & { user?: string }} */ (request.session);
 
 app.get('/', async (request, response) => {
-  response.json({ instance: id, user: sessionOf(request).user ?? null, mailsSent: await mailsSent() });
+  const { value: top } = await machines.ranking.read('top');
+  response.json({ instance: id, top, user: sessionOf(request).user ?? null, mailsSent: await mailsSent() });
 });
 
 // A real service would check a password here.
@@ -41,7 +43,8 @@ const logins = rateLimit({ store: new RaftRateLimitStore(kv), windowMs: 60_000, 
 app.post('/login/:user', logins, async (request, response) => {
   const user = String(request.params.user);
   sessionOf(request).user = user;
-  response.json({ instance: id, user, job: await mails.push(user) });
+  const { value: rank } = await machines.ranking.apply('logIn', user);
+  response.json({ instance: id, user, rank, job: await mails.push(user) });
 });
 
 const server = app.listen(Number(port), '127.0.0.1', (error) => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Program } from '../processes/program.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 
-it('the example service keeps its sessions, limit, jobs and schedule when an instance is killed', async () => {
+it('the example service keeps its sessions, limit, jobs, schedule and ranking when an instance is killed', async () => {
   const example = new Program(process.execPath, [join(root, 'examples/service/start.mjs')], { detached: true });
   try {
     await example.prints(/Ctrl-C/);
@@ -21,6 +21,7 @@ it('the example service keeps its sessions, limit, jobs and schedule when an ins
     for (const url of [b, c, b, c, b]) statuses.push((await login(url)).status);
     expect(statuses).toEqual([200, 200, 200, 200, 429]);
     await example.prints(/[bc] reports: 5 mails sent/);
+    expect((await state()).top).toEqual([['ann', 5]]);
     example.child.kill('SIGTERM');
     await example.succeeds();
   } finally {

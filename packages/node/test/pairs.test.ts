@@ -12,7 +12,7 @@ describe.each(rows)('%s', (row) => {
   it.each(columns.map((column) => [column, cellOf(row, column)]))('with %s: %s', async (column, expected) => {
     const { prefix = '', happen } = events[column];
     const outcome = await inVirtualTime(async () => {
-      const world = new World(prefix);
+      const world = new World(prefix, row === 'machines');
       try {
         await world.start();
         const observe = await features[row].use(world.app.kv, world);

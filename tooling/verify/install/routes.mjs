@@ -5,6 +5,7 @@ import { tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { checkBundles, programText } from './bundles.mjs';
 import { runGettingStarted } from './getting-started.mjs';
+import { runLoaders } from './loaders.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
 import { runQuickStart } from './quick-start.mjs';
@@ -78,6 +79,19 @@ export async function testRunners(route) {
   await project.run(printedLines(`map ${route.manager}`));
   await project.run(`${add(route.manager)} --ignore-scripts vitest@4 jest@30 @jest/globals@30 @swc/jest @swc/core`);
   await runTestingExamples(project);
+}
+
+/**
+ * The same packages with a state machine in TypeScript.
+ * @param {Route} route
+ */
+export async function loaders(route) {
+  const project = projectWithTarballs(route, 'loaders');
+  await project.run(printedLines(`map ${route.manager}`));
+  const tools = `vitest@4 jest@30 @swc/jest @swc/core tsx@4 typescript@5 @types/node@${route.node.major}`;
+  await project.run(`${add(route.manager)} --ignore-scripts ./vendor/raft-state-machine-*.tgz ${tools}`);
+  if (route.node.major === 20) linkDriver(project);
+  await runLoaders(project);
 }
 
 /**

@@ -11,6 +11,7 @@ import {
   allTarballs,
   alone,
   gitUrl,
+  loaders,
   mapSet,
   minimalSet,
   otherRuntimes,
@@ -45,6 +46,7 @@ const all = [
       checkOf('tarballs', allTarballs, manager, major),
       checkOf('git', gitUrl, manager, major),
     ]),
+    checkOf('loaders', loaders, 'npm', major),
     ...[...packages.values()].map((source) =>
       checkOf(`alone ${source.folder}`, (route) => alone(route, source), major === lts ? 'npm' : 'pnpm', major),
     ),

@@ -18,6 +18,8 @@ export type FromCode<C, R, Q, A> = Pick<
   'stateMachine' | 'codec' | 'resultCodec' | 'logger' | 'clock' | 'random'
 > &
   Partial<Pick<RaftNodeOptions<C, R, Q, A>, Part>> & {
+    /** With a `discovery` that is given here, the number of initial members. */
+    readonly bootstrapExpect?: number;
     /** With `transport.type: memory`, the network that the nodes of this process share. Default: a new one. */
     readonly network?: MemoryNetwork;
   };

@@ -54,7 +54,7 @@ function baseOf(settings: MemberSettings): Config {
     // The configuration also reads peers as text, which its type does not say.
     ...(peers !== undefined && { peers: peers as PeerAddress[] }),
     ...(discovery !== undefined && { discovery }),
-    ...(bootstrapExpect !== undefined && { bootstrap_expect: bootstrapExpect }),
+    ...(bootstrapExpect !== undefined && !settings.hasOwn?.discovery && { bootstrap_expect: bootstrapExpect }),
     storage: { path: dir },
     admin_api: adminPort === undefined ? { enabled: false } : { bind_port: adminPort },
     observability: {

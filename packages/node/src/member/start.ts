@@ -34,7 +34,9 @@ export async function startMember(
   const { stateMachine: own, machines = {} } = await mapMachines(parts, instantiate);
   const combined = Object.keys(machines).length === 0 ? undefined : new MapWithMachines(machines);
   const machine = own ?? { stateMachine: combined ?? new KvStateMachine() };
-  const node = await createNode<unknown>(sources, { ...others, ...machine, checkFiles: 'error' });
+  const { bootstrapExpect } = settings;
+  const founding = parts.discovery && bootstrapExpect !== undefined && { bootstrapExpect };
+  const node = await createNode<unknown>(sources, { ...others, ...machine, ...founding, checkFiles: 'error' });
   const report = (message: string): void => warn(message, node.config.observability.logging.level === 'silent');
   const guard = new DirectoryGuard(node, settings, report);
   try {

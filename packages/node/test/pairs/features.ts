@@ -222,6 +222,22 @@ export const features: Record<string, Feature> = {
       return timed(async (other) => (await call(other, 'get')) === null);
     },
   },
+  machines: {
+    outcomes: { usually: 'kept' },
+    async use(_kv, world) {
+      await sleep(500); // The leader starts the state machine.
+      await (await world.connect('admin')).alarm.apply({ name: 'before', afterMs: spanMs });
+      return async () => {
+        const { alarm } = await world.connect('admin');
+        await alarm.apply({ name: 'after', afterMs: spanMs });
+        const { alarm: confined } = await world.connect();
+        await expect(confined.apply({ name: 'confined', afterMs: 0 })).rejects.toThrow();
+        await expect(confined.read()).rejects.toThrow();
+        await sleep(spanMs + 2_000);
+        return (await alarm.read()).value.join() === 'before,after' ? 'kept' : 'lost';
+      };
+    },
+  },
   'confined user': {
     outcomes: { usually: 'confined' },
     async use(kv, world) {

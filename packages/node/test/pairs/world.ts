@@ -9,6 +9,9 @@ import { accessControl, tokenAuthenticator } from '@raft/security';
 import { vi } from 'vitest';
 import { Identities } from '../../../admin-http/src/access/identify.ts';
 import { Permit } from '../../../admin-http/src/clients/permit.ts';
+import { machineNode } from '../../src/machines/client.ts';
+import { MapWithMachines } from '../../src/machines/map-with-machines.ts';
+import Alarm from '../support/alarm.mjs';
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)));
 
@@ -39,10 +42,13 @@ export class World {
   #server;
   #identities;
   readonly #clients = [];
-  readonly #tokens = new Map();
+  readonly #tokens = new Map([['admin', { token: 'admin' }]]);
 
   /** The user `app` has the keys under `prefix`. */
-  constructor(readonly prefix: string) {}
+  constructor(
+    readonly prefix: string,
+    readonly hasMachines: boolean,
+  ) {}
 
   async start() {
     await this.startMember();
@@ -56,7 +62,9 @@ export class World {
     this.node = new RaftNode({
       nodeId: 'a',
       peers: [{ id: 'a', address: 'memory', port: 1 }],
-      stateMachine: new KvStateMachine(),
+      stateMachine: this.hasMachines
+        ? new MapWithMachines({ alarm: { stateMachine: new Alarm() } })
+        : new KvStateMachine(),
       storage: this.#storage,
       transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
       healthCheckIntervalMs: 0,
@@ -108,6 +116,7 @@ export class World {
 
   async rotateTokens() {
     for (const [user, { id }] of [...this.#tokens]) {
+      if (id === undefined) continue;
       await this.#issueToken(user);
       await changeAccess(this.node, [{ op: 'removeToken', user, id }]);
     }
@@ -119,7 +128,12 @@ export class World {
     this.#clients.push(client);
     await connected;
     const kv = this.prefix === '' ? new KvClient(client) : new KvClient(client).namespace(this.prefix);
-    return { kv, stop: () => client.close(), kill: () => kill(client) };
+    return {
+      kv,
+      alarm: machineNode(client, 'alarm', { made: Alarm }),
+      stop: () => client.close(),
+      kill: () => kill(client),
+    };
   }
 
   async #issueToken(user: string) {

@@ -1,0 +1,152 @@
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { defineStateMachine } from '@raft/state-machine';
+import { describe, expect, it } from 'vitest';
+import { machineNode } from '../src/machines/client.ts';
+import { MapWithMachines } from '../src/machines/map-with-machines.ts';
+import { createTestCluster } from '../src/testing/cluster.ts';
+import { inVirtualTime, sleep } from './pairs/world.ts';
+import Alarm from './support/alarm.mjs';
+
+function book(state, cents) {
+  state.balance += cents;
+  if (state.balance < 0n) throw new Error('overdrawn');
+  return state.balance;
+}
+const first = { initial: { balance: 0n }, commands: { book }, queries: { balance: ({ balance }) => balance } };
+const bank = defineStateMachine(first);
+const bankWithBonus = defineStateMachine({
+  ...first,
+  commands: { book, double: (state) => book(state, state.balance) },
+  version: 2,
+  since: { double: 2 },
+  migrate: { 2: (state) => void book(state, 100n) },
+});
+
+describe('in a test cluster', () => {
+  it('state machines keep their types, rejections and order with the map', async () => {
+    await using cluster = await createTestCluster({ machines: { bank, other: bankWithBonus } });
+    const { kv, machines } = cluster;
+    const [set, booked] = await Promise.all([kv.set('key', 1), machines.bank.apply('book', 5n)]);
+    expect(booked).toMatchObject({ value: 5n, index: set.index + 1 });
+    await expect(machines.bank.apply('book', -6n)).rejects.toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
+    expect((await cluster.addProcess().machines.bank.read('balance')).value).toBe(5n);
+    expect((await machines.other.apply('double')).value).toBe(200n);
+  });
+
+  it('a class validates its commands, is woken, and is watched', async () => {
+    await using cluster = await createTestCluster({ machines: { alarm: Alarm } });
+    const { alarm } = cluster.machines;
+    await expect(alarm.apply({ name: 1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
+    await alarm.apply({ name: 'tea', afterMs: 60_000 });
+    await cluster.kv.set('key', 1, { ttlMs: 30_000 });
+    await cluster.advance(59_000);
+    expect([(await alarm.read()).value, await cluster.kv.get('key')]).toEqual([[], null]);
+    await cluster.advance(2_000);
+    expect((await alarm.watch().next()).value.events).toEqual(['tea']);
+  });
+
+  it('stateMachine takes a definition', async () => {
+    await using cluster = await createTestCluster({ stateMachine: bank });
+    expect((await bank.client(cluster).apply('book', 2n)).value).toBe(2n);
+  });
+
+  it.each([
+    [bank, 'such as { bank }'],
+    [{ 'a b': bank }, "'a b' is not"],
+    [{ bank: './bank.js' }, 'import.meta.url'],
+    [{ own: Object.assign(new Alarm(), { lastApplied: () => 0 }) }, 'has lastApplied'],
+  ])('wrong machines are rejected (%#)', async (machines, message) => {
+    await expect(createTestCluster({ machines })).rejects.toThrow(message);
+  });
+});
+
+describe('on three members', () => {
+  const peers = ['a', 'b', 'c'].map((id, i) => ({ id, address: 'memory', port: i + 1 }));
+
+  const scenario = (steps) => () =>
+    inVirtualTime(async () => {
+      const [network, stores, nodes] = [new MemoryNetwork(), peers.map(() => memoryStorage()), []];
+      const restored = [];
+      async function deploy(i, definition) {
+        await nodes[i]?.stop();
+        nodes[i] = new RaftNode({
+          nodeId: peers[i].id,
+          peers,
+          stateMachine: definition ? new MapWithMachines({ bank: definition.create() }) : new KvStateMachine(),
+          storage: stores[i],
+          transport: memoryTransport({ network, port: peers[i].port }),
+          trailingLogs: 0,
+        });
+        nodes[i].on('snapshot.restored', ({ nodeId }) => restored.push(nodeId));
+        nodes[i].closed.catch(() => {});
+        await nodes[i].start();
+        await sleep(5_000);
+      }
+      const deployAll = (definition) => Promise.all(peers.map((_, i) => deploy(i, definition)));
+      const bankAt = (i) => bankWithBonus.client(machineNode(nodes[i], 'bank', { made: bankWithBonus }));
+      try {
+        await steps({ nodes, restored, deploy, deployAll, bankAt });
+      } finally {
+        await Promise.all(nodes.map((node) => node.stop({ graceful: false })));
+      }
+    });
+  const notYet = { code: 'RAFT_UNSUPPORTED_VERSION' };
+
+  it(
+    'a state machine starts once every member has it, and can be rolled back until then',
+    scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
+      await deployAll();
+      for (const i of [0, 1]) await deploy(i, bank);
+      for (const i of [0, 2]) await expect(bankAt(i).apply('book', 1n)).rejects.toMatchObject(notYet);
+      await expect(bankAt(0).read('balance')).rejects.toMatchObject(notYet);
+      await nodes[1].snapshot();
+      await deploy(1);
+      expect(nodes[1].state).toBe('running');
+      for (const i of [1, 2]) await deploy(i, bank);
+      expect((await bankAt(2).apply('book', 1n)).value).toBe(1n);
+    }),
+  );
+
+  it(
+    'its version rises once, when every member has the new one',
+    scenario(async ({ deploy, deployAll, bankAt }) => {
+      await deployAll(bank);
+      for (const i of [0, 1]) await deploy(i, bankWithBonus);
+      await expect(bankAt(0).apply('double')).rejects.toMatchObject(notYet);
+      expect((await bankAt(0).apply('book', 1n)).value).toBe(1n);
+      await deploy(2, bankWithBonus);
+      await deployAll(bankWithBonus);
+      expect((await bankAt(2).apply('double')).value).toBe(202n);
+    }),
+  );
+
+  it(
+    'it reaches a member that is behind in a snapshot',
+    scenario(async ({ nodes, restored, deploy, deployAll, bankAt }) => {
+      await deployAll(bankWithBonus);
+      await nodes[2].stop();
+      for (let i = 0; i < 10; i++) await bankAt(0).apply('book', 1n);
+      await new KvClient(nodes[0]).set('key', 1);
+      await sleep(60_000);
+      for (const i of [0, 1]) await nodes[i].snapshot();
+      await deploy(2, bankWithBonus);
+      expect(restored).toEqual(['c']);
+      expect((await bankAt(2).apply('double')).value).toBe(220n);
+      expect((await new KvClient(nodes[2]).get('key')).value).toBe(1);
+    }),
+  );
+
+  describe.each(['log', 'snapshot'])('older code stops at the %s, and loses nothing', (source) => {
+    it.each([['without the state machine'], ['with an earlier version', bank]])('%s', (_, older) =>
+      scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
+        await deployAll(bankWithBonus);
+        await bankAt(2).apply('book', 1n);
+        if (source === 'snapshot') await nodes[2].snapshot();
+        await expect(deploy(2, older).then(() => Promise.reject(nodes[2].failure))).rejects.toThrow(/state machine/);
+        await deploy(2, bankWithBonus);
+        expect((await bankAt(2).read('balance')).value).toBe(101n);
+      })(),
+    );
+  });
+});
