@@ -50,7 +50,9 @@ describe('the root package, which a git URL installs,', () => {
         ...Object.entries(dependencies ?? {}),
         ...Object.entries(peerDependencies).filter(([name]) => !(name in peerDependenciesMeta)),
       ])
-      .filter(([name]) => !isOurs(name));
+      .filter(([name]) => !isOurs(name))
+      // @raft/node narrows this range, so that its own copy is never newer than that of the application's SDK.
+      .map(([name, range]) => [name, name === '@opentelemetry/api' ? range.replace('~', '^') : range]);
     expect(new Set(Object.entries(rootManifest.dependencies).map(String))).toEqual(new Set(needed.map(String)));
   });
 

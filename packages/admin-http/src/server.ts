@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
-import { type AddressInfo, isIP } from 'node:net';
+import { type AddressInfo, isIP, type Socket } from 'node:net';
 import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { ByteBudget } from '@raft/core/internal';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
@@ -20,6 +20,8 @@ export interface AdminServer {
   readonly url: string;
   /** Listens. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it cannot. */
   start(): Promise<void>;
+  /** @internal Serves a connection that was accepted elsewhere. It needs no `start`. */
+  accept?(socket: Socket): void;
   /**
    * Finishes pending requests and closes. After `timeoutMs` (default 5,000) it drops the remaining connections.
    * Idempotent.
@@ -135,6 +137,10 @@ class Server implements AdminServer {
         resolve();
       });
     });
+  }
+
+  accept(socket: Socket): void {
+    this.server.emit('connection', socket);
   }
 
   stop({ timeoutMs = 5_000 } = {}): Promise<void> {

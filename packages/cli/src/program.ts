@@ -7,6 +7,7 @@ import { addCheckCommands } from './commands/check.js';
 import { addClusterCommands } from './commands/cluster.js';
 import { addCompletionCommand } from './commands/completion.js';
 import { addConfigCommands } from './commands/config.js';
+import { addConsoleCommand } from './commands/console.js';
 import { addContextCommands } from './commands/context.js';
 import { addCronCommands } from './commands/cron.js';
 import { addDevCommand } from './commands/dev.js';
@@ -39,6 +40,19 @@ function checkNamespace(program: Command, command: Command): void {
   throw new RaftError('RAFT_VALIDATION', `\`raft ${command.name()}\` has no namespaces: leave out --namespace`);
 }
 
+/** `init` and `certs` have a `--dir` of their own, which the parser gives to the program. */
+function passDir(program: Command, command: Command): void {
+  const { dir } = program.opts();
+  if (dir === undefined) return;
+  if (command.options.some(({ long }) => long === '--dir')) command.setOptionValueWithSource('dir', dir, 'cli');
+  else if (dir === '') throw new RaftError('RAFT_VALIDATION', '--dir is empty: name the data directory');
+  else if (['start', 'dev'].includes(command.name()) || command.opts().config !== undefined)
+    throw new RaftError(
+      'RAFT_VALIDATION',
+      '--dir is for a member of joinCluster, and does not go with start, dev or --config',
+    );
+}
+
 export function makeProgram(shell: Shell): Command {
   const { io } = shell;
   const program = new Command('raft').description('Runs, inspects and administers Raft clusters.');
@@ -48,6 +62,7 @@ export function makeProgram(shell: Shell): Command {
       `HOST:PORT or URL of any node's admin API; RAFT_ENDPOINT (else ${defaultEndpoint})`,
       endpoints,
     )
+    .option('--dir <folder>', 'instead of an endpoint: the dir that an application on this machine gives joinCluster')
     .option('--cacert <file>', "the authorities that verify the node's certificate; RAFT_CACERT")
     .option('--cert <file>', 'a client certificate; RAFT_CERT')
     .option('--key <file>', 'its key, unless it is in the same file; RAFT_KEY')
@@ -59,9 +74,11 @@ export function makeProgram(shell: Shell): Command {
     .option('--dry-run', 'run the checks, and change nothing', false)
     .version(cliVersion(), '-V, --version', 'print the version')
     .hook('preSubcommand', checkNamespace)
+    .hook('preAction', passDir)
     .exitOverride()
     .configureOutput({ writeOut: io.out, writeErr: io.note });
   addClusterCommands(program, shell);
+  addConsoleCommand(program, shell);
   addMemberCommands(program, shell);
   addStateCommands(program, shell);
   addKvCommands(program, shell);

@@ -6,7 +6,7 @@
 import type { Codec } from '@raft/core';
 import { Dispatcher } from './dispatcher.js';
 import type { Dial } from './link.js';
-import { settingsOf } from './options.js';
+import { type ConnectOptions, settingsOf } from './options.js';
 import { Client } from './remote-node.js';
 
 export type { Dial, Wire, WireEvents } from './link.js';
@@ -21,8 +21,13 @@ export interface LocalClient {
 }
 
 /** A client of the one member that `dial` leads to, whether that is the leader or not. `name` is for messages. */
-export function localClient(name: string, dial: Dial, codec?: Codec<unknown>): LocalClient {
-  const defaults = settingsOf({ endpoints: 'localhost', ...(codec && { codec }) });
+export function localClient(
+  name: string,
+  dial: Dial,
+  codec?: Codec<unknown>,
+  limits?: Pick<ConnectOptions, 'applyTimeoutMs' | 'readTimeoutMs'>,
+): LocalClient {
+  const defaults = settingsOf({ endpoints: 'localhost', ...limits, ...(codec && { codec }) });
   const dispatcher = new Dispatcher({ ...defaults, endpoints: [name], isLocal: true }, dial);
   const { router } = dispatcher;
   const connected = new Promise<void>((resolve, reject) => {

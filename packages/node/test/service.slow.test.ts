@@ -154,6 +154,14 @@ describe("the Go package's usage examples", async () => {
     expect(await a.clusterInfo()).toMatchObject({ totalNodes: 3 });
   });
 
+  it('a restart, without a warning for each connection', async () => {
+    logger.warnings.length = 0;
+    await c.stop();
+    await a.kv.set('user:123', 'Alice');
+    c = await joinCluster(options[2]);
+    expect(logger.warnings.filter((line) => line.includes('the peer closed'))).toEqual([]);
+  });
+
   it('removing a member', async () => {
     await c.stop();
     await a.removeNode('c');

@@ -25,10 +25,13 @@ function shared<T>(work: () => Promise<T>): () => Promise<T> {
   };
 }
 
+/** A node can have several admin APIs. The first answers the other members, because it has the longest history. */
+const reporters = new WeakMap<AnyNode, Collector>();
+
 /** Asks the members for their reports when a caller wants the view, and remembers the last of each. */
 export class Collector {
   private readonly recorder: Recorder;
-  private readonly removeSections: readonly (() => void)[];
+  private readonly removeSections: readonly (() => void)[] = [];
   private readonly reports = new Map<string, { readonly report: MemberReport; readonly receivedAt: number }>();
   /** `until` is by the member's clock. */
   private readonly recordings = new Map<string, Recording & { readonly until: number }>();
@@ -38,6 +41,8 @@ export class Collector {
     private readonly reword: (text: string) => string,
   ) {
     this.recorder = new Recorder(node);
+    if (reporters.has(node)) return;
+    reporters.set(node, this);
     this.removeSections = [
       node.addReportSection(sections.recording, (since) => this.recorder.since(Number(since))),
       node.addReportSection(sections.log, async (): Promise<MemberLog> => {
@@ -81,6 +86,7 @@ export class Collector {
 
   close(): void {
     this.recorder.close();
+    if (reporters.get(this.node) === this) reporters.delete(this.node);
     for (const remove of this.removeSections) remove();
   }
 

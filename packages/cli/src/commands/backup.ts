@@ -13,6 +13,7 @@ import { checkWritable } from '../files.js';
 import { Invocation } from '../invocation.js';
 import { withProgress } from '../output/progress.js';
 import type { Shell } from '../shell.js';
+import { backupOfStopped, isRunningIn, storageIn } from '../stopped-member.js';
 
 /** Commands that write and verify backups. */
 export function addBackupCommands(program: Command, { io, act }: Shell): void {
@@ -21,12 +22,12 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
     .argument('<file>')
     .option('--stale', 'needs no quorum: write the state that the node has applied', false)
     .addOption(backupKeyOption())
-    .description('write the replicated state to a file, while the cluster runs')
+    .description('write the replicated state to a file, while the cluster runs; with --dir, also of a stopped member')
     .action(
       act(async (file: string, { stale }: { stale: boolean }, command: Command) => {
         const invocation = Invocation.of(command, io);
         const keys = await backupKeysOf(command, io.env);
-        const { client, status } = await invocation.anyNode();
+        const source = await sourceOf(invocation, stale);
         await checkWritable(dirname(file));
         if (existsSync(file) && (await stat(file)).isDirectory())
           throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
@@ -35,18 +36,18 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
             'RAFT_VALIDATION',
             `${file} exists, and may be newer than a stale backup: name another file`,
           );
-        if (invocation.options.dryRun) await checkRole(client, 'admin');
+        if (invocation.options.dryRun) await source.check();
         if (invocation.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
         const [key] = keys;
         const partial = `${file}.part`;
         try {
-          const plain = withProgress(download(client, status, stale, io.signal), io);
+          const plain = withProgress(source.chunks, io);
           const stream = key === undefined ? plain : encryptBackup(plain, key);
           await pipeline(stream, createWriteStream(partial, { mode: 0o600, flush: true }));
           const info = await RaftNode.verifyBackup(decryptBackup(createReadStream(partial), keys));
           await rename(partial, file);
-          if (stale) io.noteLine(whatIsMissing(info, status));
-          if (key === undefined && (await encryptsStorage(client)))
+          if (stale && source.status) io.noteLine(whatIsMissing(info, source.status));
+          if (key === undefined && (await source.isEncrypted()))
             io.noteLine(
               'the storage of the node is encrypted, but this backup is not: pass --backup-key to encrypt it',
             );
@@ -73,6 +74,31 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
         return ExitCode.healthy;
       }),
     );
+}
+
+interface Source {
+  readonly chunks: AsyncGenerator<Uint8Array>;
+  /** Absent for a stopped member. */
+  readonly status?: NodeStatus;
+  /** For a dry run. */
+  check(): Promise<unknown>;
+  isEncrypted(): Promise<boolean>;
+}
+
+async function sourceOf(invocation: Invocation, stale: boolean): Promise<Source> {
+  const { io, options } = invocation;
+  if (options.dir !== undefined && !(await isRunningIn(options.dir))) {
+    const stored = await storageIn(options.dir, io.env);
+    const chunks = backupOfStopped(options.dir, stored, io);
+    return {
+      chunks,
+      check: () => RaftNode.verifyBackup(chunks),
+      isEncrypted: async () => stored.config.security.enable_encryption,
+    };
+  }
+  const { client, status } = await invocation.anyNode();
+  const chunks = download(client, status, stale, io.signal);
+  return { chunks, status, check: () => checkRole(client, 'admin'), isEncrypted: () => encryptsStorage(client) };
 }
 
 async function* download(

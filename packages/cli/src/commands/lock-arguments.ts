@@ -20,7 +20,8 @@ export function withCommandApart(args: readonly string[], program: Command, io: 
   if (args[first] !== 'lock' || start === undefined) return args;
   const isOurs = (word: string): boolean =>
     ['--', '--help', '-h'].includes(word) ||
-    options.some(({ long, short }) => long === word.split('=')[0] || short === word.slice(0, 2));
+    // After the command, `--dir` has always been the command's own.
+    options.some(({ long, short }) => (long !== '--dir' && long === word.split('=')[0]) || short === word.slice(0, 2));
   const end = args.findIndex((word, at) => at > start && isOurs(word));
   if (end < 0) return args.toSpliced(start, 0, '--');
 

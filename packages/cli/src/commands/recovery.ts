@@ -2,21 +2,23 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { forOperators } from '@raft/config';
 import { memoryStorage, RaftError, RaftNode } from '@raft/core';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace } from '../files.js';
 import { Invocation } from '../invocation.js';
 import { storageOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
+import { storageFor, storageIn } from '../stopped-member.js';
 import { addBackupCommands } from './backup.js';
 
 interface WithConfig {
-  readonly config: string;
+  readonly config?: string;
+  readonly id?: string;
 }
 
 const configFlag = '-c, --config <file>';
-const configHelp = 'the configuration file of the node, which must be stopped';
+const configHelp = 'the configuration file of the node, which must be stopped; or use --dir';
 
 /** Commands for backup, restore and disaster recovery. */
 export function addRecoveryCommands(program: Command, { io, act }: Shell): void {
@@ -24,18 +26,28 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
   program
     .command('restore')
     .argument('<file>')
-    .requiredOption(configFlag, configHelp)
+    .option(configFlag, configHelp)
+    .addOption(
+      new Option(
+        '--id <id>',
+        'with --dir: the id that the application gives joinCluster, or a if it gives none',
+      ).conflicts('config'),
+    )
     .addOption(backupKeyOption())
     .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
-      act(async (file: string, { config: path }: WithConfig, command: Command) => {
+      act(async (file: string, { config: path, id }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
         await stat(file);
-        const configured = await storageOf(path, { env: io.env });
+        const given = await backupKeysOf(command, io.env);
+        const configured =
+          path === undefined
+            ? await storageFor(dirOf(invocation), await RaftNode.verifyBackup(readBackup(file, given, io)), id, io.env)
+            : await storageOf(path, { env: io.env });
         const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
         const own = config.backup.encryption_key?.reveal();
-        const keys = [...(await backupKeysOf(command, io.env)), ...(own === undefined ? [] : [own])];
+        const keys = [...given, ...(own === undefined ? [] : [own])];
         const options = { nodeId, clusterId, ...reachedAt };
         await checkStoragePlace(configured);
         if (invocation.options.dryRun) {
@@ -58,12 +70,15 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     );
   program
     .command('recover')
-    .requiredOption(configFlag, configHelp)
+    .option(configFlag, configHelp)
     .description('after permanent loss of a majority: continue with this member alone, and report what may be lost')
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const { storage, config, reachedAt } = await storageOf(path, { env: io.env, existing: true });
+        const { storage, config, reachedAt } =
+          path === undefined
+            ? await storageIn(dirOf(invocation), io.env)
+            : await storageOf(path, { env: io.env, existing: true });
         const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
         const found = await RaftNode.recoverCluster({ ...which, dryRun: true });
         io.noteLine(
@@ -84,6 +99,14 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         return ExitCode.healthy;
       }),
     );
+}
+
+function dirOf({ options: { dir } }: Invocation): string {
+  if (dir !== undefined) return dir;
+  throw new RaftError(
+    'RAFT_VALIDATION',
+    `required option '${configFlag}' not specified. For a member of joinCluster, pass --dir`,
+  );
 }
 
 /** An irreversible action is confirmed by typing the node's id. */

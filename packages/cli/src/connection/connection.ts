@@ -2,6 +2,7 @@ import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Terminal } from '../output/terminal.js';
+import { directoryUrl, fetchIn } from './directory.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
 import { type Target, type TargetFlags, targetOf } from './target.js';
 import { fetchWith, readTlsFiles } from './tls.js';
@@ -16,6 +17,11 @@ export class Connection {
   ) {}
 
   static async open(flags: TargetFlags & { readonly timeout: number }, io: Terminal): Promise<Connection> {
+    const { dir, timeout } = flags;
+    if (dir !== undefined) {
+      const fetch = await fetchIn(dir, flags, Math.min(timeout, 2 ** 31 - 1));
+      return new Connection(io, { dir, endpoint: [directoryUrl], isDefault: false }, timeout, fetch);
+    }
     const target = targetOf(flags, io.env);
     return new Connection(io, target, flags.timeout, await fetchWith(target, io.env));
   }
@@ -35,6 +41,7 @@ export class Connection {
     const { io, target } = this;
     const endpoints = [url, ...target.endpoint];
     const timeoutMs = Math.min(Math.ceil(this.timeoutMs), 2 ** 31 - 1);
+    if (target.dir !== undefined) return (await import('@raft/node/local')).mapClient(target.dir, timeoutMs);
     // Loaded on demand, so that other commands start sooner.
     const { connect } = await import('@raft/client');
     return connect({

@@ -8,12 +8,15 @@ import { type TlsPaths, usesTls } from './tls.js';
 export interface TargetFlags extends TlsPaths {
   readonly endpoint?: readonly string[];
   readonly context?: string;
+  readonly dir?: string;
 }
 
 /** A cluster's endpoints as URLs, and the credentials for them. */
 export interface Target extends Context {
   /** No endpoint was given. */
   readonly isDefault: boolean;
+  /** The data directory whose socket leads to the member. */
+  readonly dir?: string;
 }
 
 /** Flags override the environment, which overrides the context. A certificate is not paired with a lower level's key. */

@@ -4,6 +4,7 @@ import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threa
 import { type Logger, RaftError, type StopOptions } from '@raft/core';
 import type { Profile } from '../directory/profile.js';
 import type { MemberParts } from '../member/start.js';
+import { deliver } from '../service/telemetry.js';
 import {
   received,
   setTime,
@@ -114,10 +115,10 @@ export class Thread extends EventEmitter<Events> {
     else if (message.type === 'stopped') this.options.ended(null);
     else if (message.type === 'lost') this.emit('lost', message);
     else if (message.type === 'described') this.emit('described', message.profile);
-    else if (message.type !== 'log') this.emit(message.type);
+    else if (message.type !== 'log' && message.type !== 'stderr' && message.type !== 'spans') this.emit(message.type);
     else {
       Atomics.sub(this.#data.unreadLines, 0, 1);
-      this.options.logger?.[message.level](JSON.parse(message.fields), message.message);
+      void deliver(message, this.options.logger);
     }
   }
 }

@@ -28,10 +28,14 @@ export interface Hello {
   readonly primary?: number;
   /** The client has used this directory's member before. */
   readonly wasServed?: boolean;
+  /** Set by the `raft` command, which has no options to agree on. */
+  readonly visit?: 'admin' | 'map';
 }
 
 export type Notice =
   | Hello
+  /** The last frame: from here on, the connection carries the HTTP of the admin API. */
+  | { readonly type: 'admin' }
   /** The member runs, but does not answer before it has caught up with its cluster. */
   | { readonly type: 'waiting'; readonly why: string }
   /** The member is about to stop, and asks this process to load what it needs to run the next. */

@@ -1,10 +1,27 @@
 /** The application's OpenTelemetry SDK exists only in its own thread, so all spans are created there. */
 import type { Client } from '@raft/client/carrier';
-import type { Logger } from '@raft/core';
+import type { Logger, SpanEnd, TracedStep } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
 
+/** Work that the member's thread has done: the steps of commands, or a task such as an election. */
+export interface MemberSpans {
+  readonly type: 'spans';
+  readonly tracer: string;
+  readonly nodeId: string;
+  readonly clusterId: string;
+  readonly work:
+    | { readonly steps: readonly TracedStep[] }
+    | (SpanEnd & { readonly name: string; readonly startTime: number; readonly endTime: number });
+}
+
+// The API ignores an SDK that was registered through an older minor version, so package.json asks for the oldest.
+let modules:
+  | Promise<[typeof import('@raft/observability'), { default: Pick<typeof import('@opentelemetry/api'), 'trace'> }]>
+  | undefined;
+
 async function load(name: string) {
-  const [tools, api] = await Promise.all([import('@raft/observability'), import('@opentelemetry/api')]);
+  modules ??= Promise.all([import('@raft/observability'), import('@opentelemetry/api')]);
+  const [tools, api] = await modules;
   return { ...tools, tracer: api.default.trace.getTracer(name) };
 }
 
@@ -24,4 +41,16 @@ export function commandTracing(client: Client, logger: Logger): (status: NodeSta
       logger.warn({ err: error }, 'commands are not traced: @raft/observability cannot be loaded');
     }
   };
+}
+
+/** `SpanStatusCode.ERROR`, which cannot be imported without loading the API. */
+const errorStatus = 2;
+
+export async function recordSpans({ tracer: name, nodeId, clusterId, work }: MemberSpans): Promise<void> {
+  const { tracer, tracingObserver } = await load(name);
+  if ('steps' in work) return tracingObserver(tracer, nodeId, clusterId).traced?.(work.steps);
+  const attributes = { 'raft.node': nodeId, 'raft.cluster': clusterId, ...work.attributes };
+  const span = tracer.startSpan(`raft ${work.name}`, { attributes, startTime: work.startTime, root: true });
+  if (work.error !== null) span.setStatus({ code: errorStatus, message: work.error });
+  span.end(work.endTime);
 }

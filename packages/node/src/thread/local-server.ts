@@ -9,6 +9,7 @@ import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';
 import { servePort } from '../local/port.js';
 import { FramedSocket, type Hello, serveSocket } from '../local/socket.js';
+import { LocalAdmin } from './local-admin.js';
 import type { MemberPlan } from './protocol.js';
 
 /** How long a member that stops serves on while its successor loads. */
@@ -17,6 +18,7 @@ const prepareWithinMs = 3_000;
 /** Serves a member to its own process and to the others that share its folder. */
 export class LocalServer {
   readonly #clients: ClientServer;
+  readonly #admin: LocalAdmin;
   readonly #listener = createServer((socket) => this.#greet(socket));
   /** In the order of their arrival. */
   readonly #sharers = new Map<FramedSocket, Hello>();
@@ -32,6 +34,7 @@ export class LocalServer {
     /** Called for a process that would serve more ports. `prepare` says whether that process is ready to take over. */
     private readonly offer: (hello: Hello, prepare: () => Promise<boolean>) => Promise<void>,
   ) {
+    this.#admin = new LocalAdmin(node);
     this.#clients = new ClientServer(node, { maxFrameBytes, metrics: () => node.metricsOnDemand() });
   }
 
@@ -82,6 +85,7 @@ export class LocalServer {
     if (holdsLock) this.#removeFile();
     this.#listener.close();
     this.#clients.close();
+    this.#admin.close();
     this.open();
   }
 
@@ -90,6 +94,8 @@ export class LocalServer {
     socket.on('close', () => this.#sharers.delete(framed));
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
+      if (hello.visit === 'admin') return void this.#admin.accept(framed);
+      if (hello.visit === 'map') return this.#whenOpen(socket, () => void this.#serve(framed, hello));
       const problem = mismatchOf(this.plan, hello) ?? this.#conflictWith(hello);
       if (problem !== null) return framed.reject(new RaftError('RAFT_INVALID_CONFIG', problem, { fatal: false }));
       this.#sharers.set(framed, hello);

@@ -1,20 +1,35 @@
 import { writeSync } from 'node:fs';
+import { parentPort, workerData } from 'node:worker_threads';
 import type { LoggerLike, LogMethod } from '@raft/core';
-import type { LogLevel, ToHost } from './protocol.js';
+import type { LogLevel, Telemetry, ThreadData, ToHost } from './protocol.js';
 
-/** A thread's `process.stderr` would wait for the host's event loop, so the lines about a stalled host would never appear. */
-export const standardError = { write: (line: string): number => writeSync(2, line) };
+/**
+ * Writes to the descriptor, because the lines about a stalled host must not wait for the host. pm2 is the exception:
+ * it collects what the host's `process.stderr.write` gets, and the descriptor leads to pm2's own log.
+ */
+export const standardError = {
+  write(line: string): void {
+    const { unreadLines }: Partial<ThreadData> = workerData ?? {};
+    if (unreadLines === undefined) process.stderr.write(line);
+    else if (process.env.pm_id === undefined) writeSync(2, line);
+    else tellUnlessFlooded(unreadLines, (message) => parentPort?.postMessage(message), { type: 'stderr', line });
+  },
+};
 
 /** Further lines are dropped while the host reads none. */
 const maxUnreadLines = 10_000;
+
+export function tellUnlessFlooded(unreadLines: Int32Array, tell: (message: ToHost) => void, message: Telemetry): void {
+  if (Atomics.load(unreadLines, 0) >= maxUnreadLines) return;
+  Atomics.add(unreadLines, 0, 1);
+  tell(message);
+}
 
 /** Passes each line to the host's logger. */
 export function hostLogger(unreadLines: Int32Array, tell: (message: ToHost) => void): LoggerLike {
   const at = (level: LogLevel): LogMethod => {
     return (fields, message) => {
-      if (Atomics.load(unreadLines, 0) >= maxUnreadLines) return;
-      Atomics.add(unreadLines, 0, 1);
-      tell({ type: 'log', level, fields: textOf(fields), message });
+      tellUnlessFlooded(unreadLines, tell, { type: 'log', level, fields: textOf(fields), message });
     };
   };
   return { trace: at('trace'), debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };

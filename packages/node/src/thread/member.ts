@@ -13,6 +13,7 @@ import { LocalServer } from './local-server.js';
 import { hostLogger, standardError } from './logging.js';
 import { preload } from './preload.js';
 import { type MemberPlan, sendable, type ThreadData, type ToHost } from './protocol.js';
+import { forwardSpans } from './spans.js';
 
 /** The member of this process, for the time that this process has the store. */
 export class Member implements OwnMember {
@@ -100,6 +101,7 @@ export class Member implements OwnMember {
     const { node, profile } = started;
     this.#isSilent = profile.isSilent;
     this.#node = node;
+    forwardSpans(node, this.data, this.tell);
     // Bytes take a third more in a frame.
     const maxFrameBytes = 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024);
     const server = new LocalServer(node, plan, maxFrameBytes, profile, (hello, prepare) => {

@@ -7,6 +7,7 @@ import type { Profile } from '../directory/profile.js';
 import type { Hello } from '../local/socket.js';
 import type { MachineLocation, Machines } from '../machines/source.js';
 import type { MemberSettings } from '../member/sources.js';
+import type { MemberSpans } from '../service/tracing.js';
 
 export interface MemberPlan extends MemberSettings {
   readonly hello: Omit<Hello, 'type' | 'canTakeOver'>;
@@ -53,12 +54,18 @@ export type ToThread =
 
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error';
 
+/** The messages that `unreadLines` counts. */
+export type Telemetry =
+  | { readonly type: 'log'; readonly level: LogLevel; readonly fields: string; readonly message: string }
+  | { readonly type: 'stderr'; readonly line: string }
+  | MemberSpans;
+
 export type ToHost =
   | { readonly type: 'online' | 'prepared' | 'serving' | 'yielded' | 'stopped' | 'needsRoute' }
   | { readonly type: 'described'; readonly profile: Profile }
   | { readonly type: 'lost'; readonly id: string; readonly why: string; readonly cause: SentError | undefined }
-  | { readonly type: 'log'; readonly level: LogLevel; readonly fields: string; readonly message: string }
   | { readonly type: 'unloadable'; readonly error: SentError }
+  | Telemetry
   | { readonly type: 'failed'; readonly error: SentError };
 
 /** An error would lose its code and details on the way. */

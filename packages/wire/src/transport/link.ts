@@ -242,6 +242,7 @@ export class Link {
     // A pending second dial stays the replacement, because the peer treats the newer connection as current.
     this.enter(dialled, hasOvertaken ? undefined : replacement);
     this.lastFailure = undefined;
+    this.firstFailedAt = undefined;
     this.log(this.flaps > loggedFlaps ? 'debug' : 'info', 'connected');
     this.outbox.attach(connection, agreement);
     this.events.onUp();
@@ -336,7 +337,14 @@ export class Link {
   /** Logs a peer that is down once, not at every attempt. */
   private logFailure(reason: RaftError): void {
     this.firstFailedAt ??= this.now();
-    if (this.connections === 0 && isStillStarting(reason.message, this.now() - this.firstFailedAt)) {
+    // A peer that restarts closes its connections once, and is then not listening for a while.
+    const waitedMs = this.now() - this.firstFailedAt;
+    const hasLeft =
+      this.connections > 0 &&
+      waitedMs < startGraceMs &&
+      this.flaps <= 1 &&
+      reason.message.endsWith('the peer closed the connection');
+    if (hasLeft || isStillStarting(reason.message, waitedMs)) {
       this.log(this.failures === 1 ? 'info' : 'debug', reason.message);
       return;
     }

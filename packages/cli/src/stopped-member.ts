@@ -1,0 +1,111 @@
+/** The store in a directory of `joinCluster`, found without a configuration file. */
+import { resolve } from 'node:path';
+import { type ConfiguredStorage, createStorage } from '@raft/config';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode, type Storage } from '@raft/core';
+import { storeTypesIn } from '@raft/core/storage';
+import { KvStateMachine } from '@raft/kv';
+import type { Io } from './io.js';
+import type { Terminal } from './output/terminal.js';
+
+interface Identity {
+  readonly nodeId: string | null;
+  readonly clusterId: string | null;
+}
+
+const invalid = (message: string): RaftError => new RaftError('RAFT_VALIDATION', message);
+
+export async function isRunningIn(dir: string): Promise<boolean> {
+  return (await import('@raft/node/local')).isServed(dir);
+}
+
+async function recordIn(dir: string) {
+  return (await import('@raft/node/local')).readRecord(dir);
+}
+
+/** `RAFT_…` variables apply as they do in the application, and supply an encryption key. */
+async function configure(
+  dir: string,
+  { nodeId, clusterId }: Identity,
+  env: Io['env'],
+  existing: boolean,
+): Promise<ConfiguredStorage> {
+  if (await isRunningIn(dir)) throw invalid(`the member in ${dir} is running: first stop all its processes`);
+  // Unlike `raft start`, `joinCluster` never falls back to LevelDB.
+  const [type = 'sqlite'] = storeTypesIn(dir);
+  const source = { node_id: nodeId ?? 'a', cluster_id: clusterId ?? 'default', storage: { type, path: resolve(dir) } };
+  const configured = await createStorage(source, { env, existing });
+  if ((await recordIn(dir))?.isEncrypted && !configured.config.security.enable_encryption)
+    throw invalid(
+      `the store in ${dir} is encrypted: set RAFT_SECURITY__ENABLE_ENCRYPTION and RAFT_SECURITY__ENCRYPTION_KEY`,
+    );
+  return { ...configured, reachedAt: {} };
+}
+
+export async function storageIn(dir: string, env: Io['env']): Promise<ConfiguredStorage> {
+  if (storeTypesIn(dir).length === 0) throw invalid(`${dir} has no store that this user can read: check the path`);
+  const { id: nodeId = null, clusterId = null } = (await recordIn(dir)) ?? {};
+  const { storage } = await configure(dir, { nodeId, clusterId }, env, true);
+  return configure(dir, await RaftNode.inspect(storage), env, true);
+}
+
+/** The store to restore into. The member is `id`, else the one that the directory has recorded, else the backup's. */
+export async function storageFor(
+  dir: string,
+  backup: Identity & { readonly members: readonly string[] },
+  id: string | undefined,
+  env: Io['env'],
+): Promise<ConfiguredStorage> {
+  const record = await recordIn(dir);
+  const identity = { nodeId: id ?? record?.id ?? backup.nodeId, clusterId: record?.clusterId ?? backup.clusterId };
+  const configured = await configure(dir, identity, env, false);
+  if (backup.members.length > 1 && backup.members.includes(configured.config.node_id)) return configured;
+  // The stored address follows `peers` at the first start.
+  return { ...configured, reachedAt: { address: '127.0.0.1', port: 7_000 } };
+}
+
+/** A backup needs the state after the last entry. The log is replayed on a copy in memory, so the store stays as it is. */
+export async function* backupOfStopped(
+  dir: string,
+  { storage: original, config }: ConfiguredStorage,
+  io: Terminal,
+): AsyncGenerator<Uint8Array> {
+  const record = await recordIn(dir);
+  if (record?.module !== null || (record.machines ?? []).length > 0) {
+    const why =
+      record === undefined
+        ? 'does not record its state machine'
+        : 'has a state machine that only the application can run';
+    throw invalid(`${dir} ${why}: start the application and repeat the command, or copy the directory`);
+  }
+  const { node_id: nodeId, cluster_id: clusterId } = config;
+  const storage = await copyOf(original);
+  const { configuration, lostUpTo, damaged } = await RaftNode.inspect(storage);
+  if (lostUpTo !== null || damaged.length > 0)
+    throw invalid(`the store in ${dir} is damaged: back up another member, or copy the directory`);
+  if (configuration.members.length > 1) {
+    io.noteLine(
+      `this is the log of ${nodeId} alone: it may lack acknowledged writes, and have some that were never committed`,
+    );
+    await RaftNode.recoverCluster({ storage, nodeId, clusterId });
+  }
+  const { port = 7_000 } = configuration.members.find(({ id }) => id === nodeId) ?? {};
+  const transport = memoryTransport({ network: new MemoryNetwork(), port });
+  await using node = new RaftNode({ nodeId, clusterId, storage, transport, stateMachine: new KvStateMachine() });
+  await node.start();
+  yield* node.backup({ signal: io.signal, timeoutMs: 600_000 });
+}
+
+async function copyOf(original: Storage): Promise<Storage> {
+  const copy = memoryStorage();
+  await Promise.all([original.open(), copy.open()]);
+  try {
+    for (let from: Uint8Array = Uint8Array.of(0); ; ) {
+      const records = await original.getRange(from, Uint8Array.of(255), { limit: 64 });
+      if (records.length === 0) return copy;
+      await copy.batch(records.map(({ key, value }) => ({ type: 'set', key, value })));
+      from = Uint8Array.of(...records.at(-1)!.key, 0);
+    }
+  } finally {
+    await Promise.all([original.close(), copy.close()]);
+  }
+}

@@ -1,0 +1,50 @@
+import type { Socket } from 'node:net';
+import type { AdminServer } from '@raft/admin-http';
+import { type ConfiguredNode, describeConfig, forOperators } from '@raft/config';
+import type { FramedSocket } from '../local/socket.js';
+
+/** The admin API records events and samples, so it is closed when nobody has used it for this long. */
+const lingerMs = 60_000;
+
+/** The admin API for `raft --dir`. It needs no token: only the owner of the data can reach the directory's socket. */
+export class LocalAdmin {
+  readonly #sockets = new Set<Socket>();
+  #server: AdminServer | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(private readonly node: ConfiguredNode) {}
+
+  async accept(framed: FramedSocket): Promise<void> {
+    const { node } = this;
+    const socket = framed.socket.removeAllListeners('data');
+    clearTimeout(this.#timer);
+    this.#sockets.add(socket);
+    socket.on('close', () => {
+      if (this.#sockets.delete(socket) && this.#sockets.size === 0)
+        this.#timer = setTimeout(() => this.close(), lingerMs).unref();
+    });
+    try {
+      const { adminServer } = await import('@raft/admin-http');
+      if (socket.destroyed) return;
+      this.#server ??= adminServer(node, {
+        reword: forOperators,
+        metrics: (accept) => node.metricsOnDemand(accept),
+        config: () => describeConfig(node.config),
+        checkReload: () => node.checkReload(),
+        reload: () => node.reload(),
+      });
+      framed.notify({ type: 'admin' });
+      this.#server.accept?.(socket);
+    } catch (error) {
+      framed.reject(error);
+    }
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    for (const socket of this.#sockets) socket.destroy();
+    this.#sockets.clear();
+    void this.#server?.stop();
+    this.#server = undefined;
+  }
+}
