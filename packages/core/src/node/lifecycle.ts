@@ -247,7 +247,7 @@ export class Lifecycle<C, R, Q, A> {
     if (this.loaded?.replica.leadership === null) return;
     const limit = Math.min(timeoutMs, this.options.electionTimeoutMaxMs);
     await this.loaded!.leaderService.transfers.transferNow(null, limit).catch((error: unknown) => {
-      this.options.logger.info({ err: error }, 'stopping without transferring leadership');
+      this.options.logger.info({ reason: RaftError.from(error).message }, 'stopping without transferring leadership');
     });
   }
 
