@@ -223,6 +223,8 @@ describe('a connection of a user', () => {
         watch(30 + i, p),
       ]),
       ...[['credit', 31, 1], ['cancel', 99], ['index', 40], ['ping']],
+      ...['backup', 'stats', 'events', 'snapshot'].map((name, i) => ['call', 60 + i, name, [], {}]),
+      ['next', 60],
     ];
     expect(new Set(messages.map(([type]) => type))).toEqual(new Set(types));
     using client = await connect('a');
@@ -235,7 +237,8 @@ describe('a connection of a user', () => {
       client.next('batch', 30),
       client.next('index', 40),
     ]);
-    for (const id of [11, 21, 31, 51]) expect((await client.next('error', id))[2].code).toBe('RAFT_FORBIDDEN');
+    for (const id of [11, 21, 31, 51, 60, 61, 62, 63])
+      expect((await client.next('error', id))[2].code).toBe('RAFT_FORBIDDEN');
     expect([JSON.stringify(client.received).includes('secret'), await kv.get('b/ws')]).toEqual([false, null]);
     expect(audit).toContainEqual(
       expect.objectContaining({
