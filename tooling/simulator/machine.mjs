@@ -18,6 +18,8 @@ export class Machine {
   openWatch = this.map.openWatch.bind(this.map);
   nextWakeTime = this.map.nextWakeTime.bind(this.map);
   digest = this.map.digest.bind(this.map);
+  /** Its entry is reported by `onClock`, which follows. */
+  onVersionChange = this.map.onVersionChange.bind(this.map);
   /** @type {import('@raft/core').MachineHooks} */
   raftHooks = { onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)) };
 
@@ -41,11 +43,6 @@ export class Machine {
   onWake(entry) {
     this.host.world.coverage.wakes++;
     this.#step(entry.index, true, () => this.map.onWake(entry));
-  }
-
-  /** @param {EntryContext} entry */
-  onVersionChange(entry) {
-    this.#step(entry.index, false, () => this.map.onVersionChange(entry));
   }
 
   state() {

@@ -7,7 +7,8 @@ export const bundlerAdvice =
 
 /** The program of the thread; undefined if this module was bundled. */
 export function threadFile(): string | undefined {
-  const { url } = import.meta;
+  // A compiler to CommonJS, as under Jest, knows only this form.
+  const url = import.meta.url;
   // A bundle in CommonJS has no URL.
   if (typeof url !== 'string' || !url.startsWith('file:')) return undefined;
   const file = join(dirname(fileURLToPath(url)), '..', '..', 'dist', 'thread', 'main.js');

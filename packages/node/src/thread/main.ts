@@ -1,5 +1,6 @@
 /** The thread beside the application. */
 import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import { allOf, type LoadedMachine, loadAt, type Machines, mapMachines } from '../machines/source.js';
 import { sendable, type ThreadData, type ToHost } from './protocol.js';
@@ -13,7 +14,10 @@ async function loadMachines(): Promise<Machines<LoadedMachine>> {
   if (tsx !== undefined && allOf(locations).length > 0) {
     // tsx registers itself only in the main thread.
     const require = createRequire(tsx);
-    for (const format of ['esm', 'cjs']) require(`tsx/${format}/api`).register();
+    require('tsx/cjs/api').register();
+    // Its CommonJS build does not find the hooks for ES modules on Node 20.
+    const esm = await import(pathToFileURL(require.resolve('tsx/esm/api').replace(/\.cjs$/, '.mjs')).href);
+    esm.register();
   }
   return mapMachines(locations, loadAt);
 }
