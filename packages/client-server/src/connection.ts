@@ -1,31 +1,16 @@
 import { type Codec, heapSizeOf, RaftError, type WatchBatch } from '@raft/core';
-import type { ByteAccount, ByteBudget, Pacer } from '@raft/core/internal';
-import { type ClientMessage, clientWindows, decodeValue, encodeValue, type NodeStatus } from '@raft/wire/client';
+import type { ByteAccount } from '@raft/core/internal';
+import { type ClientMessage, clientWindows, decodeValue, encodeValue } from '@raft/wire/client';
 import { type Batch, batchesOf } from './batch.js';
 import { type CallContext, callOverheadBytes, type Message, read } from './calls.js';
 import type { AnyNode, Carrier, Permit } from './contracts.js';
 import { type Frame, parseFrame } from './frames.js';
+import type { Host } from './host.js';
 import { IncomingFrame } from './incoming-frame.js';
 import { Outbox } from './outbox.js';
 import { Responses, smallLength } from './responses.js';
 import { Service } from './service.js';
-import { type WatchCount, Watches } from './watches.js';
-
-/** What the connections of a server share. */
-export interface Host {
-  readonly node: AnyNode;
-  readonly codec: Codec<unknown>;
-  readonly budget: ByteBudget;
-  readonly maxFrameBytes: number;
-  readonly watches: WatchCount;
-  /** They parse large frames, and hand commands to the node, in the order of their arrival. */
-  readonly frames: Pacer;
-  readonly commands: Pacer;
-  readonly metrics: (() => Promise<{ readonly body: string } | undefined>) | undefined;
-  status(): NodeStatus;
-  /** The JSON text of an error. */
-  describe(error: unknown): string;
-}
+import { Watches } from './watches.js';
 
 /** More than a client's windows, because it does not count the attempts that it has given up. */
 const maxOutstanding = 4 * (clientWindows.applies + clientWindows.reads);

@@ -1,7 +1,8 @@
 import { heapBytes, RaftError } from '@raft/core';
 import { ByteBudget, Pacer } from '@raft/core/internal';
-import { Connection, type Host, notRunning } from './connection.js';
+import { Connection, notRunning } from './connection.js';
 import type { AnyNode, Carrier, ClientConnection, ConnectionOptions, Permit } from './contracts.js';
+import type { Host } from './host.js';
 import { statusOf } from './status.js';
 
 export interface ClientServerOptions {

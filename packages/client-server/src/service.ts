@@ -1,9 +1,9 @@
 import { RaftError, type RaftEvent, type RaftEventType } from '@raft/core';
 import { type ServiceCallName, serviceCalls } from '@raft/wire/client';
 import type { Message } from './calls.js';
-import type { Host } from './connection.js';
 import type { Permit } from './contracts.js';
 import { malformed } from './frames.js';
+import type { Host } from './host.js';
 
 interface Output {
   send(encode: () => string): void;

@@ -1,8 +1,11 @@
 import { type CallOptions, RaftError, type RaftEvent } from '@raft/core';
 import { type NodeStatus, type ServiceCallName, serviceCalls } from '@raft/wire/client';
-import type { Dispatcher } from './dispatcher.js';
+import type { Channel } from './channel.js';
 import type { Link } from './link.js';
+import type { Settings } from './options.js';
 import { Call } from './pending.js';
+
+type Dispatcher = Channel & { readonly settings: Settings; readonly router: { readonly link: Link | null } };
 
 /** The client waits this much longer than the member, whose own error says more. */
 const graceMs = 250;

@@ -162,6 +162,21 @@ describe("the Go package's usage examples", async () => {
     expect(logger.warnings.filter((line) => line.includes('the peer closed'))).toEqual([]);
   });
 
+  it('the same changes with curl', async () => {
+    const post = async (path, body) => {
+      const headers = { 'content-type': 'application/json' };
+      const response = await fetch(`${admin}/${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
+      expect(response.ok, await response.text()).toBe(true);
+    };
+    await post('transfer-leadership', { target_node_id: 'b' });
+    await eventually(() => b.isLeader).toBe(true);
+    await c.stop();
+    await post('remove-node', { node_id: 'c' });
+    const added = post('add-node', { node_id: 'c', address: '127.0.0.1', port: ports[2] });
+    [c] = await Promise.all([joinCluster({ ...options[2], dir: newFolder() }), added]);
+    expect(await c.kv.get('user:123')).toMatchObject({ value: 'Alice' });
+  });
+
   it('removing a member', async () => {
     await c.stop();
     await a.removeNode('c');

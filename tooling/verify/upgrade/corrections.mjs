@@ -24,6 +24,7 @@ const corrected = {
     'every function rejects a wrong client',
     'every method does, and what it belongs to goes on',
     'gets none after 32 others',
+    'each number is accepted at its limit',
   ],
   'The history drops values before changes, and a watch keeps its own events.': [
     'a burst that outruns the history ends a watch',

@@ -1,0 +1,21 @@
+import type { Codec } from '@raft/core';
+import type { ByteBudget, Pacer } from '@raft/core/internal';
+import type { NodeStatus } from '@raft/wire/client';
+import type { AnyNode } from './contracts.js';
+import type { WatchCount } from './watches.js';
+
+/** What the connections of a server share. */
+export interface Host {
+  readonly node: AnyNode;
+  readonly codec: Codec<unknown>;
+  readonly budget: ByteBudget;
+  readonly maxFrameBytes: number;
+  readonly watches: WatchCount;
+  /** They parse large frames, and hand commands to the node, in the order of their arrival. */
+  readonly frames: Pacer;
+  readonly commands: Pacer;
+  readonly metrics: (() => Promise<{ readonly body: string } | undefined>) | undefined;
+  status(): NodeStatus;
+  /** The JSON text of an error. */
+  describe(error: unknown): string;
+}
