@@ -98,10 +98,10 @@ const methods = {
     await node.close();
     return done;
   },
-  /** Appends more to the log than the sockets to a paused follower hold, and changes nothing. */
+  /** Appends more to the log than the 16 MiB that can be in flight to a paused follower, and changes nothing. */
   async growLog() {
     const value = 'x'.repeat(1_000_000);
-    for (let i = 0; i < 20; i++) await kv.cas('absent', { version: 1 }, value, patiently);
+    for (let i = 0; i < 28; i++) await kv.cas('absent', { version: 1 }, value, patiently);
   },
   /** The history has a share of the heap of its own, and is not counted. */
   async dropHistory() {
