@@ -43,9 +43,11 @@ describe('--dir with a running member', () => {
 
   it('serves the console only at its secret URL', async () => {
     const [interrupt, lines] = [new AbortController(), []];
-    const serving = raft(['--dir', dir, 'console'], {}, [], interrupt.signal, { out: (text) => lines.push(text) });
+    const serving = raft(['--dir', dir, 'console', '-o', 'json'], {}, [], interrupt.signal, {
+      out: (text) => lines.push(text),
+    });
     await eventually(() => lines.length).toBe(1);
-    const url = lines[0].trim();
+    const { url } = JSON.parse(lines[0]).data;
     expect(await (await fetch(url)).text()).toContain('<html');
     expect(await (await fetch(new URL('cluster', url))).json()).toMatchObject({ leader: 'a' });
     expect((await fetch(new URL('snapshot', url), { method: 'POST' })).status).toBe(200);

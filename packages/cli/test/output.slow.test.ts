@@ -138,6 +138,8 @@ it('every command prints JSON with -o json', async () => {
   walked.add('kv watch');
   // It needs an etcd; etcd.test.ts covers its JSON.
   walked.add('kv import');
+  // It needs a member of joinCluster; directory.slow.test.ts covers its JSON.
+  walked.add('console');
   // It has a format of its own.
   walked.add('kv export');
   expect([...walked].sort()).toEqual(allCommands().sort());

@@ -122,7 +122,8 @@ describe('the thread', () => {
     symlinkSync(ownFile('node_modules'), join(release, 'node_modules'));
     writeFileSync(
       join(release, 'app.mjs'),
-      `      import { withLock } from '${builtUrl('coordination')}';
+      `import { once } from 'node:events';
+      import { withLock } from '${builtUrl('coordination')}';
       import { joinCluster } from './dist/index.js';
       const cluster = await joinCluster({ dir: '${dir}', machines: { alarm: new URL('alarm.mjs', import.meta.url) } });
       await Promise.all([once(process, 'SIGUSR2'), console.log('joined')]);

@@ -32,7 +32,7 @@ export class LocalServer {
     private readonly maxFrameBytes: number,
     private readonly profile: Profile,
     /** Called for a process that would serve more ports. `prepare` says whether that process is ready to take over. */
-    private readonly offer: (hello: Hello, prepare: () => Promise<boolean>) => Promise<void>,
+    private readonly offer: (hello: Hello, prepare: (signal: AbortSignal) => Promise<boolean>) => Promise<void>,
   ) {
     this.#admin = new LocalAdmin(node);
     this.#clients = new ClientServer(node, { maxFrameBytes, metrics: () => node.metricsOnDemand() });
@@ -113,7 +113,7 @@ export class LocalServer {
     try {
       // The other process must not report that it has joined before its ports are open.
       if (hello.profile !== undefined && servesMore(this.profile, hello.profile)) {
-        await this.offer(hello, () => this.#appoint(framed, AbortSignal.timeout(prepareWithinMs)));
+        await this.offer(hello, (signal) => this.#appoint(framed, signal));
       }
       if (!framed.socket.destroyed) serveSocket(this.#clients, framed, { resultsInCodec: hello.resultsInCodec });
     } catch (error) {

@@ -124,13 +124,14 @@ export class Member implements OwnMember {
   }
 
   /** Passes the member to a process that serves more ports, and continues as one that shares it. */
-  async #yield({ pid, profile }: Hello, prepare: () => Promise<boolean>): Promise<void> {
+  async #yield({ pid, profile }: Hello, prepare: (signal: AbortSignal) => Promise<boolean>): Promise<void> {
     const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
     if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;
     // An object that has served one node could not serve the next, if the member came back.
     const { transport, discovery } = this.parts;
     if (transport || discovery || allOf(this.parts).some(({ made }) => isInstance(made))) return;
-    if (!(await prepare()) || node?.state !== 'running') return;
+    // No timeout: the member serves meanwhile, and a slow process would otherwise join without its ports.
+    if (!(await prepare(this.#stopping.signal)) || node?.state !== 'running') return;
     this.#yieldedTo.add(successor);
     this.#server = undefined;
     this.tell({ type: 'yielded' });
