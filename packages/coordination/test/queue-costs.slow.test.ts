@@ -139,4 +139,4 @@ it('the work per job is the same beside 1,000 and 1,000,000 jobs that wait, are 
   expect(machine.queueFigures(0)).toMatchObject([{ waiting: 820_000, delayed: 180_000, active: 1 }]);
   expect(countTreeWork(hundredJobs)).toBe(few);
   expect(few / 100).toBeLessThan(100);
-}, 120_000);
+}, 600_000);

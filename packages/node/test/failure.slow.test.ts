@@ -22,7 +22,7 @@ it.each([
     (await import('node:fs')).renameSync(options.dir, options.dir + '-moved');
     await member.kv.set('key', 1).catch(() => console.log('the write has failed'));
     await member.stop();
-    setTimeout(() => process.exit(0), 1_000);`,
+    setTimeout(() => process.exit(0), ${code === 0 ? 1_000 : 20_000});`,
   );
   expect(await service.exited).toMatchObject({ code });
   expect(service.stdout).toContain('the write has failed');
