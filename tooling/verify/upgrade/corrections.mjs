@@ -61,6 +61,11 @@ const neverPromised = {
     'let a wake-up end no further lease',
     'a wake-up ends about a thousand leases',
   ],
+  'That a message gains no fields.': ['the status describes the node'],
+  'The text of the sources, which a build does not have.': [
+    'no message reaches an operator with the name',
+    'every configuration key that a message names',
+  ],
   'A second copy of a source module, which a build does not have.': [
     'of another installed copy',
     'two installed copies',
