@@ -21,7 +21,7 @@ async function start(options = {}) {
   const server = new ClientServer(node, { maxBufferedBytes: 4 * MiB, ...options });
 
   /** A client that reads nothing until `drain`, unless it is `prompt`. */
-  function client(isPrompt = false) {
+  function client(isPrompt = false, socketBytes = 0) {
     let prompt = isPrompt;
     const self = { messages: [], unsent: [], unsentBytes: 0, mostUnsent: 0, isPaused: false, isTerminated: false };
     const drain = () => {
@@ -33,6 +33,7 @@ async function start(options = {}) {
       send(frame, sent) {
         for (const message of JSON.parse(frame))
           self.messages.push(message[0] === 'error' ? message : message.slice(0, 2));
+        if (self.unsentBytes + frame.length < socketBytes) return sent();
         self.unsent.push(sent);
         self.unsentBytes += frame.length;
         self.mostUnsent = Math.max(self.mostUnsent, self.unsentBytes);
@@ -101,7 +102,8 @@ it('runs no query for a client that does not read, and refuses it at its deadlin
 
 it('serves a client that reads beside others that do not', async () => {
   const { client } = await start();
-  const stalled = times(Math.ceil((4 * MiB) / large.length), () => client(true));
+  // Their sockets take a status, which can come at any time. Clients with one unsent would get only half of the budget.
+  const stalled = times(Math.ceil((4 * MiB) / large.length), () => client(true, 8_192));
   const unsentBytes = () => stalled.reduce((sum, one) => sum + one.unsentBytes, 0);
   await settle();
   // One request each fills the budget on any machine. With more, how full it gets depends on how many run in one event-loop iteration.
