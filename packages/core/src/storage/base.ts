@@ -48,6 +48,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   protected readonly logger: Logger;
   readonly #path: string | undefined;
   readonly #ballast: Ballast | undefined;
+  #isPolled = false;
 
   protected constructor({ errors, sync, logger, path, ballast }: BaseOptions) {
     super(errors);
@@ -78,7 +79,9 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   override async close(): Promise<void> {
-    await Promise.all([super.close(), this.#ballast?.idle]);
+    // The store may have grown since the last poll, and the next start needs room for all of it.
+    const isDue = this.#isPolled && this.session !== undefined;
+    await Promise.all([isDue ? this.#ballast?.adjust() : this.#ballast?.idle, super.close()]);
   }
 
   protected override openSessionWith(make: () => Promise<OpenEngine<Engine>>): Promise<void> {
@@ -99,6 +102,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
 
   /** A node polls this every second, so only the stores of nodes have a ballast, and no write pays for it. */
   async #measure(path: string): Promise<DiskSpace> {
+    this.#isPolled = true;
     this.session?.location?.check();
     const space = await diskSpaceAt(path);
     if (this.session === undefined || this.#ballast === undefined || this.#ballast.isFittedTo(space)) return space;
